@@ -16,10 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Puts the distribution together: a runtime with only the modules we use, the jars and the
- * launcher; packs it as tar.gz. Run by the build with the JDK that the runtime is made from, or for
- * another processor with the JDK of that one beside it. The AOT caches are not packed: they are
- * larger than all else, and each machine can make them. The build's own copy has them.
+ * Assembles the distribution as a tar.gz with a minimal Java runtime, the jars and the launcher. The runtime comes from the JDK that runs the build, or from a second JDK when building for another architecture.
+ *
+ * <p>The archive omits the AOT caches, because they are larger than everything else and each machine can create them. The unpacked copy in the build directory includes them.
  */
 final class Distribution {
 
@@ -27,18 +26,26 @@ final class Distribution {
 
   private static final String JAR = "lib/etcd-probe.jar";
 
-  /** What the last program printed, in the folder of the build. */
+  /**
+   * The file in the build directory that holds the output of the last program run.
+   */
   private static final String LOG = "distribution.log";
 
-  /** The processor in the JDK's file "release". */
+  /**
+   * Matches the CPU architecture in the JDK's "release" file.
+   */
   private static final Pattern PROCESSOR = Pattern.compile("(?m)^OS_ARCH=\"(.+)\"$");
 
-  /** How the launcher starts the JVM. */
+  /**
+   * The text in the launcher script that starts the JVM.
+   */
   private static final String START = "$how \"$java\"";
 
   private final Path module;
 
-  /** The JDK that the runtime is made from. */
+  /**
+   * The JDK that the runtime is built from.
+   */
   private final Path jdk;
 
   private final boolean foreign;
@@ -67,8 +74,7 @@ final class Distribution {
   }
 
   /**
-   * Arguments: the module's directory, the version, the time of the release and the start of the
-   * build. For another architecture, also a JDK for it, with its jmods.
+   * Builds the distribution. The arguments are the module directory, the version, the release time and the build start time. To build for another architecture, also pass a JDK for it that includes jmods.
    */
   public static void main(String[] arguments) throws Exception {
     String jdk = arguments.length > 4 ? arguments[4] : "";
@@ -101,7 +107,7 @@ final class Distribution {
     copyAll(module.resolve("src/dist/bin"), home.resolve("bin"));
     copyAll(module.resolve("src/dist/lib"), home.resolve("lib"));
     Files.copy(module.resolveSibling("LICENSE"), home.resolve("LICENSE"));
-    // The plugin that makes it refuses to work with Maven offline.
+    // The SBOM can be missing, because its plugin does not run when Maven is offline.
     Path sbom = target.resolve("sbom.json");
     if (Files.exists(sbom)) {
       String complete = Sbom.withRuntime(Files.readString(sbom), jdk, home.resolve("runtime"));
@@ -111,7 +117,8 @@ final class Distribution {
     describe();
     listFiles();
     emptyCaches();
-    // The caches hold the jars' times and are good only for them.
+    // Sets the file times first, because the caches are valid only for the jar times that they
+    // record.
     setTimes();
     pack();
     if (foreign) {
@@ -122,7 +129,9 @@ final class Distribution {
     }
   }
 
-  /** Manual pages and completions, where packages have them. The program itself writes them. */
+  /**
+   * Runs etcd-probe to generate the man pages and shell completions in the standard package locations.
+   */
   private void describe() throws IOException, InterruptedException {
     List<String> program =
         List.of(
@@ -152,7 +161,9 @@ final class Distribution {
     return command;
   }
 
-  /** What the program's jar names: beside it may lie what an earlier build had use for. */
+  /**
+   * Returns the libraries listed in the jar's manifest. The lib directory may also contain stale jars from an earlier build.
+   */
   private List<String> libraries() throws IOException {
     try (JarFile jar = new JarFile(home.resolve(JAR).toFile())) {
       String named = jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
@@ -160,7 +171,9 @@ final class Distribution {
     }
   }
 
-  /** Gives every file the release's time, so that the archive does not show when it was made. */
+  /**
+   * Sets every file's modification time to the release time, so that the archive does not depend on the build time.
+   */
   private void setTimes() throws IOException {
     try (Stream<Path> files = Files.walk(home)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -172,8 +185,7 @@ final class Distribution {
   }
 
   /**
-   * Puts the finished distribution where the launcher at the root looks for it. A build that fails
-   * leaves the one before in its place.
+   * Moves the finished distribution to where the launcher in the repository root expects it. A failed build leaves the previous distribution in place.
    */
   private Path publish() throws IOException {
     Path dist = target.resolve("dist");
@@ -184,7 +196,7 @@ final class Distribution {
     Files.deleteIfExists(current);
     replace(published);
     Files.createSymbolicLink(current, published.getFileName());
-    // What changes from the build's start on is newer than this file.
+    // Dates the marker at the build's start, so that any file changed since then is newer.
     Files.createFile(built);
     Files.setLastModifiedTime(built, buildStart);
     return published;
@@ -197,8 +209,7 @@ final class Distribution {
   }
 
   /**
-   * The JVM starts without a cache that does not fit and says nothing: here each must fit, with the
-   * flags of its commands.
+   * Checks that each cache is usable with the JVM flags of its commands. By default, the JVM silently ignores a cache that does not match.
    */
   private void checkCaches(Path published) throws IOException, InterruptedException {
     Path launcher = published.resolve("bin/etcd-probe");
@@ -215,8 +226,7 @@ final class Distribution {
   }
 
   /**
-   * Writes the name and the length of every file that a start needs, as the launcher reads them: a
-   * copy that is not complete must not be left to the JVM.
+   * Writes the name and size of every file needed at startup, so that the launcher can detect an incomplete copy before it starts the JVM.
    */
   private void listFiles() throws IOException {
     List<String> names = new ArrayList<>();
@@ -235,8 +245,7 @@ final class Distribution {
   }
 
   /**
-   * The JVM takes a cache for fitting if the jars have the same sizes and times, as two builds of
-   * one version may have. So an archive that is unpacked over another one empties its caches.
+   * Adds empty cache files, so that unpacking over an older installation overwrites its caches. The JVM accepts a cache if the jars have the same sizes and times, which can be true for two builds of one version.
    */
   private void emptyCaches() throws IOException {
     for (String cache : List.of("lib/disk.aot", "lib/cluster.aot")) {
@@ -258,7 +267,7 @@ final class Distribution {
         "--owner=0",
         "--group=0",
         "--numeric-owner",
-        // Links have times too, which Java cannot set.
+        // Also sets the times of symbolic links, which Java cannot do.
         "--mtime=@" + released.to(TimeUnit.SECONDS),
         "--mode=u=rwX,go=rX",
         name);

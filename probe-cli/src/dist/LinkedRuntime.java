@@ -6,10 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The Java runtime of a distribution, with only the modules that we use. */
+/**
+ * Builds the Java runtime of a distribution, with only the required modules.
+ */
 final class LinkedRuntime {
 
-  /** What the jars need (jdeps): management for the JVM's own pauses, logging for gRPC's. */
+  /**
+   * The modules that the jars need, according to jdeps. The management modules report JVM pauses, and gRPC needs logging.
+   */
   private static final String MODULES =
       "java.base,java.logging,java.management,"
           + "jdk.httpserver,jdk.management,jdk.net,jdk.unsupported";
@@ -19,8 +23,10 @@ final class LinkedRuntime {
   private final Program program;
 
   /**
-   * @param home the folder that the runtime is made in
-   * @param tools the JDK of this machine
+   * Creates a runtime builder.
+   *
+   * @param home the directory in which the runtime is created
+   * @param tools the JDK of this machine, which provides jlink
    */
   LinkedRuntime(Path home, Path tools, Program program) {
     this.home = home;
@@ -28,7 +34,9 @@ final class LinkedRuntime {
     this.program = program;
   }
 
-  /** Makes it from a JDK, which may be one for another processor if it has its jmods. */
+  /**
+   * Builds the runtime from a JDK. The JDK may be for another architecture if it includes jmods.
+   */
   void link(Path jdk) throws IOException, InterruptedException {
     List<String> link =
         new ArrayList<>(
@@ -39,7 +47,7 @@ final class LinkedRuntime {
                 "--strip-java-debug-attributes",
                 "--no-header-files",
                 "--no-man-pages",
-                // Debian's JDK has the names for a debugger in files of their own, 700 MB of them.
+                // Debian's JDK ships 700 MB of debug symbols in separate files.
                 "--exclude-files=glob:**.debuginfo",
                 "--vm=server"));
     if (!jdk.equals(tools)) {
@@ -51,7 +59,8 @@ final class LinkedRuntime {
       link.add("--module-path=" + modules);
     }
     program.run(home.getParent(), link);
-    // build/jdk makes a JDK fit an older glibc, but not the copies of its files in the modules.
+    // Copies the native files from the JDK, because build/jdk patches them for an older glibc but
+    // does not patch their copies in the modules.
     Path linked = home.resolve("lib");
     try (Stream<Path> files = Files.walk(linked)) {
       for (Path file : files.filter(LinkedRuntime::isNative).toList()) {

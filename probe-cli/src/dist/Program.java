@@ -3,26 +3,36 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs the programs of a build; what one prints is shown only when it fails. */
+/**
+ * Runs external programs for the build. A program's output is shown only if it fails.
+ */
 final class Program {
 
-  /** By these every JVM would take options that nobody here gives. */
+  /**
+   * Environment variables that would pass unwanted options to every JVM, so they are removed.
+   */
   private static final List<String> FOR_OTHER_JVMS =
       List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   private final Path log;
 
-  /** With the file for what the last one has printed. */
+  /**
+   * Creates a runner that saves the output of the latest program in the given file.
+   */
   Program(Path log) {
     this.log = log;
   }
 
-  /** Runs a command in a folder. Any status but 0 is an error. */
+  /**
+   * Runs a command in a directory, and throws if its exit status is not 0.
+   */
   void run(Path directory, String... command) throws IOException, InterruptedException {
     run(directory, List.of(command));
   }
 
-  /** Runs a command in a folder. Any status but 0 is an error. */
+  /**
+   * Runs a command in a directory, and throws if its exit status is not 0.
+   */
   void run(Path directory, List<String> command) throws IOException, InterruptedException {
     ProcessBuilder builder =
         new ProcessBuilder(command)

@@ -7,7 +7,9 @@ import java.util.Properties;
 /** Adds the bundled Java runtime to the CycloneDX document, in which Maven lists only libraries. */
 final class Sbom {
 
-  /** The CPE is the one under which the NVD lists the vulnerabilities of OpenJDK. */
+  /**
+   * The SBOM entry for the runtime. It uses the CPE name under which the NVD lists OpenJDK vulnerabilities.
+   */
   private static final String COMPONENT =
       """
 
@@ -28,11 +30,11 @@ final class Sbom {
   private Sbom() {}
 
   /**
-   * Returns the document with the runtime as a component and as a dependency of the program.
+   * Returns the document with the runtime added as a component and as a dependency of the program.
    *
    * @param libraries the document as cyclonedx-maven-plugin writes it
-   * @param jdk from which the runtime was made
-   * @param runtime the directory that jlink made
+   * @param jdk the JDK that the runtime was built from
+   * @param runtime the directory that jlink created
    */
   static String withRuntime(String libraries, Path jdk, Path runtime) throws IOException {
     String component =
@@ -42,7 +44,7 @@ final class Sbom {
             release(runtime, "MODULES"),
             release(runtime, "JAVA_VERSION"));
     String listed = insertAfter(libraries, "\n  \"components\" : [", component);
-    // The first entry of "dependencies" is the program's.
+    // The first entry of "dependencies" belongs to etcd-probe itself.
     return insertAfter(listed, "\"dependsOn\" : [", "\n        \"java-runtime\",");
   }
 

@@ -1,6 +1,5 @@
 /**
- * The command: its entry point, the list of its subcommands, and the class that trains the caches
- * in the build. Each subcommand has a package of its own; none has logic of its own.
+ * Contains the CLI entry point, the list of subcommands, and the class that trains the startup caches during the build. Each subcommand has its own package and delegates its logic to other modules.
  */
 @NullMarked
 package io.etcdprobe.cli;

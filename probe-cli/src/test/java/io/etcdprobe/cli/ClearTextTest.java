@@ -45,7 +45,7 @@ class ClearTextTest {
         "check --sidecar=ADDRESS",
         "top --endpoints=http://ADDRESS --user=me --password-file=FILE"
       })
-  void usesPlainHttpOnRequestOrWithoutCredentials(String command) throws Exception {
+  void usesPlainHttpWhenExplicitOrWithoutCredentials(String command) throws Exception {
     assertThat((char) firstByte(command)).as("GET, or PRI of HTTP/2").isIn('G', 'P');
   }
 
@@ -73,7 +73,7 @@ class ClearTextTest {
           first.complete(read);
         }
       } catch (IOException closed) {
-        // The client gave up, or the test is over.
+        // The client disconnected, or the test has finished.
       }
     }
   }

@@ -20,7 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the spellings that the command line accepts, and the hints for those that it does not. */
+/**
+ * Checks the option aliases that the command line accepts, and the hints that it prints for invalid input.
+ */
 class CommandLineTest {
 
   @TempDir Path directory;
@@ -129,7 +131,7 @@ class CommandLineTest {
   }
 
   @Test
-  void takesOptionsFromASidecarsConfigurationUnlessTheyAreGiven() throws IOException {
+  void readsOptionsFromSidecarConfigUnlessOverriddenByFlags() throws IOException {
     Path file =
         Files.writeString(
             directory.resolve("probe.yaml"), "endpoints: a:1\ncacert: /of/file\nprobe-dir: /x\n");

@@ -22,8 +22,9 @@ class EtcdctlOptionsIT {
 
   @Concurrent
   @Test
-  void acceptsAnUntrustedCertificateOnlyOnRequest() throws Exception {
-    // Without --cacert, the local member's own certificate would be found and trusted.
+  void acceptsUntrustedCertificateOnlyWithSkipTlsVerify() throws Exception {
+    // Passes an unrelated CA, because without --cacert the probe would discover and trust the local
+    // member's own certificate.
     Require.programs("openssl");
     Path otherCa = directory.resolve("other.crt");
     String request =

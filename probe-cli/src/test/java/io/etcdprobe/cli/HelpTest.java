@@ -29,7 +29,9 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Checks the help and the option names of every command. */
 class HelpTest {
 
-  /** For each shared concept, the only name and value label that a command may use. */
+  /**
+   * The value label that every command must use for each shared option.
+   */
   private static final Map<String, String> LABELS =
       Map.of(
           "--duration", "TIME",
@@ -47,7 +49,9 @@ class HelpTest {
   private static final Map<String, String> STATUS_WORDS =
       Map.of("0", "OK", "1", "WARNING", "2", "CRITICAL", "3", "UNKNOWN", "75", "temporary");
 
-  /** Returns all commands except ioping, which has the original's options and help. */
+  /**
+   * Returns all commands except ioping, which copies the options and help of the original ioping tool.
+   */
   static Stream<String> commands() {
     return SPECS.keySet().stream().sorted().filter(name -> !name.endsWith("ioping"));
   }
@@ -95,7 +99,7 @@ class HelpTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void examplesParse(String name) throws UsageException {
+  void helpExamplesAreValidCommandLines(String name) throws UsageException {
     List<String> calls =
         Pattern.compile("etcd-probe [^&|>)#\\n]+")
             .matcher(String.join("\n", Help.examples(spec(name))))
@@ -152,13 +156,13 @@ class HelpTest {
     "disk --size 1 -h, etcd-probe disk",
     "preflight run --help, etcd-probe preflight run"
   })
-  void printsTheHelpOnRequest(String words, String name) {
+  void printsBriefHelpForHelpFlagOrCommand(String words, String name) {
     assertThat(ProbeProcess.inside(words.split(" ", -1)))
         .isEqualTo(new Result(0, Help.brief(spec(name)), ""));
   }
 
   @Test
-  void printsTheHelpWithoutACommand() {
+  void printsHelpWhenNoCommandIsGiven() {
     Result result = ProbeProcess.inside();
 
     assertThat(result.status()).isEqualTo(3);

@@ -75,7 +75,9 @@ class LayersTest {
     PREFLIGHT("core.preflight", "watch.preflight", "export.text.preflight", "cli.preflight"),
     CANSTOP("core.canstop", "export.text.canstop", "cli.canstop"),
     ATTRIBUTION("core.attribution", "fsync.host.usage", "export.text.top", "cli.top"),
-    /** Not a feature. Every feature may use these packages. */
+    /**
+     * Shared packages that every feature may use. This is not a feature itself.
+     */
     SHARED(
         "core.common",
         "core.finding",
@@ -199,7 +201,7 @@ class LayersTest {
                     "org.apache.commons.numbers..",
                     "org.apache.commons.statistics..",
                     "org.jspecify..")
-                // Jackson's serializers declare it.
+                // IOException is allowed because Jackson's serializers declare it.
                 .and(not(equivalentTo(IOException.class))))
         .check(CLASSES);
     noClasses()
@@ -296,7 +298,7 @@ class LayersTest {
   }
 
   @Test
-  void commonCodeUsesNoOtherPartOfTheCore() {
+  void commonPackageUsesNoOtherCorePackage() {
     noClasses()
         .that()
         .resideInAPackage("io.etcdprobe.core.common..")
@@ -320,7 +322,7 @@ class LayersTest {
   }
 
   @Test
-  void theWatchEngineFlowsFromReadingsToFindings() {
+  void watchEngineStagesDoNotDependOnLaterStages() {
     List<String> stages =
         Stream.of("window", "fact", "rule", "judge")
             .map(stage -> ROOT + "core.watch." + stage + "..")
@@ -343,7 +345,8 @@ class LayersTest {
         .containsExactlyInAnyOrderElementsOf(
             Rules.ALL.stream().map(rule -> rule.getClass().getName()).toList());
     for (JavaClass rule : rules) {
-      // The compiler inlines constants, so their use would not show below.
+      // Requires private fields, because the compiler inlines constants and the dependency check
+      // below would miss their use.
       assertThat(rule.getFields())
           .as(rule.getSimpleName())
           .allMatch(field -> field.getModifiers().contains(JavaModifier.PRIVATE));

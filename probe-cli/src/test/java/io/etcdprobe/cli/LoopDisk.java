@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A block device of our own: a file behind a loop device. */
+/**
+ * A temporary block device for tests, backed by a file through a loop device.
+ */
 public final class LoopDisk implements AutoCloseable {
 
   private final Path image;
@@ -20,7 +22,9 @@ public final class LoopDisk implements AutoCloseable {
     this.device = device;
   }
 
-  /** Returns null if the machine does not allow one. */
+  /**
+   * Creates a loop device, or returns null if this machine does not allow it.
+   */
   public static @Nullable LoopDisk create(Path scratch, long bytes)
       throws IOException, InterruptedException {
     Require.root();

@@ -16,7 +16,9 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 
-/** Runs the command as a process of its own, as a user's shell does. */
+/**
+ * Runs etcd-probe as a separate process, as a user's shell does.
+ */
 public final class ProbeProcess {
 
   private static final RoutedStream OUT = new RoutedStream(System.out);
@@ -26,18 +28,19 @@ public final class ProbeProcess {
   static {
     System.setOut(new PrintStream(OUT, true, StandardCharsets.UTF_8));
     System.setErr(new PrintStream(ERR, true, StandardCharsets.UTF_8));
-    // A test that fails does not end its sidecar.
+    // Kills child processes at exit, because a failed test does not stop its sidecar.
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(() ->
                 ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
   }
 
-  /** The result of the process. */
+  /**
+   * The exit status, standard output and standard error of a command.
+   */
   public record Result(int status, String out, String err) {
     /**
-     * Standard output with each run of white space replaced by one blank, because line ends depend
-     * on the width of the page.
+     * Returns standard output with each run of whitespace replaced by one space, because line breaks depend on the terminal width.
      */
     public String text() {
       return out.replaceAll("\\s+", " ");
@@ -58,16 +61,16 @@ public final class ProbeProcess {
     this.err = err;
   }
 
-  /** Runs the command to its end. */
+  /**
+   * Runs the command and waits until it exits.
+   */
   public static Result run(Path scratch, String... arguments)
       throws IOException, InterruptedException {
     return start(scratch, List.of(), arguments).await();
   }
 
   /**
-   * Runs the command within the test's own process, which saves the start of a JVM. This is for
-   * commands that end by themselves and need neither a signal nor an environment. Several threads
-   * may call it at once.
+   * Runs the command in the test's own process, which avoids starting a JVM. Use it for commands that exit on their own and need no signals or environment variables. This method is thread-safe.
    */
   public static Result inside(String... arguments) {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -86,8 +89,7 @@ public final class ProbeProcess {
   }
 
   /**
-   * Runs a check of a healthy cluster with {@link #inside} until it exits with 0, and returns that
-   * result. Real members on a busy machine have real delays, which the check rightly reports.
+   * Repeats a check of a healthy cluster with {@link #inside} until it exits with 0, and returns that result. Retries are needed because real members on a busy machine have delays that the check correctly reports.
    */
   public static Result onceHealthy(String... arguments) {
     return Waits.await("the cluster is reported OK")
@@ -95,10 +97,10 @@ public final class ProbeProcess {
   }
 
   /**
-   * Starts the command.
+   * Starts the command in a new process.
    *
-   * @param scratch directory for its output; must not be the one that is measured
-   * @param prefix command that starts it (strace, setpriv), empty for none
+   * @param scratch the directory for its output, which must not be the measured directory
+   * @param prefix a wrapper command such as strace or setpriv, or empty for none
    */
   public static ProbeProcess start(Path scratch, List<String> prefix, String... arguments)
       throws IOException {
@@ -129,7 +131,9 @@ public final class ProbeProcess {
     return new Result(process.exitValue(), Files.readString(out), Files.readString(err));
   }
 
-  /** Waits until a condition is true, for at most a minute and while the process runs. */
+  /**
+   * Waits until a condition is true. Fails after one minute, or if the process exits first.
+   */
   public void until(String what, Callable<Boolean> condition) {
     try {
       Waits.await(what).failFast(() -> !process.isAlive() && !condition.call()).until(condition);
@@ -140,7 +144,9 @@ public final class ProbeProcess {
     }
   }
 
-  /** Sends SIGINT again and again until the process exits, as an impatient user does. */
+  /**
+   * Sends SIGINT repeatedly until the process exits, as an impatient user does.
+   */
   public void interruptUntilExit() {
     Waits.await("it exits")
         .atMost(Duration.ofSeconds(30))
@@ -150,13 +156,17 @@ public final class ProbeProcess {
         });
   }
 
-  /** Sends a signal to the command itself, even under a tracer. */
+  /**
+   * Sends a signal to the Java process, even if it runs under a wrapper such as strace.
+   */
   public void signal(String name) throws IOException, InterruptedException {
     ProcessHandle java = process.descendants().findFirst().orElse(process.toHandle());
     new ProcessBuilder("kill", "-" + name, Long.toString(java.pid())).start().waitFor();
   }
 
-  /** The standard output so far. */
+  /**
+   * Returns the standard output written so far.
+   */
   public String printed() {
     try {
       return Files.readString(out);
@@ -165,7 +175,9 @@ public final class ProbeProcess {
     }
   }
 
-  /** The standard error so far. */
+  /**
+   * Returns the standard error written so far.
+   */
   public String said() {
     try {
       return Files.readString(err);
@@ -178,7 +190,9 @@ public final class ProbeProcess {
     return process.isAlive();
   }
 
-  /** Writes to the target that the current thread, or the thread that started it, has set. */
+  /**
+   * An output stream that writes to a per-thread target. Child threads inherit the target.
+   */
   private static final class RoutedStream extends OutputStream {
 
     private final ThreadLocal<OutputStream> target;

@@ -18,10 +18,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * An archive of the classes that the commands load (class data sharing), for the processes that
- * tests start: with it a start takes about half the processor time. The first test process of a
- * build makes it, and others wait for it. The JVM archives the classes of jars alone, so those of
- * the build's folders are packed.
+ * Builds a class data sharing (CDS) archive for the processes that tests start, which roughly halves their startup CPU time. The first test process of a build creates the archive while the others wait. The JVM archives only classes from jars, so the build's class directories are first copied into a jar.
  */
 final class StartArchive {
 
@@ -42,7 +39,9 @@ final class StartArchive {
 
   private StartArchive() {}
 
-  /** Java with its options for a command, and the class path. */
+  /**
+   * Returns the java command with its JVM options and class path.
+   */
   static List<String> java() {
     return OPTIONS;
   }
@@ -78,7 +77,8 @@ final class StartArchive {
     } catch (InterruptedException interrupted) {
       throw new IllegalStateException(interrupted);
     }
-    // A JVM that cannot use it goes without, and is not to say so among the command's output.
+    // A JVM that cannot use the archive runs without it. Logging is disabled so that its warning
+    // does not appear in the command's output.
     return Files.exists(ARCHIVE)
         ? command("-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:disable", "-cp", classPath)
         : command("-cp", classPath);
@@ -92,7 +92,9 @@ final class StartArchive {
     return command;
   }
 
-  /** Differs when a class or a jar has changed. */
+  /**
+   * Returns a fingerprint that changes whenever a class or a jar changes.
+   */
   private static String state(List<Path> folders, List<Path> jars) throws IOException {
     StringBuilder state = new StringBuilder();
     for (Path folder : folders) {
@@ -135,7 +137,9 @@ final class StartArchive {
     }
   }
 
-  /** Of two files with the same name the first counts, as on a class path. */
+  /**
+   * Copies the directories into one jar. If two files have the same name, the first one wins, as on a class path.
+   */
   private static void pack(List<Path> folders, Path jar) throws IOException {
     Set<String> names = new HashSet<>();
     try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
@@ -152,7 +156,9 @@ final class StartArchive {
     }
   }
 
-  /** The process that loads what most commands load. */
+  /**
+   * A main class that runs typical commands, so that their classes are added to the archive.
+   */
   static final class Commands {
 
     private Commands() {}

@@ -14,14 +14,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Runs etcd-probe in a real terminal of 80 by 24 characters. After it exits, the terminal shows
- * "restored" if its settings are as before, and then "exit status N".
+ * Runs etcd-probe in a real 80x24 terminal. After etcd-probe exits, the terminal shows "restored" if its settings are unchanged, followed by "exit status N".
  */
 public final class Tmux implements AutoCloseable {
 
   private final Path socket;
 
-  /** Starts a tmux server of its own, and the command in it. */
+  /**
+   * Starts a dedicated tmux server and runs the command in it.
+   */
   public Tmux(Path scratch, String... arguments) throws IOException {
     Require.programs("tmux");
     socket = scratch.resolve("tmux");
@@ -57,7 +58,9 @@ public final class Tmux implements AutoCloseable {
     return await(what).until(() -> run("capture-pane", "-p"), condition);
   }
 
-  /** Presses keys, named as for tmux's send-keys. */
+  /**
+   * Presses a key, given by its name in tmux's send-keys command.
+   */
   public void press(String key) throws IOException {
     run("send-keys", key);
   }

@@ -100,7 +100,9 @@ public class UsageTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  /** Monitoring systems read standard output alone, or both streams as one. */
+  /**
+   * Monitoring systems read either only standard output, or both streams merged.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -122,7 +124,7 @@ public class UsageTest {
         "3|check --sidecar=127.0.0.1:1 --cacert=/no/ca --format=nagios|UNKNOWN: the CA file"
             + " /no/ca does not exist"
       })
-  void shouldTellAMonitoringSystemInItsOwnFormWhatIsWrong(
+  void reportsUsageErrorsInTheMonitoringFormat(
       int status, String command, String reason) {
     Said said = run(command.split(" ", -1));
 
@@ -133,7 +135,7 @@ public class UsageTest {
   }
 
   @Test
-  void shouldRefuseASecondDirectory() {
+  void rejectsSecondDirectory() {
     Said said = run("disk", directory.toString(), directory.toString());
 
     assertThat(said.status).isEqualTo(3);
@@ -141,7 +143,7 @@ public class UsageTest {
   }
 
   @Test
-  void shouldTakeAtSignsAsPartOfANameAndNotReadFiles() throws Exception {
+  void doesNotExpandAtFileArguments() throws Exception {
     Path secret = Files.writeString(directory.resolve("secret"), "hunter2");
 
     Said said = run("disk", "@" + secret);
@@ -169,7 +171,7 @@ public class UsageTest {
         "explain --prometheus http://me:hunter2/x@host",
         "disk --like http://me:hunter2@host /tmp"
       })
-  void hidesThePasswordOfARefusedUrl(String command) {
+  void hidesPasswordOfRejectedUrl(String command) {
     Said said = run(command.split(" "));
 
     assertThat(said.status).isEqualTo(3);
@@ -177,7 +179,7 @@ public class UsageTest {
   }
 
   @Test
-  void shouldNotPassControlCharactersOnToTheTerminal() {
+  void removesControlCharactersFromErrorMessages() {
     Said said = run("disk", directory + "/a\u001b[2Jb\nc\u0007");
 
     assertThat(said.status).isEqualTo(3);
@@ -186,12 +188,12 @@ public class UsageTest {
   }
 
   @Test
-  void shouldAskForADirectoryWhenItsNameIsEmpty() {
+  void rejectsEmptyDirectoryName() {
     assertThat(run("disk", "").err).contains("DIR is empty. Pass a directory");
   }
 
   @Test
-  void shouldNotOverwriteAFileOfTheUsers() throws Exception {
+  void doesNotOverwriteExistingOutputFile() throws Exception {
     Path mine = Files.writeString(directory.resolve("mine.json"), "precious");
     Path target = Files.createDirectory(directory.resolve("target"));
 
@@ -207,7 +209,7 @@ public class UsageTest {
   }
 
   @Test
-  void shouldLeaveNoOutputFileWhenNothingWasMeasured() {
+  void leavesNoOutputFileWhenNothingWasMeasured() {
     List<String> arguments = new ArrayList<>(List.of("disk"));
     fileOptions()
         .forEach(option -> arguments.add(option + "=" + directory.resolve("new" + option)));
@@ -219,7 +221,9 @@ public class UsageTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  /** The options of {@code disk} that name a new file. */
+  /**
+   * Returns the options of {@code disk} that name an output file.
+   */
   public static List<String> fileOptions() {
     return new CommandLine(new DiskCommand())
         .getCommandSpec().options().stream()

@@ -17,7 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the string literals and templates of the shipped modules use the usual terms. */
 class WordingTest {
-  /** Patterns to avoid, each with what to write instead. */
+  /**
+   * Maps each pattern to avoid to its preferred wording.
+   */
   private static final Map<Pattern, String> AVOIDED =
       Map.of(
           word("processors?"), "CPU",
@@ -30,7 +32,9 @@ class WordingTest {
           Pattern.compile("(\\d|%[\\d.,]*[dfs]|\\}|^\") (ms\\b|%%|%(?![\\w.,(<-]))"),
               "no space before the unit");
 
-  /** Matches comments and character literals too, so that quotes in them start no string. */
+  /**
+   * Matches string literals. It also matches comments and character literals, so that a quote inside them is not read as the start of a string.
+   */
   private static final Pattern TOKEN =
       Pattern.compile(
           "//[^\\n]*+|/\\*.*?\\*/|'(?:\\\\.|[^'\\\\])++'|\"\"\".*?\"\"\""
@@ -41,7 +45,7 @@ class WordingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"probe-core", "fsync-bench", "etcd-watch", "exporters", "probe-cli"})
-  void usesTheUsualTerms(String module) throws IOException {
+  void userVisibleTextAvoidsBannedTerms(String module) throws IOException {
     List<Path> files;
     try (Stream<Path> all = Files.walk(Path.of("..", module, "src", "main"))) {
       files = all.filter(file -> file.toString().matches(".*\\.(java|jte)")).toList();

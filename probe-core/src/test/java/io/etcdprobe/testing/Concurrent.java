@@ -10,8 +10,7 @@ import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Marks a method of an integration test that may run beside the other methods of its class, four at
- * a time. It must have its own cluster and directories, and tolerate delays. Classes never overlap.
+ * Marks an integration test method that may run in parallel with other methods of its class, four at a time. It must have its own cluster and directories, and tolerate delays. Test classes never run in parallel.
  *
  * <p>A method of the same class that measures time needs {@code @ResourceLock(Concurrent.MACHINE)}.
  */
@@ -21,6 +20,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Target(ElementType.METHOD)
 public @interface Concurrent {
 
-  /** The lock that keeps all concurrent methods out. */
+  /**
+   * The resource lock that a test takes to exclude all concurrent methods.
+   */
   String MACHINE = "machine";
 }

@@ -15,15 +15,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The builds of etcd on which tests run: the one on the path, and those in the folders that {@value
- * #FOLDERS} names, separated by colons. A missing build is listed too, so that its tests are
- * skipped with a reason, or fail in CI.
+ * An etcd build that tests run against. The builds are the one on the PATH and those in the colon-separated directories in {@value #FOLDERS}. A missing build is listed too, so that its tests are skipped with a reason, or fail in CI.
  */
 public final class EtcdBuild {
 
   private static final String FOLDERS = "ETCD_PROBE_ETCD_DIRS";
 
-  /** What the programs print about themselves; it does not change while tests run. */
+  /**
+   * The cached version of each binary, which does not change while tests run.
+   */
   private static final Map<Path, String> VERSIONS = new ConcurrentHashMap<>();
 
   private final String name;
@@ -34,7 +34,9 @@ public final class EtcdBuild {
     this.program = program;
   }
 
-  /** All builds, the one on the path first. */
+  /**
+   * Returns all builds, starting with the one on the PATH.
+   */
   public static List<EtcdBuild> all() {
     List<EtcdBuild> builds = new ArrayList<>();
     builds.add(onPath());
@@ -51,14 +53,18 @@ public final class EtcdBuild {
     return List.copyOf(builds);
   }
 
-  /** The build on the path. */
+  /**
+   * Returns the build on the PATH.
+   */
   public static EtcdBuild onPath() {
     return in(Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
             .map(folder -> Path.of(folder, "etcd")))
         .orElseGet(() -> new EtcdBuild("etcd (none on the path)", null));
   }
 
-  /** The build with this program: a path, or the name of one on the path. */
+  /**
+   * Returns the build at the given file path, or the one on the PATH if the argument has no slash.
+   */
   public static EtcdBuild of(String program) {
     return program.contains("/")
         ? in(Stream.of(Path.of(program)))
@@ -87,14 +93,15 @@ public final class EtcdBuild {
     }
   }
 
-  /** Whether the program exists. */
+  /**
+   * Returns whether the etcd binary exists.
+   */
   public boolean exists() {
     return program != null;
   }
 
   /**
-   * Requires the build, see {@link Require}. The benchmarks run without JUnit, so this loads it
-   * only if the build is missing.
+   * Requires that the build exists (see {@link Require}). That class is loaded only if the build is missing, because the benchmarks run without JUnit.
    */
   public void require() {
     if (program == null) {
@@ -102,7 +109,9 @@ public final class EtcdBuild {
     }
   }
 
-  /** The path of the program. */
+  /**
+   * Returns the path of the etcd binary.
+   */
   public Path etcd() {
     if (program == null) {
       throw new IllegalStateException(name);
@@ -110,12 +119,16 @@ public final class EtcdBuild {
     return program;
   }
 
-  /** The etcdctl of the same build. */
+  /**
+   * Returns the path of the same build's etcdctl.
+   */
   public Path ctl() {
     return etcd().resolveSibling("etcdctl");
   }
 
-  /** The version, or why there is no build; it is part of the tests' names. */
+  /**
+   * Returns the version, or why the build is missing. The text appears in test names.
+   */
   @Override
   public String toString() {
     return name;

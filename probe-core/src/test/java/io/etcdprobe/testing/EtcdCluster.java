@@ -9,14 +9,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The members m1, m2, ... of a real cluster on loopback. */
+/**
+ * A real etcd cluster on the loopback interface, with members m1, m2 and so on.
+ */
 public final class EtcdCluster implements AutoCloseable {
 
   private static final Map<String, EtcdCluster> SHARED = new HashMap<>();
 
   private final List<EtcdMember> members;
 
-  /** Starts members of the build on the path. */
+  /**
+   * Starts a cluster with the etcd build on the PATH.
+   */
   public EtcdCluster(Path directory, int size, String... flags)
       throws IOException, InterruptedException {
     this(EtcdBuild.onPath(), directory, size, flags);
@@ -46,8 +50,7 @@ public final class EtcdCluster implements AutoCloseable {
   }
 
   /**
-   * The cluster of three that all tests of this process share if they only look at one. Its data
-   * are in memory. It ends with the process.
+   * Returns the three-member cluster that all read-only tests of this process share. Its data is in memory, and it stops when the process exits.
    *
    * @param build the build to run; the test is skipped if it is missing
    */
@@ -78,7 +81,9 @@ public final class EtcdCluster implements AutoCloseable {
     }
   }
 
-  /** The client URLs, as {@code --endpoints} takes them. */
+  /**
+   * Returns the client URLs in the format of {@code --endpoints}.
+   */
   public String endpoints() {
     return members.stream().map(EtcdMember::url).collect(joining(","));
   }
@@ -88,9 +93,9 @@ public final class EtcdCluster implements AutoCloseable {
   }
 
   /**
-   * A member.
+   * Returns a member.
    *
-   * @param index from 0, which is m1
+   * @param index 0 for m1, 1 for m2 and so on
    */
   public EtcdMember member(int index) {
     return members.get(index);
@@ -112,7 +117,9 @@ public final class EtcdCluster implements AutoCloseable {
     throw new IOException("no member leads");
   }
 
-  /** Restores each member from a snapshot, one for each member, and waits until they serve. */
+  /**
+   * Restores each member from its own snapshot, and waits until all members serve.
+   */
   public void restore(Path... snapshots) throws IOException, InterruptedException {
     members.forEach(EtcdMember::close);
     for (int i = 0; i < members.size(); i++) {
@@ -132,7 +139,9 @@ public final class EtcdCluster implements AutoCloseable {
     }
   }
 
-  /** Kills all members and removes their data. Their logs stay. */
+  /**
+   * Kills all members and deletes their data, but keeps their logs.
+   */
   @Override
   public void close() {
     members.forEach(EtcdMember::close);

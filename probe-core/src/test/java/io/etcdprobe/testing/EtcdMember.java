@@ -18,10 +18,9 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * A real etcd member on free ports of loopback. It is a process, which is ended by its process id.
+ * A real etcd member on free loopback ports. It runs as a process, which is killed by its process ID.
  *
- * <p>The process exists from the beginning, and becomes etcd when {@link #begin} says so. So a
- * benchmark can record its very first call.
+ * <p>The process is created immediately, but runs etcd only when {@link #begin} is called. So a benchmark can trace etcd from its very first call.
  */
 public final class EtcdMember implements AutoCloseable {
 
@@ -46,11 +45,10 @@ public final class EtcdMember implements AutoCloseable {
   }
 
   /**
-   * Prepares the members m1, m2, ... of a new cluster. Each keeps its data in the directory, in a
-   * folder with its name, and its log beside it.
+   * Prepares the members m1, m2 and so on of a new cluster. Each member gets a data directory with its name inside the given directory, and a log file next to it.
    *
-   * @param scheme of the client URLs, http or https
-   * @param flags for all members; {@code {port}} stands for the member's client port
+   * @param scheme the scheme of the client URLs, http or https
+   * @param flags the flags for all members; {@code {port}} stands for the member's client port
    */
   static List<EtcdMember> prepare(
       EtcdBuild build, Path directory, String scheme, int size, String... flags)
@@ -81,11 +79,11 @@ public final class EtcdMember implements AutoCloseable {
   }
 
   /**
-   * The command line of a member. A flag that is added to it overrides the same flag in it.
+   * Returns the command line of a member. A flag that is appended overrides an earlier flag with the same name.
    *
    * @param client the URL for clients
    * @param peer the URL for the other members
-   * @param cluster all members, as {@code --initial-cluster} takes them
+   * @param cluster all members, in the format of {@code --initial-cluster}
    */
   public static List<String> command(
       EtcdBuild build, String name, Path data, String client, String peer, String cluster) {
@@ -102,9 +100,9 @@ public final class EtcdMember implements AutoCloseable {
   }
 
   /**
-   * Adds a member to the cluster of this one and starts it. It does not wait until that serves.
+   * Adds a new member to this member's cluster and starts it, without waiting until it serves.
    *
-   * @param prefix the command that starts it, such as strace; empty for none
+   * @param prefix a wrapper command such as strace; empty for none
    */
   public EtcdMember add(String other, boolean learner, List<String> prefix)
       throws IOException, InterruptedException {
@@ -122,24 +120,32 @@ public final class EtcdMember implements AutoCloseable {
     return added;
   }
 
-  /** Prepares a cluster of one that logs errors only; see {@link #start}. */
+  /**
+   * Prepares a single-member cluster that logs only errors. See {@link #start}.
+   */
   public static EtcdMember prepare(EtcdBuild build, Path directory) throws IOException {
     return prepare(build, directory, "http", 1, "--log-level=error").getFirst();
   }
 
-  /** Starts a cluster of one that elects itself quickly, and does not wait until it serves. */
+  /**
+   * Starts a single-member cluster with a short election timeout, without waiting until it serves.
+   */
   public static EtcdMember launch(EtcdBuild build, Path directory, String... flags)
       throws IOException {
     return launch(build, directory, "http", 1, flags).getFirst();
   }
 
-  /** The same for clients that speak TLS. */
+  /**
+   * Starts a single-member cluster with an https client URL, without waiting until it serves.
+   */
   public static EtcdMember launchTls(EtcdBuild build, Path directory, String... flags)
       throws IOException {
     return launch(build, directory, "https", 1, flags).getFirst();
   }
 
-  /** Starts two members, which need each other, and does not wait until they serve. */
+  /**
+   * Starts a two-member cluster, whose quorum needs both members, without waiting until they serve.
+   */
   public static List<EtcdMember> launchPair(EtcdBuild build, Path directory) throws IOException {
     return launch(build, directory, "http", 2);
   }
@@ -168,13 +174,17 @@ public final class EtcdMember implements AutoCloseable {
         .start();
   }
 
-  /** Lets the process begin, and does not wait until it serves. */
+  /**
+   * Starts etcd without waiting until it serves.
+   */
   public void begin() throws IOException {
     process.getOutputStream().write('\n');
     process.getOutputStream().close();
   }
 
-  /** Lets the process begin, and waits until it says that it is healthy. */
+  /**
+   * Starts etcd and waits until it reports that it is healthy.
+   */
   public void start() throws IOException, InterruptedException {
     begin();
     awaitHealthy();
@@ -188,7 +198,9 @@ public final class EtcdMember implements AutoCloseable {
     }
   }
 
-  /** Waits until a member says at this URL that it is healthy. */
+  /**
+   * Waits until the member at this URL reports that it is healthy.
+   */
   public static void awaitHealthy(String url) throws IOException, InterruptedException {
     try {
       await("it is healthy").until(() -> healthy(url));
@@ -223,7 +235,9 @@ public final class EtcdMember implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Where it serves clients. */
+  /**
+   * Returns the client URL.
+   */
   public URI endpoint() {
     return endpoint;
   }
@@ -232,7 +246,9 @@ public final class EtcdMember implements AutoCloseable {
     return endpoint.toString();
   }
 
-  /** Returns the value of one of its flags, such as {@code --initial-cluster}. */
+  /**
+   * Returns the value of one of the member's flags, such as {@code --initial-cluster}.
+   */
   public String flag(String name) {
     return command.reversed().stream()
         .filter(flag -> flag.startsWith(name + "="))
@@ -241,7 +257,9 @@ public final class EtcdMember implements AutoCloseable {
         .substring(name.length() + 1);
   }
 
-  /** Returns its member ID, lower-case hexadecimal. */
+  /**
+   * Returns the member ID in lower-case hexadecimal.
+   */
   public String id() throws IOException, InterruptedException {
     return ctl("endpoint", "status").split(", ", -1)[1];
   }
@@ -250,21 +268,25 @@ public final class EtcdMember implements AutoCloseable {
     return directory.resolve(name + ".log");
   }
 
-  /** Its data directory. */
+  /**
+   * Returns the member's data directory.
+   */
   public Path data() {
     return directory.resolve(name);
   }
 
-  /** Kills the member as a crash would. */
+  /**
+   * Kills the member to simulate a crash.
+   */
   public void kill() {
     process.destroyForcibly();
     process.onExit().join();
   }
 
   /**
-   * Starts the member again after its end, and does not wait until it serves.
+   * Restarts the member after it has exited, without waiting until it serves.
    *
-   * @param options other values of options that it had before
+   * @param options flags that replace earlier flags with the same name
    */
   public void restart(String... options) throws IOException {
     for (String option : options) {
@@ -283,10 +305,12 @@ public final class EtcdMember implements AutoCloseable {
     restart();
   }
 
-  /** Halts the member: it keeps its sockets and does nothing. */
+  /**
+   * Pauses the member with SIGSTOP. Its sockets stay open.
+   */
   public void halt() throws IOException, InterruptedException {
     signal("STOP");
-    // Its threads stop one after the other, and the last one may still answer.
+    // The threads stop one by one, and the last one may still respond.
     await("all threads have stopped").until(this::halted);
   }
 
@@ -301,7 +325,9 @@ public final class EtcdMember implements AutoCloseable {
     }
   }
 
-  /** Lets a halted member go on. */
+  /**
+   * Resumes a paused member.
+   */
   public void resume() throws IOException, InterruptedException {
     signal("CONT");
   }
@@ -310,7 +336,9 @@ public final class EtcdMember implements AutoCloseable {
     Programs.run(new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())));
   }
 
-  /** Runs etcdctl against it and returns what that prints. */
+  /**
+   * Runs etcdctl against this member and returns its output.
+   */
   public String ctl(String... arguments) throws IOException, InterruptedException {
     List<String> ctl = new ArrayList<>(List.of(build.ctl().toString(), "--endpoints=" + endpoint));
     ctl.addAll(List.of(arguments));
@@ -319,7 +347,9 @@ public final class EtcdMember implements AutoCloseable {
     return Programs.run(builder);
   }
 
-  /** Puts one key, over the gateway for HTTP. */
+  /**
+   * Puts one key through the HTTP gateway.
+   */
   public void put(String key, byte[] value) throws IOException {
     Base64.Encoder encoder = Base64.getEncoder();
     String body =
@@ -330,7 +360,9 @@ public final class EtcdMember implements AutoCloseable {
     post("/v3/kv/put", body);
   }
 
-  /** Raises the alarm NOSPACE or CORRUPT for the cluster as a whole. */
+  /**
+   * Raises the NOSPACE or CORRUPT alarm for the whole cluster.
+   */
   public void raiseAlarm(String type) throws IOException {
     post("/v3/maintenance/alarm", "{\"action\":\"ACTIVATE\",\"alarm\":\"" + type + "\"}");
   }
@@ -344,7 +376,9 @@ public final class EtcdMember implements AutoCloseable {
     }
   }
 
-  /** Kills the process and removes its data. Its log stays. */
+  /**
+   * Kills the process and deletes its data, but keeps its log.
+   */
   @Override
   public void close() {
     kill();

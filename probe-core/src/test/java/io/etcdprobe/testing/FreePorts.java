@@ -15,9 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Ports for servers that are started later, perhaps more than once. They lie below those that the
- * kernel gives to connections; otherwise a connection could take a port while its server is down.
- * For the same reason no port is given to two processes, or twice to one.
+ * Allocates ports for servers that start later, perhaps more than once. The ports are below the kernel's ephemeral range, because otherwise an outgoing connection could take a port while its server is down. For the same reason, no port is given to two processes, or twice to the same process.
  */
 public final class FreePorts {
 
@@ -25,7 +23,9 @@ public final class FreePorts {
   private static final int LEAST = 10_000;
   private static final int ATTEMPTS = 1000;
 
-  /** An empty file. A process locks the byte at the number of each of its ports, until it ends. */
+  /**
+   * An empty lock file. To reserve a port, a process locks the byte at that offset until it exits.
+   */
   private static final FileChannel RESERVED = reserved();
 
   private FreePorts() {}
@@ -43,10 +43,13 @@ public final class FreePorts {
     }
   }
 
-  /** A port that nobody listens on now. */
+  /**
+   * Returns a port that is currently free.
+   */
   public static int one() {
     try {
-      // Files.readString would read one character of it, see findings/sysctl-in-java.sh.
+      // Files.readString would read only one character of this file (see
+      // findings/sysctl-in-java.sh).
       String range = Files.readAllLines(EPHEMERAL).getFirst();
       int end = Integer.parseInt(range.strip().split("\\s+", -1)[0]);
       if (end <= LEAST) {
@@ -59,7 +62,7 @@ public final class FreePorts {
             return bindable(port);
           }
         } catch (IOException | OverlappingFileLockException taken) {
-          // Try the next one.
+          // The port is in use, so try another one.
         }
       }
       throw new IOException("no free port from " + LEAST + " to " + end);
@@ -68,7 +71,9 @@ public final class FreePorts {
     }
   }
 
-  /** Different ports that nobody listens on now. */
+  /**
+   * Returns distinct ports that are currently free.
+   */
   public static List<Integer> some(int count) {
     Set<Integer> ports = new LinkedHashSet<>();
     while (ports.size() < count) {

@@ -7,14 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Files of the repository that are made from the code. If the code has changed, the test fails once
- * and writes the file anew: look at the difference, and commit it.
+ * Checks repository files that are generated from the code. If the code has changed, the test rewrites the file and fails once. Review the diff and commit it.
  */
 public final class Generated {
 
   private Generated() {}
 
-  /** Asserts that a file has this text. */
+  /**
+   * Asserts that a file has this text, and rewrites the file if it does not.
+   */
   public static void assertFile(Path file, String text) throws IOException {
     boolean same = Files.exists(file) && Files.readString(file).equals(text);
     if (!same) {
@@ -24,10 +25,10 @@ public final class Generated {
   }
 
   /**
-   * Asserts that a document has this text between a comment and {@code <!-- end -->}.
+   * Asserts that a document has this text between a marker comment and {@code <!-- end -->}.
    *
-   * @param comment what the text is, and which test makes it
-   * @param text ends with a line feed
+   * @param comment the marker, which describes the text and names the test that generates it
+   * @param text the expected text, ending with a line feed
    */
   public static void assertPart(Path document, String comment, String text) throws IOException {
     String before = Files.readString(document);

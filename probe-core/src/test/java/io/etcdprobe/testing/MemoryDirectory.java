@@ -8,8 +8,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
- * A test's directory in memory, for members whose disk is not what the test is about: there an
- * fdatasync is quick however busy the machine's disk is. Where there is none it is on the disk.
+ * Creates test directories in memory, for tests that are not about the disk. An fdatasync there is fast even when the machine's disk is busy. Falls back to the disk if /dev/shm is not writable.
  */
 public final class MemoryDirectory implements TempDirFactory {
 

@@ -5,15 +5,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** Programs that prepare something for a test. */
+/**
+ * Runs helper programs for tests.
+ */
 public final class Programs {
 
   private Programs() {}
 
   /**
-   * Runs a program to its end, for at most half a minute, and returns what it prints.
+   * Runs a program, waits up to 30s for it to exit, and returns its output.
    *
-   * @throws IOException if it fails, with what it printed
+   * @throws IOException if the program times out, or if it fails, in which case the message has its output
    */
   public static String run(ProcessBuilder builder) throws IOException, InterruptedException {
     Path output = Files.createTempFile("etcd-probe-test", ".log");

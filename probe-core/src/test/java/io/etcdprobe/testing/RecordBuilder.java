@@ -15,8 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a record of which a test names only the components that it is about. So a new component
- * changes no other test.
+ * Builds a record from only the components that a test cares about, so that adding a component does not affect other tests.
  */
 public final class RecordBuilder<T extends Record> {
 
@@ -30,7 +29,9 @@ public final class RecordBuilder<T extends Record> {
           ElectionTiming.DEFAULT,
           MemberTiming.ASSUMED);
 
-  /** The JDK makes the accessors anew at each call, and their first use is slow. */
+  /**
+   * Cached because the JDK creates new accessors on each call, and their first use is slow.
+   */
   private static final Map<Class<?>, RecordComponent[]> COMPONENTS = new ConcurrentHashMap<>();
 
   private final Class<T> type;
@@ -40,7 +41,9 @@ public final class RecordBuilder<T extends Record> {
     this.type = type;
   }
 
-  /** Begins with a record of nulls; what cannot be null is 0, false or empty. */
+  /**
+   * Starts with all components null. Components that cannot be null are 0, false or empty.
+   */
   public static <T extends Record> RecordBuilder<T> of(Class<T> type) {
     RecordBuilder<T> builder = new RecordBuilder<>(type);
     for (RecordComponent component : components(type)) {
@@ -49,8 +52,10 @@ public final class RecordBuilder<T extends Record> {
     return builder;
   }
 
-  /** Begins with a copy. */
-  @SuppressWarnings("unchecked") // the class of a T
+  /**
+   * Starts with the components of an existing record.
+   */
+  @SuppressWarnings("unchecked") // the class of a T is a Class<T>
   public static <T extends Record> RecordBuilder<T> from(T record) {
     RecordBuilder<T> builder = new RecordBuilder<>((Class<T>) record.getClass());
     for (RecordComponent component : components(record.getClass())) {
@@ -64,7 +69,9 @@ public final class RecordBuilder<T extends Record> {
     return builder;
   }
 
-  /** Sets a component. */
+  /**
+   * Sets a record component by name.
+   */
   public RecordBuilder<T> with(String component, @Nullable Object value) {
     if (!values.containsKey(component)) {
       throw new AssertionError(type + " has no " + component);
@@ -73,7 +80,6 @@ public final class RecordBuilder<T extends Record> {
     return this;
   }
 
-  /** Returns the record. */
   public T build() {
     try {
       Constructor<T> constructor =

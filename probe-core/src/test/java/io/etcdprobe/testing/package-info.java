@@ -1,4 +1,6 @@
-/** What the tests of all modules, the lab and the benchmarks share. */
+/**
+ * Test utilities shared by all modules, the lab and the benchmarks.
+ */
 @NullMarked
 package io.etcdprobe.testing;
 

@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/** An HTTP response. It is made in memory first, so that a slow client delays only itself. */
+/**
+ * An HTTP response. It is built in memory first, so that a slow client delays only itself.
+ */
 final class WebResponse {
 
   static final String HTML = "text/html; charset=utf-8";
@@ -17,9 +19,9 @@ final class WebResponse {
   private final byte[] body;
 
   /**
-   * Keeps the map and the array; the caller must not change them afterwards.
+   * Creates a response without copying the map or the array. The caller must not change them afterwards.
    *
-   * @param headers by name
+   * @param headers the header values by name
    */
   WebResponse(int status, Map<String, String> headers, byte[] body) {
     this.status = status;
@@ -37,7 +39,9 @@ final class WebResponse {
     return new WebResponse(status, headers, body);
   }
 
-  /** A document on one line, for programs. */
+  /**
+   * Returns a response with a one-line JSON document.
+   */
   static WebResponse json(String line) {
     return of(SidecarPages.OK, JSON, line + "\n");
   }
@@ -52,12 +56,16 @@ final class WebResponse {
     return html(Runbook.bundled().render(), Runbook.CONTENT_SECURITY_POLICY);
   }
 
-  /** One line of text, for people and programs. */
+  /**
+   * Returns a response with one line of plain text.
+   */
   static WebResponse plain(int status, String line) {
     return of(status, PLAIN, line + "\n");
   }
 
-  /** The same answer with one more header. */
+  /**
+   * Adds a header and returns this response.
+   */
   WebResponse with(String header, String value) {
     headers.put(header, value);
     return this;
@@ -71,7 +79,9 @@ final class WebResponse {
     return headers;
   }
 
-  /** The array itself, not a copy. */
+  /**
+   * Returns the body without copying it.
+   */
   byte[] body() {
     return body;
   }

@@ -8,8 +8,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One daemon thread for work that needs processor time, with a short queue; work is refused when
- * the queue is full. The thread ends after a minute without work.
+ * Runs CPU-intensive tasks on one daemon thread with a short queue. Tasks are rejected when the queue is full. The thread exits after one idle minute.
  */
 final class Worker implements AutoCloseable {
 
@@ -30,6 +29,8 @@ final class Worker implements AutoCloseable {
   }
 
   /**
+   * Queues a task.
+   *
    * @throws java.util.concurrent.RejectedExecutionException if the queue is full
    */
   <T> FutureTask<T> submit(Callable<T> work) {
@@ -39,7 +40,7 @@ final class Worker implements AutoCloseable {
   }
 
   /**
-   * Takes work out of the queue whose result nobody needs any more. Work that has begun goes on.
+   * Removes a task from the queue when its result is no longer needed. A running task is not stopped.
    */
   void withdraw(FutureTask<?> work) {
     executor.remove(work);

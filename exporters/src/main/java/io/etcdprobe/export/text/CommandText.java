@@ -38,7 +38,9 @@ public final class CommandText {
         + (whole ? "s" : "ms");
   }
 
-  /** Formats a timing as etcd's own flags, which take milliseconds. */
+  /**
+   * Formats the heartbeat interval and election timeout as etcd flags, which take milliseconds.
+   */
   public static String etcdFlags(ElectionTiming timing) {
     return "--heartbeat-interval="
         + timing.heartbeat().toMillis()
@@ -50,9 +52,12 @@ public final class CommandText {
     return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
-  /** Returns the command in backticks, for a piece of advice. */
+  /**
+   * Returns the command in backticks, for use in advice text.
+   */
   public String inBackticks() {
-    // A backtick in a path would end the command early. It is always within single quotes.
+    // Escape backticks in paths, because they would end the command early. They are always inside
+    // single quotes.
     return "`" + toString().replace("`", "'$'\\x60''") + "`";
   }
 

@@ -7,9 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * A histogram drawn in text. Its bins grow by 1, 2, 5, from the fastest to the slowest operation.
- * Each given bound is a line of its own between the bins. Every bin with an operation shows at
- * least one mark.
+ * Draws a latency histogram as text. The bins follow a 1, 2, 5 sequence from the fastest to the slowest operation. Each given threshold is drawn as a separate line between the bins. Every non-empty bin has a visible bar.
  */
 public final class LatencyChart {
 
@@ -21,7 +19,7 @@ public final class LatencyChart {
   /**
    * Draws the histogram.
    *
-   * @param marks bounds in nanoseconds, with their names
+   * @param marks thresholds in nanoseconds, with their names
    */
   public static void render(LatencyProfile profile, Map<Long, String> marks, Page page) {
     NavigableMap<Long, Long> bins = bins(profile);
@@ -52,7 +50,9 @@ public final class LatencyChart {
     return bins;
   }
 
-  /** 1, 2, 5, 10, 20, 50, ... */
+  /**
+   * Returns the next bin boundary in the sequence 1, 2, 5, 10, 20, 50 and so on.
+   */
   private static long next(long lower, int step) {
     return step % 3 == 1 ? lower / 2 * 5 : lower * 2;
   }

@@ -8,19 +8,21 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Lines of a page of fixed width. Words are wrapped, never lost; a word wider than the page is
- * broken. Control characters in text from outside (device models, paths, names of processes) are
- * replaced.
+ * Writes lines to a page of fixed width. Text is wrapped and never truncated, and a word wider than the page is split. Control characters in external text (device models, paths, process names) are replaced.
  */
 public record Page(Appendable out, Style style) {
 
   private static final int LABEL_COLUMNS = 15;
   private static final int FOOTER_COLUMNS = 8;
 
-  /** A line never ends between a number and its unit. */
+  /**
+   * Matches a number and its byte unit, which must stay on the same line.
+   */
   private static final Pattern NUMBER_AND_UNIT = Pattern.compile("(\\d) ([kMGTP]?B)(?![\\w/])");
 
-  /** Control characters old and new, changes of direction, halves of pairs, other line ends. */
+  /**
+   * Matches control characters, text direction marks, unpaired surrogates, and line and paragraph separators.
+   */
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
   public void blank() {
@@ -31,7 +33,9 @@ public record Page(Appendable out, Style style) {
     raw(style.heading(style.plain(text)));
   }
 
-  /** Writes a line that is known to fit, with its colours. */
+  /**
+   * Writes a line unchanged, including its colors. The caller must ensure that it fits.
+   */
   public void raw(String line) {
     try {
       out.append(line).append('\n');
@@ -68,7 +72,9 @@ public record Page(Appendable out, Style style) {
     }
   }
 
-  /** Continues a long command with backslashes. A word is never broken, even if it does not fit. */
+  /**
+   * Wraps a long command with backslashes. A word is never split, even if it does not fit.
+   */
   private List<String> command(String command, int width) {
     List<String> lines = new ArrayList<>();
     String line = " ";
@@ -84,19 +90,25 @@ public record Page(Appendable out, Style style) {
     return lines;
   }
 
-  /** Running text from the left edge. */
+  /**
+   * Writes wrapped text without indentation.
+   */
   public void text(String text) {
     for (String line : wrap(clean(text), style.width())) {
       raw(line);
     }
   }
 
-  /** A label with text beside it. The text is wrapped in its own column. */
+  /**
+   * Writes a label with text next to it. The text is wrapped in its own column.
+   */
   public void labelled(String label, String text) {
     labelled(style.faint(label), label.length(), text, LABEL_COLUMNS);
   }
 
-  /** As {@link #labelled(String, String)}, with a label that is already painted. */
+  /**
+   * Works like {@link #labelled(String, String)}, but takes a label that is already colored.
+   */
   public void labelled(String painted, int labelLength, String text, int column) {
     int indent = column + 2;
     List<String> lines = wrap(clean(text), style.width() - indent);
@@ -106,7 +118,9 @@ public record Page(Appendable out, Style style) {
     }
   }
 
-  /** Text beside something painted of the given width. The text is wrapped in its own column. */
+  /**
+   * Writes text next to a colored prefix of the given width. The text is wrapped in its own column.
+   */
   public void beside(String painted, int columns, int gap, String text) {
     int indent = columns + gap;
     List<String> lines = wrap(clean(text), style.width() - indent);
@@ -116,14 +130,18 @@ public record Page(Appendable out, Style style) {
     }
   }
 
-  /** Indented, faint text: a detail of the text above it. */
+  /**
+   * Writes indented, dimmed text that gives details for the text above it.
+   */
   public void indented(int indent, String text) {
     for (String line : wrap(clean(text), style.width() - indent)) {
       raw(" ".repeat(indent) + style.faint(line));
     }
   }
 
-  /** Text after a painted beginning, wrapped from the left edge. */
+  /**
+   * Writes a colored prefix followed by text. Continuation lines are not indented.
+   */
   public void begun(String painted, int length, String text) {
     List<String> lines = wrap("x".repeat(length) + clean(text), style.width());
     raw(painted + lines.getFirst().substring(length));
@@ -136,7 +154,9 @@ public record Page(Appendable out, Style style) {
     return NUMBER_AND_UNIT.matcher(style.plain(printable(text))).replaceAll("$1\u00a0$2");
   }
 
-  /** The text with a "?" for every control character. */
+  /**
+   * Returns the text with every control character replaced by "?".
+   */
   public static String printable(String text) {
     return UNPRINTABLE.matcher(text).replaceAll("?");
   }

@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes the state of {@code --protect} for the live screen and the status page.
  *
- * @param protection the state
- * @param now the time of the report that has this state
+ * @param protection the state to describe
+ * @param now the time of the report that contains this state
  */
 public record ProtectionText(Protection protection, Instant now) {
 
-  /** Returns whether a limit prevents the next move. */
+  /**
+   * Returns whether a cooldown or the hourly budget prevents the next leadership transfer.
+   */
   public boolean suspended() {
     return protection.standingDownUntil() != null || protection.budgetLeft() == 0;
   }
@@ -32,7 +34,9 @@ public record ProtectionText(Protection protection, Instant now) {
         + (protection.budgetLeft() == 0 ? ", hourly budget used up" : "");
   }
 
-  /** Returns a phrase such as "m2 is recovering", or an empty string if no member is. */
+  /**
+   * Returns a phrase such as "m2 is recovering", or an empty string if no member is recovering.
+   */
   public String recovering() {
     List<String> names = protection.recovering();
     return names.isEmpty()
@@ -50,7 +54,9 @@ public record ProtectionText(Protection protection, Instant now) {
     return LatencyText.span(Duration.between(event.time(), now)) + " ago";
   }
 
-  /** Returns a phrase such as "819ms before, 20ms after", or an empty string without either. */
+  /**
+   * Returns the write latencies as a phrase such as "819ms before, 20ms after", or an empty string if neither was measured.
+   */
   public static String latencies(ProtectionEvent event) {
     Long before = event.writeBeforeNanos();
     Long after = event.writeAfterNanos();

@@ -4,14 +4,18 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
 
-/** Numbers for people, the same in every language setting. */
+/**
+ * Formats numbers for display, independent of the locale.
+ */
 public final class Quantity {
 
   private static final String[] BYTE_UNITS = {"B", "kB", "MB", "GB", "TB", "PB"};
 
   private Quantity() {}
 
-  /** {@code 2300 B}, {@code 64 MB}, {@code 1.5 GB}: powers of 1000, as disks are sold. */
+  /**
+   * Formats a size as {@code 2300 B}, {@code 64 MB} or {@code 1.5 GB}. Uses powers of 1000, as disk vendors do.
+   */
   public static String bytes(long bytes) {
     double value = bytes;
     int unit = 0;
@@ -28,7 +32,9 @@ public final class Quantity {
         + BYTE_UNITS[unit];
   }
 
-  /** {@code 12.3 %}, {@code 0.02 %}, {@code 0 %}. */
+  /**
+   * Formats a ratio as a percentage, such as {@code 12.3%}, {@code 0.02%} or {@code 0%}.
+   */
   public static String percent(double ratio) {
     double percent = 100 * ratio;
     String form = percent >= 9.995 ? "%.1f" : "%.2f";
@@ -36,7 +42,9 @@ public final class Quantity {
     return (digits.matches("0\\.0+") ? "0" : digits) + "%";
   }
 
-  /** A rate per second with as many digits as it needs, but no more than three after the point. */
+  /**
+   * Formats a rate per second with at most three decimal places and no trailing zeros.
+   */
   public static String rate(double perSecond) {
     return perSecond == Math.rint(perSecond)
         ? Long.toString((long) perSecond)
@@ -46,7 +54,9 @@ public final class Quantity {
             .toPlainString();
   }
 
-  /** {@code 1 flush}, {@code 2 flushes}. */
+  /**
+   * Formats a count with the singular or plural noun, such as {@code 1 flush} or {@code 2 flushes}.
+   */
   public static String count(long count, String one, String many) {
     return count + " " + (count == 1 ? one : many);
   }

@@ -16,7 +16,9 @@ public final class SpellingSuggestion {
     return closest(word, candidates).map(best -> ". Did you mean '" + best + "'?").orElse("");
   }
 
-  /** Returns the candidate that the word is probably a misspelling of. */
+  /**
+   * Returns the candidate most similar to the word, or empty if none is close enough.
+   */
   public static Optional<String> closest(String word, Collection<String> candidates) {
     String best = "";
     int least = Integer.MAX_VALUE;
@@ -31,8 +33,7 @@ public final class SpellingSuggestion {
   }
 
   /**
-   * How many insertions, deletions, replacements and swaps of neighbours turn one word into the
-   * other.
+   * Returns the edit distance, which is the number of insertions, deletions, replacements and swaps of adjacent characters that turn one word into the other.
    */
   private static int distance(String word, String candidate) {
     String from = word.toLowerCase(Locale.ROOT);

@@ -5,21 +5,25 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchStatus;
 
 /**
- * Colours, characters and width of text.
+ * The colors, character set and width of text output.
  *
- * @param colour whether ANSI colours may be used
- * @param unicode whether the reader's character set has µ and block characters
- * @param width columns, 40 or more
- * @param verbose whether to print statistics, sources and methods too ({@code -v})
+ * @param colour whether ANSI colors may be used
+ * @param unicode whether the output character set has µ and block characters
+ * @param width the page width in columns, 40 or more
+ * @param verbose whether to also print statistics, sources and methods ({@code -v})
  */
 public record Style(boolean colour, boolean unicode, int width, boolean verbose) {
 
-  /** Creates the style of the default, short output. */
+  /**
+   * Creates a style for the default, non-verbose output.
+   */
   public Style(boolean colour, boolean unicode, int width) {
     this(colour, unicode, width, false);
   }
 
   /**
+   * Validates the width.
+   *
    * @throws IllegalArgumentException if the width is below 40
    */
   public Style {
@@ -69,7 +73,9 @@ public record Style(boolean colour, boolean unicode, int width, boolean verbose)
     return colour ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
   }
 
-  /** Replaces characters that the reader's character set may lack. */
+  /**
+   * Replaces non-ASCII characters unless the output supports Unicode.
+   */
   public String plain(String text) {
     return unicode
         ? text

@@ -1,16 +1,20 @@
 package io.etcdprobe.export.yaml;
 
-/** Receives what is wrong with a text. */
+/**
+ * Collects the errors found in a YAML text.
+ */
 public interface YamlFaults {
 
-  /** Takes a fault of the text as a whole. */
+  /**
+   * Records an error that applies to the whole text.
+   */
   void add(String what);
 
   /**
-   * Takes a fault at one place of the text.
+   * Records an error at a specific place in the text.
    *
-   * @param line from 1
-   * @param key with dots between its parts; empty for the whole document
+   * @param line the line number, starting at 1
+   * @param key the dotted key path, or empty for the whole document
    */
   void add(int line, String key, String what);
 }

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A part of a YAML document, with the line where it begins, from 1. */
+/**
+ * A node of a YAML document, with the 1-based number of the line where it starts.
+ */
 public sealed interface YamlNode {
 
   int line();
@@ -12,26 +14,32 @@ public sealed interface YamlNode {
   /**
    * A single value.
    *
-   * @param text as it is written, without quotes and escapes
-   * @param plain whether it has no quotes; then it may also be a null, a boolean or a number
+   * @param text the value as written, with quotes removed and escapes resolved
+   * @param plain whether the value is unquoted, so that it may also be a null, a boolean or a number
    */
   record Scalar(int line, String text, boolean plain) implements YamlNode {
 
     private static final Set<String> NOTHING = Set.of("", "~", "null", "Null", "NULL");
 
-    /** The words of YAML 1.1, which the exporters' library reads. */
+    /**
+     * The spellings of true in YAML 1.1, which the YAML library of Prometheus exporters uses.
+     */
     private static final Set<String> YES =
         Set.of("y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON");
 
     private static final Set<String> NO =
         Set.of("n", "N", "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF");
 
-    /** Whether there is no value. */
+    /**
+     * Returns whether the value is empty or a YAML null.
+     */
     public boolean nothing() {
       return plain && NOTHING.contains(text);
     }
 
-    /** True for yes, false for no, null for anything else. */
+    /**
+     * Returns the value as a boolean, or null if it is not a YAML boolean.
+     */
     public @Nullable Boolean truth() {
       if (plain && YES.contains(text)) {
         return true;
@@ -40,10 +48,14 @@ public sealed interface YamlNode {
     }
   }
 
-  /** Keys with values, each key once. */
+  /**
+   * A YAML mapping with unique keys.
+   */
   record Mapping(int line, List<Entry> entries) implements YamlNode {
 
-    /** The value of a key, or null. */
+    /**
+     * Returns the value of a key, or null if the key is absent.
+     */
     public @Nullable YamlNode get(String key) {
       for (Entry entry : entries) {
         if (entry.key().equals(key)) {
@@ -55,12 +67,14 @@ public sealed interface YamlNode {
   }
 
   /**
-   * One key of a mapping.
+   * One key and value of a mapping.
    *
-   * @param line of the key
+   * @param line the line number of the key
    */
   record Entry(int line, String key, YamlNode value) {}
 
-  /** A list. */
+  /**
+   * A YAML list.
+   */
   record Sequence(int line, List<YamlNode> elements) implements YamlNode {}
 }

@@ -26,13 +26,13 @@ import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
- * Reads a text that holds one YAML document, with the lines of its parts. The text is not trusted:
- * types, references and duplicate keys are refused. A fault never contains a value, because a value
- * can be a secret.
+ * Parses one YAML document and records the line number of each node. The text is untrusted, so tags, anchors, aliases and duplicate keys are rejected. Errors never include a value, because values can be secrets.
  */
 public final class YamlReader {
 
-  /** More than any configuration of one program has. */
+  /**
+   * The default size limit, which is larger than any single program's configuration.
+   */
   public static final int MAX_CHARACTERS = 1 << 18;
 
   private static final int MAX_DEPTH = 10;
@@ -45,21 +45,25 @@ public final class YamlReader {
     this.faults = faults;
   }
 
-  /** The rest of the text cannot be understood; the reason is among the faults. */
+  /**
+   * Stops parsing when the rest of the text cannot be read. The reason has already been recorded as an error.
+   */
   private static final class LostException extends Exception {
 
     private static final long serialVersionUID = 1L;
   }
 
-  /** The document, or null if there is none or it cannot be read. The latter is also a fault. */
+  /**
+   * Parses a document. Returns null if the text has no document or cannot be parsed, and records an error in the second case.
+   */
   public static @Nullable YamlNode read(String text, YamlFaults faults) {
     return read(text, faults, MAX_CHARACTERS);
   }
 
   /**
-   * The same for a text of another length.
+   * Parses a document with a custom size limit.
    *
-   * @param most how many characters it may have
+   * @param most the maximum number of characters
    */
   public static @Nullable YamlNode read(String text, YamlFaults faults, int most) {
     LoaderOptions limits = new LoaderOptions();
@@ -95,7 +99,9 @@ public final class YamlReader {
   }
 
   /**
-   * @param key the key of this node, for faults
+   * Parses the next node.
+   *
+   * @param key the key path of the node, for error messages
    */
   private YamlNode node(String key, int depth) throws LostException {
     Event event = parser.getEvent();
@@ -148,7 +154,9 @@ public final class YamlReader {
     return new Mapping(line, List.copyOf(entries));
   }
 
-  /** Anchors, references and types can make more of a text than a reader sees. */
+  /**
+   * Returns whether the event has an anchor, alias or tag. These can make a document expand to more than a human reader sees.
+   */
   private static boolean marked(Event event) {
     return switch (event) {
       case AliasEvent reference -> true;
@@ -160,7 +168,9 @@ public final class YamlReader {
     };
   }
 
-  /** The line of a problem. If the text ends too early, the line where the open part begins. */
+  /**
+   * Returns the line number of a syntax error. If the text ends too early, returns the line where the unclosed construct starts.
+   */
   private static int line(MarkedYAMLException malformed, String text) {
     Mark problem = malformed.getProblemMark();
     Mark context = malformed.getContextMark();

@@ -1,7 +1,5 @@
 /**
- * Reads YAML files that people write: small, plain, and not trusted. {@link
- * io.etcdprobe.export.yaml.YamlReader} gives their parts with the lines, so that a reader can
- * report where a fault is.
+ * Reads small, simple, untrusted YAML files that are written by hand. {@link io.etcdprobe.export.yaml.YamlReader} returns nodes with line numbers, so that callers can report where an error is.
  */
 @NullMarked
 package io.etcdprobe.export.yaml;

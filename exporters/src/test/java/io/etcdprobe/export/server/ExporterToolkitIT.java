@@ -20,33 +20,42 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Web configurations that people have for Prometheus's exporters. A key of the exporter toolkit
- * means the same here, or is refused with a reason. What the toolkit refuses is refused here too.
+ * Tests compatibility with web configuration files written for Prometheus exporters. Each key of the exporter toolkit either has the same meaning here or is rejected with a reason. Files that the toolkit rejects are also rejected here.
  */
 class ExporterToolkitIT {
 
   private static final String HASH = "$2y$10$qu.NQhE.7Kk1dC2n9YQ2cOv8m7nQ0YdWb0GzHq1q5b1B6b5c2mCqK";
 
-  /** What Prometheus's own tool says of each text. */
+  /**
+   * The output of promtool for each configuration text.
+   */
   private static final Map<String, String> PROMTOOL = new HashMap<>();
 
   @TempDir private static Path directory;
 
-  /** What happens to a text. */
+  /**
+   * How the toolkit and etcd-probe treat a configuration.
+   */
   private enum Fate {
-    /** Both accept it, and it means the same. */
+    /**
+     * The toolkit and etcd-probe both accept the configuration, with the same meaning.
+     */
     SAME,
-    /** Both refuse it. */
+    /**
+     * The toolkit and etcd-probe both reject the configuration.
+     */
     WRONG,
-    /** The toolkit accepts it; we refuse it and say why. */
+    /**
+     * The toolkit accepts the configuration, but etcd-probe rejects it with a reason.
+     */
     REFUSED
   }
 
   /**
-   * One configuration.
+   * One configuration to test.
    *
-   * @param text content of the file
-   * @param outcome the parser's result, or a part of the first fault
+   * @param text the content of the file
+   * @param outcome the parser's expected result, or a substring of an expected error
    */
   private record Case(Fate fate, String text, String outcome) {
     @Override
@@ -257,7 +266,7 @@ class ExporterToolkitIT {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void shouldTakeItWithTheSameMeaningOrSayWhyNot(Case theCase) throws Exception {
+  void acceptsConfigWithSameMeaningOrExplainsRejection(Case theCase) throws Exception {
     Path file = Files.writeString(directory.resolve("web.yml"), theCase.text());
     WebConfigErrors faults = new WebConfigErrors(file);
     WebFiles read = WebFiles.read(file, faults);
@@ -296,10 +305,12 @@ class ExporterToolkitIT {
     return more.isEmpty() ? "plain" : more;
   }
 
-  /** Prometheus's own tool accepts and refuses what the table says about the toolkit. */
+  /**
+   * Checks the test cases against promtool, to confirm which files the toolkit accepts.
+   */
   @ParameterizedTest
   @MethodSource("cases")
-  void shouldSayOfTheToolkitWhatItDoes(Case theCase) throws Exception {
+  void promtoolAcceptsAndRejectsTheExpectedFiles(Case theCase) throws Exception {
     Require.programs("promtool");
     if (PROMTOOL.isEmpty()) {
       askPromtool();
@@ -313,7 +324,9 @@ class ExporterToolkitIT {
     assertThat(said).startsWith(theCase.fate() == Fate.WRONG ? " FAILED: " : " SUCCESS");
   }
 
-  /** One process checks all files, because a start takes 80 ms and a file next to nothing. */
+  /**
+   * Checks all files in one promtool process, because startup takes 80ms and each file takes almost no time.
+   */
   private static void askPromtool() throws Exception {
     List<String> texts = cases().map(Case::text).distinct().toList();
     List<String> command = new ArrayList<>(List.of("promtool", "check", "web-config"));
@@ -327,7 +340,7 @@ class ExporterToolkitIT {
             .redirectOutput(output.toFile())
             .start();
     assertThat(promtool.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    // A line begins with the name of each file; more lines may follow.
+    // The output for each file starts with the file name and may span several lines.
     String said = "\n" + Files.readString(output);
     for (int i = 0; i < texts.size(); i++) {
       String name = "\n" + directory.resolve(i + ".yml");

@@ -64,7 +64,7 @@ class FleetPagesTest {
   }
 
   @Test
-  void shouldShowAllClustersWorstFirstWithALinkToEach() throws Exception {
+  void listsAllClustersWorstFirstWithLinks() throws Exception {
     HttpResponse<String> page = Listeners.get(listener, "/");
 
     assertThat(page.statusCode()).isEqualTo(200);
@@ -89,7 +89,7 @@ class FleetPagesTest {
   }
 
   @Test
-  void shouldNameWhoDisturbsAMember() throws Exception {
+  void namesTheProcessThatSlowsAMember() throws Exception {
     FleetReport report = FleetReports.disturbed();
     String user = "tar (backup.service) wrote 31 MB/s to the same device, 94% of all";
 
@@ -110,7 +110,7 @@ class FleetPagesTest {
   }
 
   @Test
-  void shouldFindClustersByAllWordsOfASearch() throws Exception {
+  void findsClustersThatMatchAllSearchWords() throws Exception {
     assertThat(Listeners.get(listener, "/?q=DISK+stalls").body().split("cluster\\?name="))
         .hasSize(2);
     assertThat(Listeners.get(listener, "/?q=m2.c17%3A").body().split("cluster\\?name=")).hasSize(2);
@@ -120,7 +120,7 @@ class FleetPagesTest {
   }
 
   @Test
-  void shouldShowOneCluster() throws Exception {
+  void showsOneCluster() throws Exception {
     assertThat(Listeners.get(listener, "/cluster?name=c1").body())
         .contains("an fdatasync took 1.2s")
         .contains("http://m3.c1:2379")
@@ -130,7 +130,7 @@ class FleetPagesTest {
   }
 
   @Test
-  void shouldHaveABoundedNumberOfSeriesForEachCluster() throws Exception {
+  void limitsSeriesPerCluster() throws Exception {
     String page = Listeners.get(listener, "/metrics").body();
 
     assertThat(page)
@@ -142,7 +142,7 @@ class FleetPagesTest {
   }
 
   @Test
-  void shouldServeTheClustersAsJson() throws Exception {
+  void servesClustersAsJson() throws Exception {
     JsonNode all = new ObjectMapper().readTree(Listeners.get(listener, "/api/v1/clusters").body());
     JsonNode one =
         new ObjectMapper().readTree(Listeners.get(listener, "/api/v1/clusters?name=c9").body());
@@ -155,7 +155,7 @@ class FleetPagesTest {
   }
 
   @Test
-  void shouldServeTheHeatMapOfAClusterAsJson() throws Exception {
+  void servesClusterHeatmapAsJson() throws Exception {
     JsonNode map =
         new ObjectMapper().readTree(Listeners.get(listener, "/api/v1/heatmap?name=c1").body());
 
@@ -165,7 +165,7 @@ class FleetPagesTest {
   }
 
   @Test
-  void shouldJudgeATargetInTheTimeThatTheScraperWaits() throws Exception {
+  void probesTargetWithinScrapeTimeout() throws Exception {
     HttpResponse<String> judged =
         Listeners.get(
             listener,
@@ -179,7 +179,7 @@ class FleetPagesTest {
   }
 
   @Test
-  void shouldSayInALineWhyATargetIsNotAsked() throws Exception {
+  void explainsInOneLineWhyATargetIsRejected() throws Exception {
     HttpResponse<String> refused = Listeners.get(listener, "/probe?target=c1&module=x");
 
     assertThat(refused.statusCode()).isEqualTo(400);

@@ -46,7 +46,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldServeMetricsInTheFormThatIsAskedFor() throws Exception {
+  void servesMetricsInRequestedFormat() throws Exception {
     HttpResponse<String> plain = Listeners.get(listener, "/metrics");
     HttpResponse<String> open =
         Listeners.get(
@@ -60,7 +60,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldServeOnlyTheMetricsThatAreNamed() throws Exception {
+  void filtersMetricsByName() throws Exception {
     assertThat(
             Listeners.get(listener, "/metrics?name%5B%5D=etcd_probe_cluster_term").body().lines())
         .last()
@@ -68,7 +68,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldServeAWholeHistogramByItsName() throws Exception {
+  void servesAllSeriesOfANamedHistogram() throws Exception {
     String name = "etcd_probe_disk_fsync_duration_seconds";
 
     String page = Listeners.get(listener, "/metrics?name%5B%5D=" + name).body();
@@ -78,7 +78,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldTakeWhatCannotBeDecodedForTheNameOfNothing() throws Exception {
+  void ignoresMalformedAndUnknownMetricNames() throws Exception {
     HttpResponse<String> several =
         Listeners.get(listener, "/metrics?a&=&name%5B%5D=%25zz&name%5B%5D=etcd_probe_cluster_term");
     assertThat(several.statusCode()).isEqualTo(200);
@@ -87,7 +87,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldCompressWhereItIsAskedTo() throws Exception {
+  void compressesResponseWhenClientAcceptsGzip() throws Exception {
     try (HttpClient client = HttpClient.newHttpClient()) {
       HttpResponse<InputStream> response =
           client.send(
@@ -103,7 +103,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldServeThePageWithNothingAllowedThatItDoesNotNeed() throws Exception {
+  void servesStatusPageWithStrictSecurityHeaders() throws Exception {
     HttpResponse<String> page = Listeners.get(listener, "/");
 
     assertThat(page.statusCode()).isEqualTo(200);
@@ -126,7 +126,7 @@ class HttpListenerTest {
     "/favicon.ico, 404, not found",
     "/api/v1/, 404, not found"
   })
-  void shouldAnswerEachPathWithItsOwn(String path, int status, String text) throws Exception {
+  void returnsExpectedResponseForEachPath(String path, int status, String text) throws Exception {
     HttpResponse<String> response = Listeners.get(listener, path);
 
     assertThat(response.statusCode()).isEqualTo(status);
@@ -135,7 +135,7 @@ class HttpListenerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"POST", "PUT", "DELETE", "OPTIONS", "TRACE"})
-  void shouldRefuseWhatIsNotAQuestion(String method) throws Exception {
+  void rejectsMethodsOtherThanGetAndHead(String method) throws Exception {
     String answer =
         raw(
             method
@@ -148,7 +148,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldTellTheLengthAndSendNothingWhereOnlyTheHeadIsAskedFor() throws Exception {
+  void sendsContentLengthWithoutBodyForHeadRequest() throws Exception {
     String answer = raw("HEAD / HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
 
     assertThat(answer).startsWith("HTTP/1.1 200").endsWith("\r\n\r\n").doesNotContain("<html");
@@ -156,7 +156,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldNotBeReadyBeforeTheFirstJudgement() throws Exception {
+  void isNotReadyBeforeFirstReport() throws Exception {
     try (HttpListener early = Listeners.open(null, null)) {
       assertThat(Listeners.get(early, "/-/ready").statusCode()).isEqualTo(503);
       assertThat(Listeners.get(early, "/api/v1/status").statusCode()).isEqualTo(503);
@@ -167,7 +167,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldSayThatThePortIsTaken() {
+  void reportsPortInUse() {
     int port = listener.address().getPort();
 
     assertThatThrownBy(() -> start("127.0.0.1", port))
@@ -187,7 +187,7 @@ class HttpListenerTest {
     "192.0.2.1, cannot listen on 192.0.2.1:0: this machine has no such address",
     "no-such-host.invalid, cannot listen on no-such-host.invalid:0: unknown host"
   })
-  void shouldSayThatTheAddressIsWrong(String host, String message) {
+  void reportsInvalidListenAddress(String host, String message) {
     assertThatThrownBy(() -> start(host, 0))
         .isInstanceOf(ListenException.class)
         .hasMessage(message)
@@ -196,7 +196,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldAnswerWhileOthersAreSilentOrSlowAndSendThemAway() throws Exception {
+  void keepsRespondingAndDisconnectsIdleOrSlowClients() throws Exception {
     List<Socket> others = new ArrayList<>();
     try {
       for (int i = 0; i < 100; i++) {
@@ -224,7 +224,9 @@ class HttpListenerTest {
     }
   }
 
-  /** How many platform threads are ours; the two timers of the JDK do not count. */
+  /**
+   * Counts the listener's platform threads, excluding the JDK's two timer threads.
+   */
   private static long platformThreads() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread ->
@@ -235,7 +237,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldBoundAFloodOfConnectionsAndSurviveIt() throws Exception {
+  void limitsConnectionsAndRecoversAfterFlood() throws Exception {
     try (HttpListener flooded = Listeners.open(null, SidecarReports.healthy())) {
       List<Socket> flood = new ArrayList<>();
       for (int i = 0; i < 200; i++) {
@@ -260,7 +262,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldAnswerWhileOthersDoNotReadTheirAnswers() throws Exception {
+  void respondsWhileOtherClientsDoNotReadTheirResponses() throws Exception {
     List<Socket> others = new ArrayList<>();
     try {
       byte[] requests =
@@ -283,7 +285,9 @@ class HttpListenerTest {
     }
   }
 
-  /** The number of idle connections holds for all tests of a process: the first server sets it. */
+  /**
+   * Starts a listener with the given limits. The idle connection limit is set by the first server and applies to all tests in the JVM.
+   */
   private static HttpListener limited(ServerLimits limits) throws ListenException {
     return HttpListener.start(
         new ListenOptions("127.0.0.1", 0, null),
@@ -305,11 +309,11 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldBreakOffTheOldestUnfinishedRequestForANewOne() throws Exception {
+  void abortsOldestIncompleteRequestToServeANewOne() throws Exception {
     try (HttpListener small = limited(new ServerLimits(2, 32, 1 << 20));
         Socket oldest = saying(small, "GET /metrics HT");
         Socket newest = saying(small, "GET /metrics HT");
-        // It stays open: the server would take its end for one more request.
+        // Keep this socket open, because the server would count closing it as another request.
         Socket whole = saying(small, "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n")) {
       assertThat(whole.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
 
@@ -321,7 +325,9 @@ class HttpListenerTest {
     }
   }
 
-  /** The connection is reset if the server closes it before it has read what was sent. */
+  /**
+   * Returns whether the server closed the connection. The client sees a reset if the server closed it before reading the request.
+   */
   private static boolean brokenOff(Socket socket) throws IOException {
     try {
       return socket.getInputStream().read() == -1;
@@ -331,7 +337,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldKeepOnlySoManyBytesOfAnswersThatNobodyReads() throws Exception {
+  void limitsBytesBufferedForUnreadResponses() throws Exception {
     try (HttpListener small = limited(new ServerLimits(8, 32, 1))) {
       try (NeverReading _ = new NeverReading(small.address())) {
         await("a refusal").until(() -> Listeners.get(small, "/metrics").statusCode() == 503);
@@ -340,10 +346,12 @@ class HttpListenerTest {
     }
   }
 
-  /** A client that asks again and again and reads no answer. */
+  /**
+   * A client that keeps sending requests and never reads a response.
+   */
   private static final class NeverReading implements AutoCloseable {
 
-    // The kernel takes some megabytes of answers before the server notices.
+    // The kernel buffers a few megabytes of responses before the server's writes block.
     private static final byte[] REQUESTS =
         "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n".repeat(400).getBytes(StandardCharsets.US_ASCII);
 
@@ -356,7 +364,9 @@ class HttpListenerTest {
       Thread.startVirtualThread(this::ask);
     }
 
-    /** It is refused, too, and has to connect again, if another answer is being sent. */
+    /**
+     * Sends requests until closed. Reconnects when the server rejects this client because another response is being sent.
+     */
     private void ask() {
       while (!ended) {
         try (Socket next = new Socket()) {
@@ -367,7 +377,7 @@ class HttpListenerTest {
             next.getOutputStream().write(REQUESTS);
           }
         } catch (IOException refused) {
-          // Once more, unless the test has ended.
+          // Reconnect unless the test has finished.
         }
       }
     }
@@ -380,14 +390,14 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldRefuseHeadersWithoutEnd() throws Exception {
+  void rejectsOversizedHeaders() throws Exception {
     String answer = raw("GET / HTTP/1.1\r\nHost: x\r\nX-Long: " + "a".repeat(100_000) + "\r\n\r\n");
 
     assertThat(answer).doesNotContain("200 OK");
   }
 
   @Test
-  void shouldNotAskForTheNamesOfItsClients() throws Exception {
+  void doesNotLookUpClientHostNames() throws Exception {
     InetAddress client = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
 
     assertThat(client.getHostName()).isEqualTo("127.0.0.1");
@@ -395,7 +405,7 @@ class HttpListenerTest {
   }
 
   @Test
-  void shouldFreeThePortWhenClosed() throws Exception {
+  void releasesPortWhenClosed() throws Exception {
     HttpListener first = Listeners.open(null, null);
     int port = first.address().getPort();
     first.close();

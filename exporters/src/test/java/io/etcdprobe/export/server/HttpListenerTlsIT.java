@@ -89,7 +89,9 @@ class HttpListenerTlsIT {
     }
   }
 
-  /** The serial number of the certificate that the listener shows. */
+  /**
+   * Returns the serial number of the certificate that the listener presents.
+   */
   private static BigInteger serial(HttpListener listener) throws Exception {
     SSLContext context = pki.client(null, "TLS");
     try (SSLSocket socket =
@@ -105,7 +107,7 @@ class HttpListenerTlsIT {
   }
 
   @Test
-  void shouldAnswerOverTlsAndNotWithoutIt() throws Exception {
+  void servesOverTlsOnlyToClientsThatTrustItsCa() throws Exception {
     try (HttpListener listener = open()) {
       assertThat(get(listener, pki.client(null, "TLS")).body()).contains("etcd_probe_build_info");
       assertThatThrownBy(() -> get(listener, strangers.client(null, "TLS")))
@@ -113,7 +115,9 @@ class HttpListenerTlsIT {
     }
   }
 
-  /** Sends the text without TLS and returns everything that comes back. */
+  /**
+   * Sends the text without TLS and returns the full response.
+   */
   private static String plain(HttpListener listener, String text) throws Exception {
     try (Socket socket = new Socket("127.0.0.1", listener.address().getPort())) {
       socket.setSoTimeout(10_000);
@@ -123,9 +127,11 @@ class HttpListenerTlsIT {
     }
   }
 
-  /** All at once, as the listener waits some seconds for the rest of what may be a handshake. */
+  /**
+   * Runs the clients in parallel, because the listener waits a few seconds for the rest of a possible handshake.
+   */
   @Test
-  void shouldSendNothingToClientsWithoutTls() throws Exception {
+  void sendsNoDataToClientsWithoutTls() throws Exception {
     List<String> said =
         List.of(
             "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n",
@@ -152,7 +158,7 @@ class HttpListenerTlsIT {
   }
 
   @Test
-  void shouldSpeakOnlyTheProtocolsThatAreAllowed() throws Exception {
+  void usesOnlyAllowedTlsVersions() throws Exception {
     try (HttpListener listener = open("min_version: TLS13")) {
       assertThat(letsIn(listener, pki.client(null, "TLSv1.3"))).isTrue();
       assertThat(letsIn(listener, pki.client(null, "TLSv1.2"))).isFalse();
@@ -173,7 +179,7 @@ class HttpListenerTlsIT {
     "VerifyClientCertIfGiven, true, false, true",
     "RequireAndVerifyClientCert, false, false, true"
   })
-  void shouldAskForCertificatesAsItIsTold(
+  void enforcesConfiguredClientAuthType(
       String type, boolean none, boolean ofStranger, boolean ofClient) throws Exception {
     String ca = type.contains("Verify") ? "client_ca_file: ca.crt" : "min_version: TLS12";
     for (String protocol : new String[] {"TLSv1.2", "TLSv1.3"}) {
@@ -188,7 +194,7 @@ class HttpListenerTlsIT {
   }
 
   @Test
-  void shouldShowARenewedCertificateWithoutARestart() throws Exception {
+  void servesRenewedCertificateWithoutRestart() throws Exception {
     try (HttpListener listener = open()) {
       assertThat(serial(listener)).isEqualTo(serial(server));
 
@@ -207,7 +213,7 @@ class HttpListenerTlsIT {
     "tls.key, another, does not match the certificate",
     "tls.crt, missing, does not exist"
   })
-  void shouldKeepTheCertificateWhenAFileBreaksAndSaySo(String file, String kind, String message)
+  void keepsCertificateAndWarnsWhenAFileBecomesInvalid(String file, String kind, String message)
       throws Exception {
     try (HttpListener listener = open()) {
       switch (kind) {
@@ -231,7 +237,7 @@ class HttpListenerTlsIT {
   }
 
   @Test
-  void shouldNotLetInAClientOnceItsCaIsGoneEvenIfItResumesASession() throws Exception {
+  void rejectsClientAfterItsCaIsRemovedEvenOnResumedSession() throws Exception {
     try (HttpListener listener =
         open("client_auth_type: RequireAndVerifyClientCert", "client_ca_file: ca.crt")) {
       SSLContext known = pki.client(client, "TLS");
@@ -250,7 +256,7 @@ class HttpListenerTlsIT {
     "cert_file: nowhere.crt, does not exist",
     "key_file: tls.crt, contains no private key"
   })
-  void shouldNotBeginWithFilesThatCannotBeUsed(String line, String message) throws Exception {
+  void refusesToStartWithUnusableTlsFiles(String line, String message) throws Exception {
     use(server);
     String config = "tls_server_config:\n  cert_file: tls.crt\n  key_file: tls.key\n";
     String key = line.substring(0, line.indexOf(':'));
@@ -266,7 +272,7 @@ class HttpListenerTlsIT {
   }
 
   @Test
-  void shouldTellEveryFileThatCannotBeUsedWithTheLineThatNamesIt() throws Exception {
+  void reportsEveryUnusableFileWithItsConfigLine() throws Exception {
     Path file =
         Files.writeString(
             directory.resolve("web.yaml"),
@@ -304,7 +310,7 @@ class HttpListenerTlsIT {
   }
 
   @Test
-  void shouldNotTurnTlsOffWhileItListens() throws Exception {
+  void doesNotDisableTlsWhileRunning() throws Exception {
     try (HttpListener listener = open()) {
       Files.writeString(directory.resolve("web.yaml"), "# nothing\n");
 

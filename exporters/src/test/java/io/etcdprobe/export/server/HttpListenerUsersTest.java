@@ -35,13 +35,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpListenerUsersTest {
 
-  /** The lowest cost whose checks take long enough to be noticed. */
+  /**
+   * The lowest bcrypt cost at which a password check takes a measurable time.
+   */
   private static final int COST = 9;
 
-  /** A cost at which a check is quick, but slower than the requests of a flood. */
+  /**
+   * A bcrypt cost at which password checks are fast, but cannot keep up with a flood of requests.
+   */
   private static final int FLOOD_COST = 6;
 
-  /** A cost at which a check takes longer than many other clients need to connect. */
+  /**
+   * A bcrypt cost at which one password check lasts long enough for many other clients to connect.
+   */
   private static final int SLOW_COST = 12;
 
   @TempDir private Path directory;
@@ -72,7 +78,9 @@ class HttpListenerUsersTest {
         .hashToString(cost, password.toCharArray());
   }
 
-  /** Begins anew with a user whose hash has this cost. */
+  /**
+   * Restarts the listener with a user whose password hash has the given bcrypt cost.
+   */
   private void reopen(int cost, ServerLimits limits) throws Exception {
     listener.close();
     Files.writeString(webConfig, users("prometheus", "right", cost));
@@ -91,7 +99,7 @@ class HttpListenerUsersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/metrics", "/", "/api/v1/status", "/-/healthy", "/-/ready", "/nowhere"})
-  void shouldTellNobodyAnythingWithoutAName(String path) throws Exception {
+  void requiresCredentialsOnEveryPath(String path) throws Exception {
     HttpResponse<String> refused = Listeners.get(listener, path);
 
     assertThat(refused.statusCode()).isEqualTo(401);
@@ -103,7 +111,7 @@ class HttpListenerUsersTest {
   }
 
   @Test
-  void shouldLetInWithTheRightPasswordOnly() throws Exception {
+  void acceptsOnlyTheCorrectPassword() throws Exception {
     assertThat(ask("/metrics", "prometheus", "right").statusCode()).isEqualTo(200);
     assertThat(ask("/metrics", "prometheus", "right").statusCode()).as("again").isEqualTo(200);
     assertThat(ask("/metrics", "prometheus", "wrong").statusCode()).isEqualTo(401);
@@ -115,19 +123,19 @@ class HttpListenerUsersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Basic", "Basic !!!", "Bearer abc", "Basic cHJvbWV0aGV1cw==", "x"})
-  void shouldRefuseAClaimThatIsNone(String basicCredentials) throws Exception {
+  void rejectsMalformedAuthorizationHeader(String basicCredentials) throws Exception {
     assertThat(Listeners.get(listener, "/metrics", "Authorization", basicCredentials).statusCode())
         .isEqualTo(401);
   }
 
   @Test
-  void shouldTakeAsLongForAnUnknownNameAsForAWrongPasswordAndNoTimeForOneThatIsKnown()
+  void takesEquallyLongForUnknownUserAndWrongPasswordButCachesCorrectPassword()
       throws Exception {
     long known = Long.MAX_VALUE;
     long wrong = Long.MAX_VALUE;
     long unknown = Long.MAX_VALUE;
-    // In turns, and the quickest of each: other work on the machine only adds time. So a busy
-    // machine gets more rounds.
+    // Alternate the requests and keep the fastest of each kind, because other load only adds time.
+    // A busy machine gets more rounds.
     for (int round = 0; round < 6 || (round < 60 && !alike(wrong, unknown)); round++) {
       known = Math.min(known, nanos("prometheus", "right"));
       wrong = Math.min(wrong, nanos("prometheus", "wrong" + round));
@@ -148,7 +156,9 @@ class HttpListenerUsersTest {
     return System.nanoTime() - start;
   }
 
-  /** Clients that ask with wrong passwords, a new one each time, until this object is closed. */
+  /**
+   * Clients that send requests with a new wrong password each time, until this object is closed.
+   */
   private final class Flood implements AutoCloseable {
 
     private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
@@ -179,7 +189,7 @@ class HttpListenerUsersTest {
                       HttpResponse.BodyHandlers.discarding())
                   .statusCode());
         } catch (IOException turnedAway) {
-          // The client tries again, as such clients do.
+          // Retry, as a real attacker would.
         }
       }
       return null;
@@ -195,8 +205,9 @@ class HttpListenerUsersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {45, 100})
-  void shouldKeepOutNobodyWithARightPasswordWhileManyAskWithWrongOnes(int many) throws Exception {
-    // A hundred checks before its own take a second, so even a busy machine is in time.
+  void acceptsCorrectPasswordDuringFloodOfWrongPasswords(int many) throws Exception {
+    // At this cost, 100 queued password checks take one second, so the request succeeds in time
+    // even on a busy machine.
     reopen(FLOOD_COST, HttpListener.limits());
     try (Flood flood = new Flood(many)) {
       await("the flood").until(() -> flood.asked.sum() > many && flood.answers.contains(401));
@@ -213,7 +224,7 @@ class HttpListenerUsersTest {
   }
 
   @Test
-  void shouldFinishTheCheckOfAPasswordThoughMoreClientsComeThanItServesAtATime() throws Exception {
+  void finishesPasswordCheckWhenClientsExceedConcurrencyLimit() throws Exception {
     reopen(SLOW_COST, new ServerLimits(8, 32, 1 << 20));
     List<Socket> others = new ArrayList<>();
     try (ExecutorService client = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -239,7 +250,9 @@ class HttpListenerUsersTest {
     }
   }
 
-  /** Whether a password is being checked. */
+  /**
+   * Returns whether a password check is running.
+   */
   private static boolean checking() {
     return Thread.getAllStackTraces().values().stream()
         .flatMap(Arrays::stream)
@@ -249,7 +262,7 @@ class HttpListenerUsersTest {
   }
 
   @Test
-  void shouldForgetNoRightPasswordWhenSomethingElseInTheFileChanges() throws Exception {
+  void keepsAcceptingPasswordWhenOtherSettingsChange() throws Exception {
     assertThat(ask("/metrics", "prometheus", "right").statusCode()).isEqualTo(200);
     assertThat(ask("/metrics", "prometheus", "wrong").statusCode()).isEqualTo(401);
     String text = Files.readString(webConfig);
@@ -268,7 +281,7 @@ class HttpListenerUsersTest {
   }
 
   @Test
-  void shouldFollowTheFileAndForgetAPasswordThatWasRight() throws Exception {
+  void rejectsOldPasswordAfterItChangesInTheFile() throws Exception {
     assertThat(ask("/metrics", "prometheus", "right").statusCode()).isEqualTo(200);
 
     Files.writeString(webConfig, users("prometheus", "changed", 4));
@@ -279,7 +292,7 @@ class HttpListenerUsersTest {
   }
 
   @Test
-  void shouldKeepWhatHeldWhenTheFileBreaksAndSaySo() throws Exception {
+  void keepsPreviousUsersAndWarnsWhenFileBecomesInvalid() throws Exception {
     Files.writeString(webConfig, "basic_auth_user: {}\n");
 
     await("a notice").until(() -> !listener.notices().isEmpty());
@@ -296,7 +309,7 @@ class HttpListenerUsersTest {
   }
 
   @Test
-  void shouldTakeNamesAndPasswordsOfAnyLetters() throws Exception {
+  void acceptsNonAsciiNamesAndPasswords() throws Exception {
     String password = "pässwörd:with colon";
     Files.writeString(webConfig, users("Zoë", password, 4));
 
@@ -305,7 +318,7 @@ class HttpListenerUsersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"2a", "2b", "2y"})
-  void shouldTakeHashesOfAllToolsThatMakeThem(String version) throws Exception {
+  void acceptsAllCommonBcryptVersions(String version) throws Exception {
     Files.writeString(
         webConfig, users("tool", "made by " + version, 4).replace("$2b$", "$" + version + "$"));
 
@@ -315,7 +328,7 @@ class HttpListenerUsersTest {
   }
 
   @Test
-  void shouldTakeAPasswordLongerThanBcryptLooksAt() throws Exception {
+  void acceptsPasswordLongerThanBcryptLimit() throws Exception {
     String password = "a".repeat(100);
     Files.writeString(webConfig, users("long", password, 4));
 

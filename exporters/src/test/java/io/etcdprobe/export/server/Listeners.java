@@ -19,23 +19,31 @@ import java.time.Duration;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
-/** A listener that serves a given report, and ways to ask it. */
+/**
+ * Starts test listeners that serve a given report, and sends requests to them.
+ */
 public final class Listeners {
 
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 
-  /** Sixty times as fast as the real clock, so files are read again every 50 ms. */
+  /**
+   * A clock that runs 60 times faster than real time, so that files are reloaded every 50ms.
+   */
   private static final NanoClock FAST = () -> 60 * System.nanoTime();
 
   private Listeners() {}
 
-  /** Listens on a free port. */
+  /**
+   * Starts a listener on a free port.
+   */
   public static HttpListener open(@Nullable Path webConfig, @Nullable SidecarReport report)
       throws ListenException {
     return open(webConfig, report, HttpListener.limits());
   }
 
-  /** Listens on a free port, with these limits. */
+  /**
+   * Starts a listener with the given limits on a free port.
+   */
   static HttpListener open(
       @Nullable Path webConfig, @Nullable SidecarReport report, ServerLimits limits)
       throws ListenException {
@@ -73,8 +81,7 @@ public final class Listeners {
   }
 
   /**
-   * Creates a server on loopback without our handlers. The JDK reads its limits once per process,
-   * so this sets ours first, for the listeners of later tests.
+   * Creates a loopback server without our handlers. Sets our limits first for the listeners of later tests, because the JDK reads them only once per process.
    */
   public static HttpServer plainServer() throws IOException {
     ServerLimits.of(Runtime.getRuntime().maxMemory()).set();

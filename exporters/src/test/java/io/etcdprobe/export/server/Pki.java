@@ -21,7 +21,9 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** Certificates made by openssl. */
+/**
+ * Creates test certificates with openssl.
+ */
 final class Pki {
 
   private final Path directory;
@@ -91,7 +93,9 @@ final class Pki {
     }
   }
 
-  /** A TLS context of a client that trusts this CA and shows the given certificate. */
+  /**
+   * Returns a client TLS context that trusts this CA and presents the given certificate.
+   */
   SSLContext client(@Nullable Pair own, String protocol) throws Exception {
     KeyStore trusted = store();
     trusted.setCertificateEntry("ca", certificate(caFile()));
@@ -109,7 +113,9 @@ final class Pki {
     return new KeyManager[] {new Stubborn(key, certificate)};
   }
 
-  /** Always shows its certificate, whichever CAs the server names, as curl and Prometheus do. */
+  /**
+   * A key manager that always presents its certificate, regardless of the CAs that the server lists, as curl and Prometheus do.
+   */
   private static final class Stubborn extends X509ExtendedKeyManager {
 
     private final PrivateKey key;

@@ -7,15 +7,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerLimitsTest {
 
-  /** What a connection was seen to hold: an unfinished handshake. */
+  /**
+   * The measured heap use of one connection with an incomplete TLS handshake.
+   */
   private static final long MEASURED_BYTES = 148_000;
 
-  /** What a sidecar uses itself, and its young generation. */
+  /**
+   * The heap that the sidecar itself needs, including the young generation.
+   */
   private static final long OWN_BYTES = 11 << 20;
 
   @ParameterizedTest
   @ValueSource(ints = {14, 16, 20, 64, 128, 2048})
-  void shouldFitIntoTheHeapBesideTheSidecarIfAllIsTaken(int heapMib) {
+  void leavesEnoughHeapForSidecarAtFullLoad(int heapMib) {
     long heap = (long) heapMib << 20;
 
     ServerLimits limits = ServerLimits.of(heap);

@@ -21,7 +21,7 @@ class WebConfigParserTest {
   private static final String HASH = "$2b$04$1m8oyZjk7zrlu0CJ4hV0kuY7eCRTyO2EfXZcY5UhkcGmVfAVFoaZK";
 
   @Test
-  void shouldReadEverythingThatItKnows() throws ListenException {
+  void parsesAllSupportedKeys() throws ListenException {
     WebConfig config =
         parse(
             """
@@ -55,7 +55,7 @@ class WebConfigParserTest {
   }
 
   @Test
-  void shouldSpeakTheNewerTwoProtocolsAndAskForNoCertificateByItself() throws ListenException {
+  void defaultsToTls12And13WithoutClientCertificate() throws ListenException {
     WebConfig.Tls tls = parse("tls_server_config: {cert_file: a, key_file: b}").tls();
 
     assertThat(tls).isNotNull();
@@ -65,7 +65,7 @@ class WebConfigParserTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "# nothing yet\n", "---\n", "basic_auth_users:\n", "{}"})
-  void shouldTakeAFileThatSaysNothing(String text) throws ListenException {
+  void acceptsFileWithoutSettings(String text) throws ListenException {
     assertThat(parse(text)).isEqualTo(WebConfig.NONE);
   }
 
@@ -114,7 +114,7 @@ class WebConfigParserTest {
 
   @ParameterizedTest
   @MethodSource("faults")
-  void shouldSayInOneLineWhatIsWrongAndTellNoSecret(String text, String message) {
+  void reportsErrorInOneLineWithoutSecrets(String text, String message) {
     assertThat(faultsOf(text))
         .anySatisfy(fault -> assertThat(fault).contains(message))
         .allSatisfy(fault ->
@@ -124,7 +124,7 @@ class WebConfigParserTest {
   }
 
   @Test
-  void shouldTellEveryFaultAtOnceWithItsLine() {
+  void reportsAllErrorsWithLineNumbers() {
     assertThat(
             faultsOf(
                 """

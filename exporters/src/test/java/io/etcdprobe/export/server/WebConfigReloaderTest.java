@@ -10,7 +10,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes a web configuration under a listener, with a clock that the test moves. */
+/**
+ * Tests reloading of a changed web configuration, using a fake clock.
+ */
 class WebConfigReloaderTest {
 
   private static final String HASH = "$2y$04$abcdefghijklmnopqrstuuLhKl1VJzGQ0B7hG3bq5pVnE3T1vQq3e";
@@ -18,7 +20,9 @@ class WebConfigReloaderTest {
   @TempDir Path directory;
   private Path file;
 
-  /** The clock wraps during a test, as a real clock may. */
+  /**
+   * A fake clock that overflows during the test, as the real nanosecond clock may.
+   */
   private final AtomicLong clock = new AtomicLong(Long.MAX_VALUE - WebConfigReloader.CHECK_NANOS);
 
   @BeforeEach
@@ -36,7 +40,7 @@ class WebConfigReloaderTest {
   }
 
   @Test
-  void shouldReadItsFilesAgainAfterThreeSecondsAndNotBefore() throws Exception {
+  void reloadsFilesOnlyAfterThreeSeconds() throws Exception {
     WebConfigReloader access = read();
     Files.writeString(file, "basic_auth_users:\n  two: " + HASH + "\n");
 
@@ -46,9 +50,11 @@ class WebConfigReloaderTest {
     assertThat(access.now().config().users()).containsOnlyKeys("two");
   }
 
-  /** A copy to a full disk leaves an empty file. */
+  /**
+   * Copying the file to a full disk leaves it empty, which must not turn off authentication.
+   */
   @Test
-  void shouldNotLetEverybodyInWhenTheUsersVanish() throws Exception {
+  void keepsAuthenticationWhenFileLosesAllUsers() throws Exception {
     WebConfigReloader access = read();
     Files.writeString(file, "");
     pass();
@@ -60,7 +66,7 @@ class WebConfigReloaderTest {
   }
 
   @Test
-  void shouldKeepWhatHoldsAndTellAFaultThatIsFoundTwice() throws Exception {
+  void keepsPreviousConfigAndReportsErrorSeenTwice() throws Exception {
     WebConfigReloader access = read();
     Files.writeString(file, "basic_auth_users: [");
     pass();

@@ -18,14 +18,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Properties that each page of the listener has. */
+/**
+ * Tests properties that all pages of the listener share.
+ */
 class WebPageTest {
 
   private static final Pattern SCHEMA = Pattern.compile("etcd-probe/([a-z]+)/(v[0-9]+)");
 
   @ParameterizedTest
   @EnumSource(WebPage.class)
-  void shouldBeServedWhateverIsReported(WebPage page) throws Exception {
+  void servesPageForEveryKindOfReport(WebPage page) throws Exception {
     for (SidecarReport report :
         List.of(
             SidecarReports.healthy(),
@@ -55,7 +57,7 @@ class WebPageTest {
 
   @ParameterizedTest
   @EnumSource(WebPage.class)
-  void shouldBeAnsweredBeforeTheFirstJudgement(WebPage page) throws Exception {
+  void respondsBeforeFirstReport(WebPage page) throws Exception {
     try (HttpListener early = Listeners.open(null, null)) {
       HttpResponse<String> response = Listeners.get(early, page.path());
 
@@ -68,7 +70,7 @@ class WebPageTest {
   }
 
   @Test
-  void shouldBeLinkedFromThePageForPeopleIfItHasANameThere() throws Exception {
+  void linksNamedPagesFromStatusPage() throws Exception {
     try (HttpListener listener = Listeners.open(null, SidecarReports.healthy())) {
       String page = Listeners.get(listener, "/").body();
 
@@ -86,7 +88,7 @@ class WebPageTest {
   }
 
   @Test
-  void shouldBeWhatTheDocumentLists() throws Exception {
+  void matchesPathsListedInDocumentation() throws Exception {
     List<String> documented =
         Files.readAllLines(Path.of("../docs/reference/listener.md")).stream()
             .filter(line -> line.startsWith("| `/"))

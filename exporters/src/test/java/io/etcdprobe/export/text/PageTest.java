@@ -13,7 +13,7 @@ class PageTest {
   }
 
   @Test
-  void continuesALongCommandWithoutChangingItsWords() {
+  void wrapsLongCommandWithoutChangingItsWords() {
     String command =
         "etcdctl --endpoints https://member-1.example.internal:2379 put 'a key with spaces' value";
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class TextWidthTest {
 
   @Test
-  void shouldCountWhatATerminalShows() {
+  void measuresWidthInTerminalColumns() {
     assertThat(TextWidth.of("")).isZero();
     assertThat(TextWidth.of("etcd-1 µs…─▁")).isEqualTo(12);
     assertThat(TextWidth.of("名前")).isEqualTo(4);
@@ -21,21 +21,21 @@ class TextWidthTest {
   }
 
   @Test
-  void shouldKeepBothEndsOfANameThatIsTooWide() {
+  void keepsBothEndsWhenShorteningAName() {
     assertThat(TextWidth.shortened("etcd-production-eu-1", 20)).isEqualTo("etcd-production-eu-1");
     assertThat(TextWidth.shortened("etcd-production-eu-1", 13)).isEqualTo("etcd-p…n-eu-1");
     assertThat(TextWidth.shortened("名前が長い", 7)).isEqualTo("名…長い");
   }
 
   @Property(tries = 500)
-  void shouldNeverShortenToMoreThanIsWanted(
+  void shortenedTextNeverExceedsRequestedWidth(
       @ForAll String text, @ForAll @IntRange(min = 4, max = 60) int columns) {
     String printable = Page.printable(text);
     assertThat(TextWidth.of(TextWidth.shortened(printable, columns))).isLessThanOrEqualTo(columns);
   }
 
   @Property(tries = 500)
-  void shouldWrapWithoutLosingACharacter(
+  void wrapsWithoutLosingCharacters(
       @ForAll String text, @ForAll @IntRange(min = 2, max = 60) int width) {
     String printable = Page.printable(text).replace('\u00a0', ' ');
     assertThat(Page.wrap(printable, width))

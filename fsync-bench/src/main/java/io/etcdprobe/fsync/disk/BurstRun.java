@@ -11,9 +11,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes back to back after a paced measurement: one append and one fdatasync each, on a separate
- * thread. Their latencies and stalls are recorded separately. The calling thread ends the burst as
- * soon as the verdict on the rate is certain.
+ * Writes back to back on a separate thread after a fixed-rate measurement. Each write is one append and one fdatasync, and its latency and stalls are recorded separately from the main run. The calling thread stops the burst as soon as the verdict on the write rate is certain.
  */
 final class BurstRun {
 
@@ -37,7 +35,9 @@ final class BurstRun {
   private boolean abandoned;
 
   /**
-   * @param grace how long a write may stay under way after the end before it is given up
+   * Creates a burst.
+   *
+   * @param grace how long to wait for a pending write after the burst ends before abandoning it
    */
   BurstRun(DiskOptions options, DurableWriter writer, Duration grace, DiskObserver observer) {
     this.options = options;
@@ -109,35 +109,45 @@ final class BurstRun {
     }
   }
 
-  /** Ends the burst after the write under way; may be called from any thread. */
+  /**
+   * Stops the burst after the current write. May be called from any thread.
+   */
   void stop() {
     stopped = true;
     loop.stop();
   }
 
   /**
-   * The rate at which the verdict became certain, else that of the whole burst; null if it hung.
+   * Returns the write rate at the moment the verdict became certain, or else the rate of the whole burst. Returns null if the burst hung.
    */
   @Nullable SequentialIops rate() {
     return decided != null ? decided : nanos == 0 ? null : writes.rate(nanos);
   }
 
-  /** When the write under way began, in nanoTime ticks, or {@link MeasuredLoop#IDLE}. */
+  /**
+   * Returns the nanoTime at which the current write started, or {@link MeasuredLoop#IDLE}.
+   */
   long underWaySince() {
     return loop.underWaySince();
   }
 
-  /** Whether a write was abandoned and is still under way. */
+  /**
+   * Returns whether a hanging write was abandoned.
+   */
   boolean abandoned() {
     return abandoned;
   }
 
-  /** The error of the disk or the file system, or null. */
+  /**
+   * Returns the disk or file system error, or null if there was none.
+   */
   @Nullable PosixException failure() {
     return failure;
   }
 
-  /** A defect of etcd-probe that ended it, or null. */
+  /**
+   * Returns the unexpected exception (a bug in etcd-probe) that stopped the burst, or null.
+   */
   @Nullable Throwable defect() {
     return defect;
   }

@@ -9,9 +9,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits the proposals made durable since the last commit, on a separate thread. Each commit
- * begins 100 ms after the last one's end, as in etcd's backend (backend.go, run). If there is
- * nothing new, it does not commit.
+ * Commits the proposals that became durable since the last commit, on a separate thread. Each commit starts 100ms after the previous one finished, as in etcd's backend (backend.go, run). The commit is skipped if there are no new proposals.
  */
 final class CommitLoop implements AutoCloseable {
 
@@ -25,11 +23,15 @@ final class CommitLoop implements AutoCloseable {
   private volatile @Nullable PosixException failure;
   private long committed;
 
-  /** The recorders of a commit's latency. One object, so that both or neither record a commit. */
+  /**
+   * The recorders of commit latency. They share one object, so that either both or neither record a given commit.
+   */
   private record Target(PhaseRecorders recorders, @Nullable EarlyEnd early) {}
 
   /**
-   * @param proposals number of proposals made durable since the start; never falls
+   * Creates the loop without starting it.
+   *
+   * @param proposals the number of proposals made durable since the start, which never decreases
    * @param onFailure called once, on this loop's thread, if a commit fails
    */
   CommitLoop(
@@ -45,7 +47,9 @@ final class CommitLoop implements AutoCloseable {
     thread.start();
   }
 
-  /** From the next commit on, records latencies in these recorders and adds them to this test. */
+  /**
+   * Sends the latencies of all later commits to the given recorders and early-end test.
+   */
   void recordTo(PhaseRecorders next, EarlyEnd end) {
     target = new Target(next, end);
   }
@@ -72,9 +76,9 @@ final class CommitLoop implements AutoCloseable {
   }
 
   /**
-   * Commits at once, and returns how long it took in nanoseconds. One other thread may call it.
+   * Commits immediately and returns the latency in nanoseconds. May be called by one thread other than the loop's own.
    *
-   * @param proposals how many the commit has, 1 or more
+   * @param proposals the number of proposals in the commit, 1 or more
    */
   long commitNow(long proposals) throws PosixException {
     underWaySince = System.nanoTime();
@@ -94,7 +98,7 @@ final class CommitLoop implements AutoCloseable {
   }
 
   /**
-   * When the {@link #commitNow} under way began, in nanoTime ticks, or {@link MeasuredLoop#IDLE}.
+   * Returns the nanoTime at which the running {@link #commitNow} call started, or {@link MeasuredLoop#IDLE}.
    */
   long underWaySince() {
     return underWaySince;
@@ -107,14 +111,15 @@ final class CommitLoop implements AutoCloseable {
     }
   }
 
-  /** The error of a commit that failed, or null. */
+  /**
+   * Returns the error of a failed commit, or null if none failed.
+   */
   @Nullable PosixException failure() {
     return failure;
   }
 
   /**
-   * Ends the loop and waits for its commit under way, for at most five seconds. While a commit
-   * hangs, the database remains open.
+   * Stops the loop and waits up to 5s for the current commit. The database stays open if a commit hangs.
    */
   @Override
   public void close() {

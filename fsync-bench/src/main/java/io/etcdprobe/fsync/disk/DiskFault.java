@@ -8,14 +8,15 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Classifies a failed system call: a failing disk is a result, an unsuitable directory is an error
- * of usage.
+ * Classifies a failed system call. A failing disk is a measurement result, while an unsuitable directory is a usage error.
  */
 final class DiskFault {
 
   private DiskFault() {}
 
-  /** Whether the disk returned an error, or its file system shut down. */
+  /**
+   * Returns whether the disk reported an error or its file system shut down.
+   */
   static boolean isResult(PosixException failed) {
     return switch (failed.errno()) {
       case EIO, ENODEV, EROFS, EUCLEAN -> true;
@@ -23,16 +24,18 @@ final class DiskFault {
     };
   }
 
-  /** The disk's error, for the verdict. */
+  /**
+   * Describes the disk error for the verdict.
+   */
   static String result(PosixException failed) {
     return failed.call() + " failed with " + failed.errno() + " (" + failed.text() + ")";
   }
 
   /**
-   * The reason why the directory cannot be measured, for the user.
+   * Returns an exception that tells the user why the directory cannot be measured.
    *
-   * @param writes how many were made before
-   * @param volume state of the file system after the failure; null if unknown
+   * @param writes the number of writes before the failure
+   * @param volume the state of the file system after the failure, or null if unknown
    */
   static ProbeException cannotMeasure(
       PosixException failed, Path directory, long writes, @Nullable Volume volume) {

@@ -9,23 +9,22 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to measure and how.
+ * The options of a disk measurement.
  *
- * @param directory the directory to write in; symbolic links on the way to it are followed
- * @param pattern how to write
- * @param ratePerSecond proposals (writes) per second, open loop; 0 for as fast as they complete
- * @param sizeBytes payload of one proposal (etcd) or bytes of one write, 1 to {@link #MAX_SIZE}
- * @param durationNanos longest measured time; 0 for no limit
- * @param enoughNanos after this time the run goes on only while the disk may still pass; as long as
- *     {@code durationNanos} if it always goes on
- * @param count most proposals; 0 for no limit
- * @param warmupNanos time before the measured time, 0 or more
- * @param full whether the run goes to its end even if the verdict is certain earlier
- * @param timing the cluster's timing
- * @param members voting members of the cluster
- * @param bounds limits of the verdict
- * @param like the load of a live member that the run copies; null without one
- * @param burst whether a paced run ends with writes back to back
+ * @param directory the directory to write in; symbolic links in its path are followed
+ * @param pattern the write pattern
+ * @param ratePerSecond proposals (writes) per second, open loop, or 0 to write as fast as possible
+ * @param sizeBytes the payload of one proposal (etcd) or the size of one write, 1 to {@link #MAX_SIZE}
+ * @param durationNanos the maximum measurement duration, or 0 for no limit
+ * @param enoughNanos the time after which the run continues only if the disk can still pass; equal to {@code durationNanos} if the run always continues
+ * @param count the maximum number of proposals, or 0 for no limit
+ * @param warmupNanos the warm-up time before the measurement, 0 or more
+ * @param full whether the run continues to the end even if the verdict is certain earlier
+ * @param timing the cluster's heartbeat interval and election timeout
+ * @param members the number of voting members in the cluster
+ * @param bounds the thresholds for the verdict
+ * @param like the load that the run copies from a live member, or null if none is copied
+ * @param burst whether a fixed-rate run ends with back-to-back writes
  */
 public record DiskOptions(
     Path directory,
@@ -43,7 +42,9 @@ public record DiskOptions(
     @Nullable CopiedLoad like,
     boolean burst) {
 
-  /** etcd's largest request: 1.5 MiB (embed/config.go, DefaultMaxRequestBytes). */
+  /**
+   * The default maximum request size of etcd, 1.5 MiB (embed/config.go, DefaultMaxRequestBytes).
+   */
   public static final int MAX_SIZE = 1_572_864;
 
   /** The default number of proposals per second. */
@@ -73,7 +74,9 @@ public record DiskOptions(
         false);
   }
 
-  /** The same options for {@code enoughNanos} at most. */
+  /**
+   * Returns a copy of these options with the duration limited to {@code enoughNanos}.
+   */
   DiskOptions shortened() {
     return new DiskOptions(
         directory,

@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One measurement of a disk, from the check of the directory to the removal of the last file.
+ * Runs one disk measurement, from checking the directory to removing the last file.
  *
  * {@snippet :
  * try (DiskRun run = DiskRun.open(options, "1.0")) {
@@ -32,10 +32,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DiskRun implements AutoCloseable {
 
-  /** How long a call may stay under way after the end before it is given up and counted. */
+  /**
+   * How long to wait for a pending system call after the run ends before abandoning it and counting it as hung.
+   */
   private static final Duration HANG_GRACE = Duration.ofSeconds(10);
 
-  /** How long the first look at the directory may take. */
+  /**
+   * The timeout for the initial inspection of the directory.
+   */
   private static final Duration FIRST_LOOK = Duration.ofSeconds(60);
 
   private final DiskOptions options;
@@ -69,11 +73,10 @@ public final class DiskRun implements AutoCloseable {
   }
 
   /**
-   * Checks and describes the directory, removes leftovers of killed runs and creates the working
-   * directory.
+   * Checks and inspects the directory, removes files left by killed runs, and creates the working directory.
    *
-   * @param toolVersion version to put into the report
-   * @throws ProbeException if the directory cannot be measured, or does not answer for a minute
+   * @param toolVersion the version to put into the report
+   * @throws ProbeException if the directory cannot be measured, or does not respond for a minute
    */
   public static DiskRun open(DiskOptions options, String toolVersion) throws ProbeException {
     GuardedCall<DiskRun> call = new GuardedCall<>(() -> open(options, toolVersion, HANG_GRACE));
@@ -104,7 +107,9 @@ public final class DiskRun implements AutoCloseable {
     return new ProbeException("interrupted", interrupted);
   }
 
-  /** The same with another time after which a call that hangs is given up. */
+  /**
+   * Opens a run with a custom grace period for hanging system calls.
+   */
   static DiskRun open(DiskOptions options, String toolVersion, Duration grace)
       throws ProbeException {
     Workspace workspace = Workspace.open(options.directory());
@@ -126,7 +131,9 @@ public final class DiskRun implements AutoCloseable {
     }
   }
 
-  /** Warnings about the target at this moment. Some appear only after a write. */
+  /**
+   * Returns the current warnings about the target. Some appear only after a write.
+   */
   private List<TargetWarning> currentWarnings() {
     List<TargetWarning> found = new ArrayList<>(new TargetInspector().warnings(target));
     if (options.pattern() == WritePattern.ETCD && segmentBytes < Wal.SEGMENT_BYTES) {
@@ -141,32 +148,38 @@ public final class DiskRun implements AutoCloseable {
     return List.copyOf(found);
   }
 
-  /** What it measures and how; for less time than was asked for if there is no space for that. */
+  /**
+   * Returns the effective options. The duration is shorter than requested if there is not enough space, or if a warning about the target already rules out a pass.
+   */
   public DiskOptions options() {
     return options;
   }
 
-  /** The disk and file system under the directory. */
+  /**
+   * Returns the disk and file system that hold the directory.
+   */
   public TargetFacts target() {
     return target;
   }
 
-  /** Warnings and notes about the target. */
+  /**
+   * Returns the warnings and notes about the target.
+   */
   public List<TargetWarning> warnings() {
     return warnings;
   }
 
-  /** Messages for the user from before the measurement, for example about removed leftovers. */
+  /**
+   * Returns user messages from the setup phase, for example about removed leftover files.
+   */
   public List<String> notices() {
     return workspace.notices();
   }
 
   /**
-   * Warms up, measures and builds the report with its verdict. After {@link #stop} it returns
-   * early, with what was measured so far.
+   * Warms up, measures, and builds the report with its verdict. After {@link #stop}, returns early with the results so far.
    *
-   * @throws ProbeException if the measurement cannot go on (no space, directory gone); {@link
-   *     #close} removes the files
+   * @throws ProbeException if the measurement cannot continue, for example because the volume is full or the directory was removed; {@link #close} removes the files
    */
   public DiskReport measure(DiskObserver observer) throws ProbeException {
     try {
@@ -179,11 +192,14 @@ public final class DiskRun implements AutoCloseable {
     }
   }
 
-  /** Waits for the files; returns null if the disk hangs. */
+  /**
+   * Waits until the workload's files are open. Returns null if the disk hangs.
+   */
   private @Nullable Workload open(GuardedCall<Workload> call)
       throws ProbeException, InterruptedException {
     try {
-      // Some ten calls, each of which may take as long as one that hangs later.
+      // Opening takes about ten system calls, and each may be as slow as a call that hangs during
+      // the run.
       return call.await(grace.multipliedBy(6).plusSeconds(5), () -> stopped, grace);
     } catch (ExecutionException failed) {
       if (!(failed.getCause() instanceof PosixException fault)) {
@@ -211,13 +227,15 @@ public final class DiskRun implements AutoCloseable {
       } else {
         running.run();
       }
-      // Disturbances of the paced writes are read first: the burst disturbs the disk too.
+      // Read the interference statistics of the fixed-rate writes first, because the burst also
+      // loads the disk.
       ReportBuilder report =
           new ReportBuilder(options, toolVersion, target, currentWarnings(), running, noise);
       BurstRun ended = burst(running, workload.writer(), observer);
       Volume atEnd = null;
       if (!running.abandoned() && (ended == null || !ended.abandoned())) {
-        // The space of our own files, once they are removed, would hide that the volume was full.
+        // Check the volume first, because removing our files frees space and would hide that it was
+        // full.
         atEnd = volume();
         workload.writer().close();
       }
@@ -244,8 +262,7 @@ public final class DiskRun implements AutoCloseable {
   }
 
   /**
-   * Writes back to back; returns null if the options exclude it, if the verdict cannot change any
-   * more, or if an early burst has shown the rate.
+   * Runs the burst of back-to-back writes. Returns null if the options disable it, if the verdict can no longer change, or if an earlier burst already measured the rate.
    */
   private @Nullable BurstRun burst(MeasuredRun ended, DurableWriter writer, DiskObserver observer)
       throws InterruptedException {
@@ -289,7 +306,9 @@ public final class DiskRun implements AutoCloseable {
     return report.build(workload, burst == null ? ended.rate() : burst.rate(), failure);
   }
 
-  /** Ends the measurement soon: {@link #measure} returns with what was measured so far. */
+  /**
+   * Asks the measurement to stop. {@link #measure} then returns the results so far.
+   */
   public void stop() {
     stopped = true;
     MeasuredRun running = measurement;
@@ -302,7 +321,9 @@ public final class DiskRun implements AutoCloseable {
     }
   }
 
-  /** How long the write that is under way has taken so far, in nanoseconds; 0 if none is. */
+  /**
+   * Returns the elapsed time of the current write in nanoseconds, or 0 if no write is in progress.
+   */
   public long underWayNanos() {
     GuardedCall<Workload> first = opening;
     MeasuredRun running = measurement;
@@ -317,18 +338,16 @@ public final class DiskRun implements AutoCloseable {
   }
 
   /**
-   * Removes all files of this run at once, even while the measurement still writes. It returns
-   * within five seconds even if the disk hangs.
+   * Removes all files of this run immediately, even if the measurement is still writing. Returns within 5s even if the disk hangs.
    *
-   * @return a line for the user about what could not be removed, or null if nothing is left
+   * @return a message for the user about files that could not be removed, or null if all were removed
    */
   public @Nullable String removeFiles() {
     return removal.run();
   }
 
   /**
-   * Removes all files of this run and closes what is open. Files that a disk does not release stay
-   * open until the process ends.
+   * Removes all files of this run and closes its resources. Files on a hanging disk stay open until the process exits.
    */
   @Override
   public void close() {

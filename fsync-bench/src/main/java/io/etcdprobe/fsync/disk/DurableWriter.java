@@ -3,18 +3,18 @@ package io.etcdprobe.fsync.disk;
 import io.etcdprobe.fsync.posix.PosixException;
 
 /**
- * A way to make writes durable. Called only by the measuring loop: {@link #append} for each
- * proposal of a batch, then {@link #cut} if {@link #full}, else {@link #write} and {@link #sync},
- * then {@link #committed}.
+ * Makes writes durable. Only the measurement loop calls it. The loop calls {@link #append} for each proposal of a batch. It then calls {@link #cut} if {@link #full} is true, or else {@link #write} and {@link #sync}. Finally it calls {@link #committed}.
  *
- * <p>Only a cut may allocate.
+ * <p>Only a segment cut may allocate memory.
  */
 interface DurableWriter extends AutoCloseable {
 
   /** Adds the next proposal to the batch. */
   void append() throws PosixException;
 
-  /** Whether this batch ends a segment. */
+  /**
+   * Returns whether this batch fills the current segment.
+   */
   default boolean full() {
     return false;
   }
@@ -25,27 +25,34 @@ interface DurableWriter extends AutoCloseable {
   /** Makes the batch durable. The verdict is based on this call. */
   void sync() throws PosixException;
 
-  /** Writes the batch and changes to the next segment. */
+  /**
+   * Writes the batch and switches to the next segment.
+   */
   default void cut() throws PosixException, InterruptedException {}
 
   /**
-   * Moves on in the segment so that it ends after this many more bytes; does nothing without
-   * segments, or if fewer are left. Called between two batches.
+   * Skips ahead so that the current segment ends after the given number of bytes. Does nothing if the pattern has no segments or fewer bytes are left. Called between two batches.
    */
   default void endSegmentAfter(long bytes) throws PosixException {}
 
   /** Called once the batch is durable. */
   default void committed() throws PosixException {}
 
-  /** Whether {@link #write} and {@link #sync} are two system calls. */
+  /**
+   * Returns whether {@link #write} and {@link #sync} are separate system calls.
+   */
   boolean writesApart();
 
-  /** Whether nothing more can be written because the pattern's only file is full. */
+  /**
+   * Returns whether the pattern's only file is full, so that nothing more can be written.
+   */
   default boolean finished() {
     return false;
   }
 
-  /** Bytes written so far. */
+  /**
+   * Returns the number of bytes written so far.
+   */
   long writtenBytes();
 
   @Override

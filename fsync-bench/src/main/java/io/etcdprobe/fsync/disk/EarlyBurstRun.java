@@ -14,13 +14,19 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the {@link EarlyBurst} between the warm-up and the measured time. */
+/**
+ * Runs the {@link EarlyBurst} between the warm-up and the measurement.
+ */
 final class EarlyBurstRun {
 
-  /** Most bytes of all proposals in its commits: there is room for these beside a whole run. */
+  /**
+   * Maximum total size of the proposals in the burst's commits. This much fits on the disk in addition to a full run.
+   */
   private static final long COMMITTED_BYTES = 16_000_000;
 
-  /** The default warm-up. Whoever asks for a longer one gets all of it. */
+  /**
+   * The default warm-up length. A longer warm-up requested by the user is never shortened for the burst.
+   */
   private static final long LONGEST_TO_SHORTEN_NANOS = 2_000_000_000L;
 
   private final DiskOptions options;
@@ -35,8 +41,9 @@ final class EarlyBurstRun {
   private volatile @Nullable SequentialIops rate;
 
   /**
-   * @param workload without bbolt's commits no run takes long to pass, and with small segments
-   *     there is no room for an early burst
+   * Prepares the burst.
+   *
+   * @param workload the open files. There is no early burst without bbolt commits, because such a run passes quickly anyway, or with small segments, because there is not enough space
    */
   EarlyBurstRun(DiskOptions options, Workload workload) {
     this.options = options;
@@ -62,11 +69,10 @@ final class EarlyBurstRun {
   }
 
   /**
-   * Whether the warm-up may end, as the disk may be far within its limits. Such a disk gets the
-   * burst; after a longer warm-up than by default, this depends on the last call.
+   * Returns whether the warm-up can end because the disk may be well within its limits. Such a disk gets the burst. If the warm-up is longer than the default, the last call decides whether the burst runs.
    *
-   * @param warmup its fdatasyncs so far, nanoseconds
-   * @param nanos its length so far
+   * @param warmup the fdatasync latencies of the warm-up so far, in nanoseconds
+   * @param nanos the length of the warm-up so far
    */
   boolean endsWarmup(Histogram warmup, long nanos) {
     boolean shortens = options.warmupNanos() <= LONGEST_TO_SHORTEN_NANOS;
@@ -79,10 +85,9 @@ final class EarlyBurstRun {
   }
 
   /**
-   * Makes the burst if the warm-up was quick. It returns as soon as the disk is not far within its
-   * limits.
+   * Runs the burst if the disk was fast during the warm-up. Stops as soon as the disk is not well within its limits.
    *
-   * @return whether it is
+   * @return whether the disk is well within its limits
    * @throws PosixException if the disk fails
    */
   boolean run(CommitLoop commits) throws PosixException, InterruptedException {
@@ -122,14 +127,18 @@ final class EarlyBurstRun {
     return nanos;
   }
 
-  /** Ends the writes if more of them would change nothing; another thread calls it now and then. */
+  /**
+   * Stops the writes if more samples would not change the result. Another thread calls this periodically.
+   */
   void endIfDecided() {
     if (writing && burst.due(System.nanoTime() - startNanos)) {
       loop.stop();
     }
   }
 
-  /** Reports the progress of the writes; one thread calls it. */
+  /**
+   * Reports the progress of the writes. Call from one thread only.
+   */
   void report(IntervalReporter intervals) {
     intervals.report(
         DiskProgress.Part.BURST,
@@ -140,23 +149,31 @@ final class EarlyBurstRun {
         recorders.walFsync);
   }
 
-  /** Ends the burst soon; may be called from any thread. */
+  /**
+   * Asks the burst to stop. May be called from any thread.
+   */
   void stop() {
     stopped.countDown();
     loop.stop();
   }
 
-  /** Durable writes per second; null if another burst has to show them. */
+  /**
+   * Returns the durable writes per second, or null if another burst is needed to measure them.
+   */
   @Nullable SequentialIops rate() {
     return rate;
   }
 
-  /** What the burst showed. */
+  /**
+   * Returns the results of the burst.
+   */
   EarlyBurst burst() {
     return burst;
   }
 
-  /** When the write under way began, in nanoTime ticks, or {@link MeasuredLoop#IDLE}. */
+  /**
+   * Returns the start of the write in progress as a nanoTime value, or {@link MeasuredLoop#IDLE}.
+   */
   long underWaySince() {
     return loop.underWaySince();
   }

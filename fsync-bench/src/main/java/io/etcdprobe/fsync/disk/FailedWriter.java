@@ -3,8 +3,7 @@ package io.etcdprobe.fsync.disk;
 import io.etcdprobe.fsync.posix.PosixException;
 
 /**
- * The writer of a disk that failed before the first measured write, while the files were made. It
- * fails in the same way, so that the run ends with this failure as its result.
+ * Replaces the real writer when the disk failed while the files were being created. Every write throws the original error, so the run reports that error as its result.
  */
 final class FailedWriter implements DurableWriter {
 

@@ -9,10 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Removes a run's files once, on a thread of its own, as a hanging disk blocks that. */
+/**
+ * Removes a run's files once. Uses a separate thread because a hanging disk blocks the removal.
+ */
 final class FileRemoval {
 
-  /** How long to wait for it. */
+  /**
+   * Maximum time to wait for the removal.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Path workspace;
@@ -21,7 +25,9 @@ final class FileRemoval {
   private volatile boolean hangs;
 
   /**
-   * @param directory the measured one
+   * Prepares the removal without starting it.
+   *
+   * @param directory the directory being measured
    */
   FileRemoval(Workspace workspace, Path directory) {
     this.workspace = directory.resolve(workspace.name());
@@ -30,9 +36,9 @@ final class FileRemoval {
   }
 
   /**
-   * Removes the files at the first call, and waits for that for five seconds.
+   * Starts the removal on the first call, and waits up to 5s for it to finish.
    *
-   * @return a line for the user about what could not be removed, or null if nothing is left
+   * @return a message for the user about files that could not be removed, or null if nothing is left
    */
   @Nullable String run() {
     synchronized (task) {
@@ -58,7 +64,9 @@ final class FileRemoval {
     }
   }
 
-  /** Removes the files if that was not tried before, and returns whether the removal has ended. */
+  /**
+   * Starts the removal if it has not been tried yet, and returns whether it has finished.
+   */
   boolean ends() {
     if (!task.isDone() && !hangs) {
       run();

@@ -10,10 +10,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a file system on a thread of its own, as a disk or a server may hang from the first call
- * on. A call that is given up goes on until the process ends.
+ * Runs a file system call on a separate thread, because a disk or file server may hang on the very first call. An abandoned call keeps running until the process exits.
  *
- * @param <T> the result
+ * @param <T> the result type
  */
 final class GuardedCall<T> {
 
@@ -22,23 +21,27 @@ final class GuardedCall<T> {
   private final FutureTask<T> task;
   private final long startNanos = System.nanoTime();
 
-  /** Begins the call. It must not return null. */
+  /**
+   * Starts the call, which must not return null.
+   */
   GuardedCall(Callable<T> call) {
     task = new FutureTask<>(call);
     Thread.ofPlatform().daemon().name("disk-open").start(task);
   }
 
-  /** When it began, a nanoTime tick. */
+  /**
+   * Returns the start of the call as a nanoTime value.
+   */
   long startNanos() {
     return startNanos;
   }
 
   /**
-   * Waits for the result. Returns null if the call is given up.
+   * Waits for the result, or returns null if the call is abandoned.
    *
-   * @param most after this time it is given up
-   * @param stopped whether the user wants the run to end; then it is given up after {@code grace}
-   * @throws ExecutionException with the call's exception
+   * @param most the time after which the call is abandoned
+   * @param stopped whether the user asked to stop the run. If so, the call is abandoned after {@code grace}
+   * @throws ExecutionException if the call throws an exception
    */
   @Nullable T await(Duration most, BooleanSupplier stopped, Duration grace)
       throws ExecutionException, InterruptedException {

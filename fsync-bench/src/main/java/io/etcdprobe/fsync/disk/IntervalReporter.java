@@ -13,8 +13,7 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * Takes what a measurement recorded, about once a second, for the observer and the time line. Use
- * from one thread.
+ * Collects the recorded latencies about once a second for the observer and the timeline. Not thread-safe.
  */
 final class IntervalReporter {
 
@@ -31,11 +30,11 @@ final class IntervalReporter {
   }
 
   /**
-   * Reports the progress of the warm-up or of the measured time.
+   * Reports the progress of the warm-up or the measurement.
    *
-   * @param elapsed since its start, nanoseconds
-   * @param planned length, nanoseconds
-   * @param interval the latest interval of {@code fsync}
+   * @param elapsed the time since this part started, in nanoseconds
+   * @param planned the planned length of this part, in nanoseconds
+   * @param interval the latest interval histogram of {@code fsync}
    */
   void report(
       DiskProgress.Part part,
@@ -50,11 +49,11 @@ final class IntervalReporter {
   }
 
   /**
-   * Takes the interval that ends now from every recorder, and returns that of fdatasync.
+   * Closes the current interval of every recorder and returns the fdatasync histogram of that interval.
    *
-   * @param start of the measured time, wall clock
-   * @param startNanos the same, monotonic
-   * @param endNanos end of the interval, since the measured time began
+   * @param start the start of the measurement on the wall clock
+   * @param startNanos the start of the measurement on the monotonic clock
+   * @param endNanos the end of the interval, relative to the start of the measurement
    */
   Histogram take(PhaseRecorders recorders, Instant start, long startNanos, long endNanos) {
     Instant end = Instant.now();
@@ -84,7 +83,9 @@ final class IntervalReporter {
     return fsync;
   }
 
-  /** Latencies and events of each second of the measured time. */
+  /**
+   * Returns the latencies and events for each second of the measurement.
+   */
   RunTimeline timeline() {
     return timeline.timeline();
   }

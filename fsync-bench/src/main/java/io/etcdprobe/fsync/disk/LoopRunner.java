@@ -5,9 +5,7 @@ import io.etcdprobe.fsync.posix.PosixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs loops one after the other. With etcd's pattern at a given rate, a loop changes threads as
- * etcd's raft loop does. Without pauses between writes, one thread has no time to settle on a
- * processor.
+ * Runs measured loops one after another. With etcd's pattern at a fixed rate, a loop switches threads as etcd's raft loop does. Back-to-back writes use one thread, because without pauses it has no time to settle on one CPU.
  */
 final class LoopRunner {
 
@@ -16,13 +14,17 @@ final class LoopRunner {
   private volatile long runDelayNanos = -1;
 
   /**
-   * @param rotates whether the loops change threads; else they run on the calling one
+   * Creates a runner.
+   *
+   * @param rotates true if the loops switch threads, false if they run on the calling thread
    */
   LoopRunner(boolean rotates) {
     this.rotates = rotates;
   }
 
-  /** See {@link MeasuredLoop#run}. */
+  /**
+   * Runs a loop as described in {@link MeasuredLoop#run}.
+   */
   long run(MeasuredLoop loop, PhaseRecorders target, long nanos, long count)
       throws PosixException, InterruptedException {
     if (!rotates) {
@@ -33,7 +35,9 @@ final class LoopRunner {
     return threads.run(target, nanos, count);
   }
 
-  /** Like {@link #run}, and keeps the loop's {@link #runDelayNanos()}. */
+  /**
+   * Runs a loop like {@link #run} and also records its {@link #runDelayNanos()}.
+   */
   long measure(MeasuredLoop loop, PhaseRecorders target, long nanos, long count)
       throws PosixException, InterruptedException {
     long before = RunDelay.ofThisThread();
@@ -46,7 +50,9 @@ final class LoopRunner {
     return elapsed;
   }
 
-  /** Wakes the threads that a loop changes between. */
+  /**
+   * Wakes the threads that take turns running the loop.
+   */
   void wake() {
     ThreadRotation threads = rotation;
     if (threads != null) {
@@ -55,8 +61,7 @@ final class LoopRunner {
   }
 
   /**
-   * Time in which the measuring threads were ready to run but waited for a processor, nanoseconds;
-   * -1 if the kernel does not report it.
+   * Returns how long the measuring threads were runnable but waiting for a CPU, in nanoseconds, or -1 if the kernel does not report it.
    */
   long runDelayNanos() {
     return runDelayNanos;

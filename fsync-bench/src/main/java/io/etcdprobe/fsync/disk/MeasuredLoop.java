@@ -12,25 +12,22 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The measured loop. Proposals arrive on an open-loop schedule. Those that have arrived form a
- * batch, and the batch is written and made durable, as in etcd's raft loop.
+ * Writes proposals and measures their latency. Proposals arrive on an open-loop schedule. As in etcd's raft loop, all waiting proposals form one batch, which is written and made durable.
  *
- * <p>These times are measured, by {@link System#nanoTime}: {@code write} and {@code fdatasync} from
- * before to after the system call, and the response of each proposal from its intended start to the
- * end of its batch. Between two reads of the clock nothing is allocated, logged or locked, except
- * in a segment cut. The rest of the loop neither allocates nor logs; it takes short locks to add
- * what was measured. Records are encoded before these reads of the clock, as in etcd. Encoding more
- * than 128 KiB writes already, so a stall counts from before it.
+ * <p>The loop uses {@link System#nanoTime} to time each {@code write} and {@code fdatasync} system call. It also measures each proposal's response time, from its intended start to the end of its batch. A timed section does not allocate, log or lock, except during a segment cut. The rest of the loop does not allocate or log either, but takes short locks to record samples. As in etcd, records are encoded before the timed section. Encoding more than 128 KiB already writes to the file, so a stall is measured from the start of encoding.
  *
- * <p>Only {@link #stop}, {@link #proposals}, {@link #batches} and {@link #underWaySince} may be
- * called from any thread.
+ * <p>Only {@link #stop}, {@link #proposals}, {@link #batches} and {@link #underWaySince} may be called from any thread.
  */
 final class MeasuredLoop {
 
-  /** Most proposals in one batch, however small they are; further ones wait for the next batch. */
+  /**
+   * Maximum number of proposals in one batch, regardless of their size. The rest wait for the next batch.
+   */
   private static final int LARGEST_BATCH = 4096;
 
-  /** The value of {@link #underWaySince} while no call is under way. */
+  /**
+   * The value of {@link #underWaySince} when no call is in progress.
+   */
   static final long IDLE = Long.MIN_VALUE;
 
   private final DurableWriter writer;
@@ -54,7 +51,9 @@ final class MeasuredLoop {
   private long late;
 
   /**
-   * @param ratePerSecond arrivals per second, 0 if the next arrives as soon as the last is durable
+   * Creates a loop that has no early end check and no write counter.
+   *
+   * @param ratePerSecond proposals per second, or 0 to start each one as soon as the previous one is durable
    */
   MeasuredLoop(
       DurableWriter writer, double ratePerSecond, SlowestOperations slowest, StallLog stalls) {
@@ -62,10 +61,12 @@ final class MeasuredLoop {
   }
 
   /**
-   * @param ratePerSecond arrivals per second, 0 if the next arrives as soon as the last is durable
-   * @param sizeBytes payload of one proposal
-   * @param early receives what was measured; null if it is not needed
-   * @param writes counts the writes; null if it is not needed
+   * Creates a loop.
+   *
+   * @param ratePerSecond proposals per second, or 0 to start each one as soon as the previous one is durable
+   * @param sizeBytes the payload size of one proposal
+   * @param early receives the fdatasync latencies, or null if not needed
+   * @param writes counts the writes, or null if not needed
    */
   MeasuredLoop(
       DurableWriter writer,
@@ -85,23 +86,21 @@ final class MeasuredLoop {
   }
 
   /**
-   * Returns the most proposals in one batch. A batch is no larger than a segment: after a stall of
-   * a fast load it would otherwise fill the disk.
+   * Returns the maximum number of proposals in one batch. A batch is limited to one segment, because otherwise a stall under heavy load could produce a batch that fills the disk.
    *
-   * @param ratePerSecond arrivals per second, 0 if the next arrives as soon as the last is durable
-   * @param sizeBytes payload of one proposal
+   * @param ratePerSecond proposals per second, or 0 to start each one as soon as the previous one is durable
+   * @param sizeBytes the payload size of one proposal
    */
   static int largestBatch(double ratePerSecond, int sizeBytes) {
     return ratePerSecond == 0 ? 1 : Math.clamp(Wal.SEGMENT_BYTES / sizeBytes, 1, LARGEST_BATCH);
   }
 
   /**
-   * Runs on the calling thread until a time or a number of proposals is reached, whichever is
-   * first. Returns the length of the run in nanoseconds.
+   * Runs on the calling thread until the time limit or the proposal limit is reached. Returns the length of the run in nanoseconds.
    *
-   * @param recorders where latencies go
-   * @param nanos longest time, 0 for no limit
-   * @param count most proposals, 0 for no limit
+   * @param recorders receive the latencies
+   * @param nanos the time limit, or 0 for no limit
+   * @param count the maximum number of proposals, or 0 for no limit
    * @throws PosixException if the disk fails
    */
   long run(PhaseRecorders recorders, long nanos, long count)
@@ -114,7 +113,9 @@ final class MeasuredLoop {
     return System.nanoTime() - start;
   }
 
-  /** Begins a run. The caller calls {@link #step}, from one thread at a time. */
+  /**
+   * Starts a run. The caller must then call {@link #step} repeatedly, from one thread at a time.
+   */
   void begin(PhaseRecorders recorders, long nanos, long count) {
     this.recorders = recorders;
     this.nanos = nanos;
@@ -128,7 +129,9 @@ final class MeasuredLoop {
     schedule = new Schedule(start, ratePerSecond == 0 ? 1 : ratePerSecond);
   }
 
-  /** Whether the run has ended. */
+  /**
+   * Returns whether the run has ended.
+   */
   boolean over() {
     return stopped
         || done >= limit
@@ -230,43 +233,50 @@ final class MeasuredLoop {
       recorders.response.record(end - intended[i]);
     }
     slowest.offer(start, end - start);
-    // Other patterns only change files there, which etcd does not do.
+    // The other patterns only switch files in append(). etcd does not, so that time is not a stall.
     long stalled = writer.writesApart() ? began : start;
     stalls.offer(stalled, end - stalled, longest);
     writer.committed();
     return end;
   }
 
-  @SuppressWarnings("NonAtomicVolatileUpdate") // one writer thread
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread writes these fields.
   private void publish(long done) {
     proposals = done;
     batches++;
   }
 
   /**
-   * Ends the run after the batch under way. The caller must wake a thread that sleeps in {@link
-   * #step}.
+   * Stops the run after the current batch. If a thread is sleeping in {@link #step}, the caller must wake it.
    */
   void stop() {
     stopped = true;
   }
 
-  /** Proposals made durable in this run so far. */
+  /**
+   * Returns the number of proposals made durable so far in this run.
+   */
   long proposals() {
     return proposals;
   }
 
-  /** Batches made durable in this run so far. */
+  /**
+   * Returns the number of batches made durable so far in this run.
+   */
   long batches() {
     return batches;
   }
 
-  /** Proposals of this run that arrived while an earlier batch was under way. */
+  /**
+   * Returns the number of proposals in this run that arrived while an earlier batch was in progress.
+   */
   long late() {
     return late;
   }
 
-  /** When the call under way began, in nanoTime ticks, or {@link #IDLE}. */
+  /**
+   * Returns the start of the call in progress as a nanoTime value, or {@link #IDLE}.
+   */
   long underWaySince() {
     return underWaySince;
   }

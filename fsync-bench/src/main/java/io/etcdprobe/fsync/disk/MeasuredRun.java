@@ -17,17 +17,17 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a workload on a separate thread: the warm-up, then the measured time. The calling thread
- * reports progress once a second.
+ * Runs the warm-up and then the measurement of a workload on a separate thread. The calling thread reports progress once a second.
  *
- * <p>If the disk hangs, the calling thread waits for a grace time after the planned end or the
- * request to stop. Then it abandons the call under way and counts it as a stall.
+ * <p>If the disk hangs, the calling thread waits for a grace period after the planned end or the stop request. Then it abandons the call in progress and counts it as a stall.
  */
 final class MeasuredRun {
 
   private static final Duration TICK = Duration.ofSeconds(1);
 
-  /** Interval of the check whether the verdict is certain. */
+  /**
+   * How often to check whether the verdict is already certain.
+   */
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
   private final DiskOptions options;
@@ -60,7 +60,9 @@ final class MeasuredRun {
   private boolean abandoned;
 
   /**
-   * @param grace how long a call may stay under way after the end before it is given up
+   * Prepares the run.
+   *
+   * @param grace how long to wait for a call that is still in progress at the end before abandoning it
    */
   MeasuredRun(
       DiskOptions options,
@@ -103,9 +105,11 @@ final class MeasuredRun {
     this.thread = Thread.ofPlatform().daemon().name("wal-writer").unstarted(this::write);
   }
 
-  /** Runs to the end and reports each interval to the observer. */
+  /**
+   * Runs the workload to completion and reports each interval to the observer.
+   */
   void run() throws InterruptedException {
-    // A disk that fails in the warm-up has no other start.
+    // These start times are reported if the disk fails during the warm-up.
     start = Instant.now();
     startNanos = System.nanoTime();
     thread.start();
@@ -152,7 +156,9 @@ final class MeasuredRun {
     }
   }
 
-  /** Whether the disk is so slow, or may be so quick, that the warm-up need not be longer. */
+  /**
+   * Returns whether the warm-up can end early because the disk is clearly too slow or may be very fast.
+   */
   private boolean endsWarmup(long nanos) {
     warmup.walFsync.takeInterval();
     return earlyBurst.endsWarmup(warmup.walFsync.total(), nanos) || check.endsWarmup(nanos);
@@ -164,18 +170,22 @@ final class MeasuredRun {
     return halted || (planned > 0 && now - since > planned + TICK.toNanos());
   }
 
-  /** Ends a measurement of which not even the files could be made since a nanoTime tick. */
+  /**
+   * Ends a run that hung while creating its files. The hang started at the given nanoTime value.
+   */
   void neverBegan(long since) {
     abandon(System.nanoTime(), since, Phase.SEGMENT_CUT);
     intervals.take(recorders, start, startNanos, measuredNanos);
   }
 
-  /** Ends the measurement of a hanging disk. The time since the call began counts as a stall. */
+  /**
+   * Ends the measurement because the disk hangs. The time since the call started counts as a stall.
+   */
   private void abandon(long now, long since, Phase phase) {
     abandoned = true;
     halt();
     if (!measuring) {
-      // It hung before the measured time began, so the hang is the only result.
+      // The disk hung before the measurement started, so the hang is the only result.
       startNanos = since == MeasuredLoop.IDLE ? now : since;
       start = Instant.now().minusNanos(now - startNanos);
     }
@@ -193,8 +203,8 @@ final class MeasuredRun {
       if (commits != null && earlyBurst.run(commits)) {
         check.measured.allowFewCommits(earlyBurst.burst());
       }
-      // The recorders' arrays are still young. The first collection would copy all of them, which
-      // takes as long as a slow fdatasync: now, and not in the measured time.
+      // The recorders' arrays are still in the young generation. The first garbage collection
+      // copies them all and takes as long as a slow fdatasync, so run it before the measurement.
       System.gc();
       workload.beginMeasuring(options);
       beginMeasuring();
@@ -237,7 +247,9 @@ final class MeasuredRun {
     }
   }
 
-  /** Ends the run soon; may be called from any thread. */
+  /**
+   * Asks the run to stop. May be called from any thread.
+   */
   void stop() {
     stopRequested = true;
     halt();
@@ -256,22 +268,22 @@ final class MeasuredRun {
     runner.wake();
   }
 
-  /** Latencies and events of each second of the measured time. */
+  /**
+   * Returns the latencies and events for each second of the measurement.
+   */
   RunTimeline timeline() {
     return intervals.timeline();
   }
 
   /**
-   * Durable writes per second; null if they were paced and no early burst showed them, or if the
-   * disk hung.
+   * Returns the durable writes per second. Returns null if the disk hung, or if the writes were rate-limited and no early burst measured the rate.
    */
   @Nullable SequentialIops rate() {
     return abandoned ? null : writes == null ? earlyBurst.rate() : writes.rate(measuredNanos);
   }
 
   /**
-   * Adds a write that hung after the measured time and was abandoned. It counts as a stall, and the
-   * time until now as measured.
+   * Records a write that hung after the measurement and was abandoned. The write counts as a stall, and the measured time is extended until now.
    */
   void hung(long since) {
     if (since != MeasuredLoop.IDLE) {
@@ -281,7 +293,9 @@ final class MeasuredRun {
     }
   }
 
-  /** When the call under way began, in nanoTime ticks, or {@link MeasuredLoop#IDLE}. */
+  /**
+   * Returns the start of the call in progress as a nanoTime value, or {@link MeasuredLoop#IDLE}.
+   */
   long underWaySince() {
     return measuring
         ? loop.underWaySince()
@@ -289,22 +303,30 @@ final class MeasuredRun {
             committingSince(), Math.max(warmupLoop.underWaySince(), earlyBurst.underWaySince()));
   }
 
-  /** The same for a commit of the early burst. */
+  /**
+   * Returns the start of the early burst's current commit as a nanoTime value, or {@link MeasuredLoop#IDLE}.
+   */
   private long committingSince() {
     return commits == null ? MeasuredLoop.IDLE : commits.underWaySince();
   }
 
-  /** The error of the disk or the file system, or null. */
+  /**
+   * Returns the disk or file system error, or null if there was none.
+   */
   @Nullable PosixException failure() {
     return failure != null ? failure : commits == null ? null : commits.failure();
   }
 
-  /** A defect of etcd-probe that ended the loop, or null. */
+  /**
+   * Returns the unexpected exception (a bug in etcd-probe) that stopped the loop, or null.
+   */
   @Nullable Throwable defect() {
     return defect;
   }
 
-  /** Whether a call was abandoned and is still under way. */
+  /**
+   * Returns whether a call was abandoned and is still in progress.
+   */
   boolean abandoned() {
     return abandoned;
   }
@@ -317,12 +339,16 @@ final class MeasuredRun {
     return start;
   }
 
-  /** The wall clock time of a nanoTime tick in the measured time. */
+  /**
+   * Converts a nanoTime value from the measurement to wall-clock time.
+   */
   Instant wallClock(long nanoTime) {
     return start.plusNanos(nanoTime - startNanos);
   }
 
-  /** When the measured time began, monotonic. */
+  /**
+   * Returns the start of the measurement as a nanoTime value.
+   */
   long startNanos() {
     return startNanos;
   }

@@ -7,8 +7,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.SplittableRandom;
 
 /**
- * Bytes to write that no disk can compress or deduplicate: each write takes them from another place
- * of a random pool.
+ * Provides data that a disk cannot compress or deduplicate. Each write reads from a different offset in a pool of random bytes.
  */
 final class Payload {
 
@@ -29,7 +28,9 @@ final class Payload {
     return pool;
   }
 
-  /** The place in the pool where the next write's bytes begin, page aligned. */
+  /**
+   * Returns the page-aligned pool offset for the next write.
+   */
   long next() {
     place = (place + STEP_BYTES) % POOL_BYTES;
     return place;

@@ -11,8 +11,7 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * A recorder for each phase. The commit thread writes to {@link Phase#BACKEND_COMMIT}, the loop to
- * all others.
+ * Holds one latency recorder per phase. The commit thread records {@link Phase#BACKEND_COMMIT}, and the write loop records all other phases.
  */
 final class PhaseRecorders {
 
@@ -35,7 +34,7 @@ final class PhaseRecorders {
   }
 
   /**
-   * Takes what a phase recorded since the last call. The next call reuses the returned histogram.
+   * Returns the latencies recorded for a phase since the last call. The next call reuses the returned histogram.
    */
   Histogram takeInterval(Phase phase) {
     Histogram taken = of(phase).takeInterval();
@@ -47,20 +46,24 @@ final class PhaseRecorders {
     return taken;
   }
 
-  /** How strongly successive fdatasync latencies depend on each other. */
+  /**
+   * Returns how strongly consecutive fdatasync latencies are correlated.
+   */
   SampleDependence fsyncAlike() {
     return fsyncBlocks.alike(walFsync.total());
   }
 
-  /** How strongly successive commit latencies depend on each other. */
+  /**
+   * Returns how strongly consecutive commit latencies are correlated.
+   */
   SampleDependence commitAlike() {
     return commitBlocks.alike(backendCommit.total());
   }
 
   /**
-   * The profiles of what was recorded so far.
+   * Returns the latency profile of each phase, from the samples recorded so far.
    *
-   * @param early has the dependence of successive samples
+   * @param early provides the correlation between consecutive samples
    */
   Map<Phase, LatencyProfile> profiles(EarlyEnd early) {
     Map<Phase, LatencyProfile> profiles = new EnumMap<>(Phase.class);

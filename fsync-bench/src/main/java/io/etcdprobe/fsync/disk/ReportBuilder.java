@@ -29,17 +29,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the report of a finished measurement. It reads the host's activity at once, so a later
- * burst is not part of it.
+ * Builds the report of a finished measurement. The constructor reads the host's activity immediately, so that a later burst is not included.
  */
 final class ReportBuilder {
 
   /**
-   * If waiting for a processor takes more than this share of the writes' time, the report warns.
+   * The report warns if the time spent waiting for a CPU exceeds this fraction of the write time.
    */
   private static final double CPU_SHARE = 0.2;
 
-  /** The metadata of ext4 and XFS take less than this many times what is written. */
+  /**
+   * On ext4 and XFS, metadata writes are less than this multiple of the data written.
+   */
   private static final int MUCH = 20;
 
   private static final long LEAST_OTHERS_BYTES = 10_000_000;
@@ -76,7 +77,9 @@ final class ReportBuilder {
             writtenBytes, ended.runner.runDelayNanos(), ended.slowest, outlierNanos(fsync()));
   }
 
-  /** Adds a warning from the run. */
+  /**
+   * Adds a warning that was raised during the run.
+   */
   void add(TargetWarning warning) {
     warnings.add(warning);
   }
@@ -90,8 +93,10 @@ final class ReportBuilder {
   }
 
   /**
-   * @param writes durable writes per second, back to back; null if not measured
-   * @param failure the disk's error, or null
+   * Builds the report, including the verdict and the forecast.
+   *
+   * @param writes the back-to-back durable writes per second, or null if not measured
+   * @param failure the disk error, or null
    */
   DiskReport build(
       Workload workload, @Nullable SequentialIops writes, @Nullable PosixException failure) {
@@ -141,7 +146,9 @@ final class ReportBuilder {
         new DiskReport.Dependence(ended.recorders.fsyncAlike(), ended.recorders.commitAlike()));
   }
 
-  /** As {@link #throttled}, for the writes back to back: an early burst comes before the rest. */
+  /**
+   * Returns the CPU throttling ratio during the back-to-back writes. It can differ from {@link #throttled} because an early burst runs before the measurement.
+   */
   private double throttledWhileWriting() {
     return options.ratePerSecond() > 0 && ended.rate() != null
         ? noise.throttledRatioBefore()
@@ -169,8 +176,7 @@ final class ReportBuilder {
   }
 
   /**
-   * Latencies include the time in which the thread waited for a processor. Adds a warning if that
-   * is a large part of them, as the disk is not its cause.
+   * Adds a warning if waiting for a CPU makes up a large fraction of the latencies. The latencies include that wait, but the disk does not cause it.
    */
   private void addCpuWarning(long runDelayNanos, Map<Phase, LatencyProfile> profiles) {
     double busy = 0;
@@ -197,7 +203,9 @@ final class ReportBuilder {
     }
   }
 
-  /** Adds a note if others wrote much, but it cannot be seen who. */
+  /**
+   * Adds a warning if other processes wrote a lot of data but cannot be identified.
+   */
   private void addUnseenWriters() {
     HostNoise.DeviceActivity device = host.device();
     if (device != null
@@ -225,7 +233,9 @@ final class ReportBuilder {
     return stalls;
   }
 
-  /** The stalls that etcd would have had too, and the length of the observation. */
+  /**
+   * Returns the stalls that would also have affected etcd, and the length of the observation.
+   */
   private StallHistory history() {
     List<Spell> first = ended.stalls.first();
     long exposure =
@@ -241,7 +251,7 @@ final class ReportBuilder {
   }
 
   /**
-   * An outlier takes ten times the median, but at least a millisecond: shorter calls are harmless.
+   * Returns the outlier threshold, which is ten times the median. The minimum is 1ms because shorter calls are harmless.
    */
   private static long outlierNanos(LatencyProfile fsync) {
     return Math.max(1_000_000, 10 * fsync.quantileNanos(0.5));

@@ -13,13 +13,19 @@ import io.etcdprobe.fsync.workspace.Workspace;
 /** Checks before the first write that the run does not fill the file system. */
 final class SpaceCheck {
 
-  /** Most segments that exist at the same time: five kept, the current one, the next one. */
+  /**
+   * Maximum number of segments that exist at once: five retained segments, the current one and the next one.
+   */
   private static final int SEGMENTS = 7;
 
-  /** Segments that exist once the first one is full: that one, the current one, the next one. */
+  /**
+   * Number of segments after the first cut: the full segment, the current one and the next one.
+   */
   private static final int SEGMENTS_AFTER_A_CUT = 3;
 
-  /** Smallest segment, a sixteenth of etcd's. Smaller ones would be cut too often. */
+  /**
+   * Minimum segment size, 1/16 of etcd's. Smaller segments would be cut too often.
+   */
   private static final long SMALLEST_SEGMENT_BYTES = Wal.SEGMENT_BYTES / 16;
 
   private static final long LARGEST_DATABASE_BYTES = 288L << 20;
@@ -29,11 +35,9 @@ final class SpaceCheck {
   private SpaceCheck() {}
 
   /**
-   * Returns the size of the WAL's segments: etcd's, or the half, the quarter and so on if there is
-   * too little space for that.
+   * Returns the WAL segment size. It starts at etcd's size and is halved until the run fits in the free space.
    *
-   * @throws ProbeException if there is not enough space for the planned writes and for an etcd
-   *     member on the volume
+   * @throws ProbeException if the volume does not have enough space for both the planned writes and an etcd member
    */
   static long segmentBytes(DiskOptions options, Workspace workspace) throws ProbeException {
     Volume volume;
@@ -45,7 +49,9 @@ final class SpaceCheck {
     return volume.isKnown() ? segmentBytes(options, volume) : Wal.SEGMENT_BYTES;
   }
 
-  /** Whether there is space for the planned writes with etcd's segments. */
+  /**
+   * Returns whether the planned writes fit in the free space with etcd's segment size.
+   */
   static boolean hasRoom(DiskOptions options, Workspace workspace) {
     try {
       Volume volume = workspace.volume();
@@ -55,12 +61,16 @@ final class SpaceCheck {
     }
   }
 
-  /** The same for a volume that is known. */
+  /**
+   * Returns whether the planned writes fit on a volume of known size with etcd's segment size.
+   */
   static boolean hasRoom(DiskOptions options, Volume volume) {
     return neededBytes(options) <= volume.freeBytes() - ReservedSpace.bytes(volume.sizeBytes());
   }
 
-  /** The same as {@link #segmentBytes(DiskOptions, Workspace)} for a volume that is known. */
+  /**
+   * Returns the WAL segment size for a volume of known size. See {@link #segmentBytes(DiskOptions, Workspace)}.
+   */
   static long segmentBytes(DiskOptions options, Volume volume) throws ProbeException {
     double planned = Workload.plannedBytes(options);
     long kept = ReservedSpace.bytes(volume.sizeBytes());
@@ -88,7 +98,9 @@ final class SpaceCheck {
     return segment;
   }
 
-  /** Advice to run for less time, if such a run fits and can still pass; else empty. */
+  /**
+   * Returns advice to use a shorter duration if such a run fits and can still pass, or an empty string otherwise.
+   */
   private static String shorter(DiskOptions options, double planned, long segment, long room) {
     long least =
         EarlyEnd.samplesNanos(options.ratePerSecond(), options.pattern() == WritePattern.ETCD);
@@ -104,18 +116,23 @@ final class SpaceCheck {
         : " or use --duration " + rounded / 1_000_000_000 + "s";
   }
 
-  /** The most bytes that a run has on disk at the same time, with etcd's segments. */
+  /**
+   * Returns the peak disk usage of a run in bytes, with etcd's segment size.
+   */
   static long neededBytes(DiskOptions options) {
     return neededBytes(options, Workload.plannedBytes(options), Wal.SEGMENT_BYTES);
   }
 
   /**
-   * @param planned bytes of WAL that the run will write, 0 if unknown
+   * Returns the peak disk usage of a run in bytes, with the given segment size.
+   *
+   * @param planned the WAL bytes that the run will write, or 0 if unknown
    */
   private static long neededBytes(DiskOptions options, double planned, long segment) {
     return switch (options.pattern()) {
       case ETCD -> {
-        // The batch that fills a segment is written to its end.
+        // The last batch of a segment is written in full, so a segment can exceed its size by one
+        // batch.
         double batch =
             MeasuredLoop.largestBatch(options.ratePerSecond(), options.sizeBytes())
                 * (double) (options.sizeBytes() + Workload.FRAME_BYTES);

@@ -9,9 +9,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a run if other processes fill the volume: the last free space is reserved for etcd ({@link
- * ReservedSpace}). It also ends a run whose files were removed. Runs on a separate thread, as a
- * hanging disk may block it.
+ * Stops a run if other processes fill the volume, because the last free space is reserved for etcd ({@link ReservedSpace}). Also stops a run if its files are removed. The checks run on a separate thread because a hanging disk may block them.
  */
 final class SpaceWatch implements AutoCloseable {
 
@@ -24,9 +22,9 @@ final class SpaceWatch implements AutoCloseable {
   private volatile @Nullable PosixException removal;
 
   /**
-   * Starts the checks.
+   * Starts the periodic checks.
    *
-   * @param stop ends the run; called once, on another thread
+   * @param stop stops the run. It is called once, on another thread
    */
   SpaceWatch(Workspace workspace, Runnable stop) {
     this.workspace = workspace;
@@ -52,7 +50,7 @@ final class SpaceWatch implements AutoCloseable {
         }
       }
     } catch (PosixException failed) {
-      // Any other error of the volume fails the writes, too.
+      // Other volume errors need no handling here because they also make the writes fail.
       if (failed.errno() == Errno.ENOENT) {
         removal = failed;
         stop.run();
@@ -62,12 +60,16 @@ final class SpaceWatch implements AutoCloseable {
     }
   }
 
-  /** The error that showed that the run's files were removed; null if they were not. */
+  /**
+   * Returns the error that revealed that the run's files were removed, or null if they were not removed.
+   */
   @Nullable PosixException removal() {
     return removal;
   }
 
-  /** The reason why the run was ended, for the user; null if there was enough space. */
+  /**
+   * Returns a message for the user if the run was stopped for lack of space, or null otherwise.
+   */
   @Nullable String shortage() {
     return shortage;
   }

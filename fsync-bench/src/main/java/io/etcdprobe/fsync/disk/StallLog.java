@@ -7,14 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Counts stalls longer than the heartbeat interval. Keeps the first {@value #FIRST} for the
- * forecast, as the longest alone would overestimate it. Also keeps the longest, for the report and
- * for the verdict, whose limit may be lower. The measuring thread writes without allocation; any
- * thread may read.
+ * Counts stalls longer than the heartbeat interval. Keeps the first {@value #FIRST} stalls for the forecast, because using only the longest would overestimate the risk. Also keeps the longest stalls for the report and the verdict, whose limit may be below the heartbeat interval. The measuring thread writes without allocating, and any thread may read.
  */
 final class StallLog {
 
-  /** Receives the stalls of a reading. */
+  /**
+   * Receives each stall when the log is read.
+   */
   interface Visitor {
     void stall(long startNanos, long nanos, Phase phase);
   }
@@ -36,22 +35,25 @@ final class StallLog {
   }
 
   /**
-   * @param limitNanos length from which a stall counts for the verdict. It may be below the
-   *     heartbeat interval
+   * Creates an empty log.
+   *
+   * @param limitNanos the duration above which a stall counts for the verdict. It may be below the heartbeat interval
    */
   StallLog(long heartbeatNanos, double limitNanos) {
     this.heartbeatNanos = heartbeatNanos;
     this.thresholdNanos = (long) Math.min(heartbeatNanos, limitNanos);
   }
 
-  /** Notes a call if it took longer than the heartbeat interval or the limit. */
+  /**
+   * Records a call if it took longer than the heartbeat interval or the limit.
+   */
   void offer(long startNanos, long nanos, Phase phase) {
     if (nanos > thresholdNanos) {
       keep(startNanos, nanos, phase);
     }
   }
 
-  @SuppressWarnings("NonAtomicVolatileUpdate") // one writer thread
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread writes the count.
   private synchronized void keep(long startNanos, long nanos, Phase phase) {
     int place = kept < starts.length ? kept++ : shortest();
     if (lengths[place] < nanos) {
@@ -79,12 +81,16 @@ final class StallLog {
     return shortest;
   }
 
-  /** How many stalls beyond the heartbeat interval there were. Any thread may call this. */
+  /**
+   * Returns the number of stalls longer than the heartbeat interval. May be called from any thread.
+   */
   long count() {
     return count;
   }
 
-  /** Returns the first stalls beyond the heartbeat interval, in the order of time. */
+  /**
+   * Returns the first stalls longer than the heartbeat interval, in chronological order.
+   */
   synchronized List<Spell> first() {
     List<Spell> first = new ArrayList<>();
     for (int i = 0; i < Math.min(count, FIRST); i++) {
@@ -93,12 +99,16 @@ final class StallLog {
     return first;
   }
 
-  /** Whether there were more stalls than {@link #first} returns. */
+  /**
+   * Returns whether there were more stalls than {@link #first} returns.
+   */
   boolean hasMore() {
     return count > FIRST;
   }
 
-  /** Returns those of the longest stalls that took at least this time, in no particular order. */
+  /**
+   * Returns the retained longest stalls that lasted at least the given time, in no particular order.
+   */
   List<Spell> atLeast(double nanos) {
     List<Spell> found = new ArrayList<>();
     visit((start, length, phase) -> {
@@ -109,7 +119,9 @@ final class StallLog {
     return found;
   }
 
-  /** Visits the longest stalls beyond the limit, in no particular order. */
+  /**
+   * Visits the longest stalls that exceeded the limit, in no particular order.
+   */
   synchronized void visit(Visitor visitor) {
     for (int i = 0; i < kept; i++) {
       visitor.stall(starts[i], lengths[i], phases[i]);

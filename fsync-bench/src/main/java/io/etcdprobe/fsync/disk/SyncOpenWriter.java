@@ -12,9 +12,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Writes preallocated files in sequence. They are opened with O_DSYNC, with or without O_DIRECT, so
- * the write itself is the durable call. A file has the size of a WAL segment. When it is full, the
- * next one is created, outside of what is measured.
+ * Writes a sequence of preallocated files, each the size of a WAL segment. The files are opened with O_DSYNC, and optionally O_DIRECT, so each write is durable when it returns. When a file is full, the next one is created outside the timed section.
  */
 final class SyncOpenWriter implements DurableWriter {
 
@@ -30,7 +28,9 @@ final class SyncOpenWriter implements DurableWriter {
   private long written;
 
   /**
-   * @param size bytes of one write; with {@link OpenFlag#DIRECT} a multiple of the device's blocks
+   * Creates the first file.
+   *
+   * @param size the bytes per write. With {@link OpenFlag#DIRECT}, it must be a multiple of the device's block size
    */
   SyncOpenWriter(WorkDirectory directory, int size, Set<OpenFlag> flags, SplittableRandom random)
       throws PosixException {

@@ -7,17 +7,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a loop on several threads in turn, one batch each. The Go scheduler moves etcd's raft loop
- * between threads, and so between processors, in the same way: in a real member some five threads
- * take turns. The cost of an fdatasync depends on the processor of its thread. A single thread
- * would settle on the processor that receives the disk's interrupts, and would see a faster disk
- * than etcd does.
+ * Runs a loop on several threads that take turns, one batch each. This imitates the Go scheduler, which moves etcd's raft loop between about five threads, and therefore between CPUs. The cost of an fdatasync depends on which CPU runs it. A single thread would settle on the CPU that receives the disk's interrupts, and would see a faster disk than etcd does.
  *
- * <p>Only one thread at a time uses the loop. They change between two batches, without allocation.
+ * <p>Only one thread uses the loop at a time. The handoff happens between batches and does not allocate.
  */
 final class ThreadRotation {
 
-  /** In loaded members, three to five threads were seen to call fdatasync on the WAL. */
+  /**
+   * The number of threads. In etcd members under load, three to five threads were observed calling fdatasync on the WAL.
+   */
   static final int THREADS = 4;
 
   private final MeasuredLoop loop;
@@ -33,7 +31,7 @@ final class ThreadRotation {
   }
 
   /**
-   * Runs the loop to its end and returns its length in nanoseconds; see {@link MeasuredLoop#run}.
+   * Runs the loop to completion and returns the elapsed time in nanoseconds. See {@link MeasuredLoop#run}.
    *
    * @throws PosixException if the disk fails
    */
@@ -95,14 +93,18 @@ final class ThreadRotation {
     runDelayNanos += Math.max(0, nanos);
   }
 
-  /** Wakes all threads, to end or to check whether the loop was stopped. */
+  /**
+   * Wakes all threads so that they exit or check whether the loop was stopped.
+   */
   void wakeAll() {
     for (Thread runner : runners) {
       LockSupport.unpark(runner);
     }
   }
 
-  /** Time in which the threads were ready to run but waited for a processor. */
+  /**
+   * Returns how long the threads were runnable but waiting for a CPU, in nanoseconds.
+   */
   long runDelayNanos() {
     return runDelayNanos;
   }

@@ -6,8 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The time line of a run of any length, in bounded memory. When it is full, each two adjacent
- * points become one, so that a point covers twice as many seconds.
+ * Records the timeline of a run of any length in a fixed amount of memory. When the timeline is full, adjacent points are merged in pairs, so that each point covers twice as many seconds.
  */
 final class TimelineRecorder {
 
@@ -15,7 +14,9 @@ final class TimelineRecorder {
   private int secondsEach = 1;
   private int secondsInLast = 1;
 
-  /** Adds the next second. */
+  /**
+   * Adds the point for the next second.
+   */
   void add(Point second) {
     boolean late = !points.isEmpty() && second.endNanos() <= points.getLast().endNanos();
     if (late || secondsInLast < secondsEach) {
@@ -38,12 +39,16 @@ final class TimelineRecorder {
     secondsEach *= 2;
   }
 
-  /** Where the last point ends, in nanoseconds since the measured time began. */
+  /**
+   * Returns the end of the last point, in nanoseconds since the measurement started.
+   */
   long endNanos() {
     return points.isEmpty() ? 0 : points.getLast().endNanos();
   }
 
-  /** The time line so far. */
+  /**
+   * Returns the timeline recorded so far.
+   */
   RunTimeline timeline() {
     return new RunTimeline(points);
   }

@@ -13,17 +13,23 @@ import org.jspecify.annotations.Nullable;
 /** Decides whether the rest of a measurement can still change its verdict. */
 final class VerdictCheck {
 
-  /** Shortest warm-up, even of a disk that is certainly too slow. */
+  /**
+   * Minimum warm-up length, even for a disk that is clearly too slow.
+   */
   static final Duration SHORTEST_WARMUP = Duration.ofSeconds(1);
 
-  /** Time after which it is known whether a garbage collection caused a stall. */
+  /**
+   * Delay after which we know whether a garbage collection caused a stall.
+   */
   private static final Duration ORIGIN_KNOWN = Duration.ofMillis(250);
 
   private final DiskOptions options;
   private final NoiseMonitor noise;
   private final StallLog stalls;
 
-  /** The samples of the measured time, and those of the warm-up. */
+  /**
+   * The samples of the measurement. The next field holds the samples of the warm-up.
+   */
   final EarlyEnd measured;
 
   final EarlyEnd warmup;
@@ -31,8 +37,10 @@ final class VerdictCheck {
   private volatile boolean certain;
 
   /**
+   * Creates the check for one run.
+   *
    * @param commits whether commits are measured
-   * @param writes counts the writes; null if they are paced
+   * @param writes counts the writes, or null if they are rate-limited
    */
   VerdictCheck(
       DiskOptions options,
@@ -48,10 +56,9 @@ final class VerdictCheck {
   }
 
   /**
-   * Whether the disk certainly fails already, so that the warm-up may end. The measured time then
-   * finds out whether it stays so.
+   * Returns whether the warm-up can end because the disk has clearly failed already. The measurement then shows whether the disk stays that slow.
    *
-   * @param nanos length of the warm-up so far
+   * @param nanos the length of the warm-up so far
    */
   boolean endsWarmup(long nanos) {
     failedInWarmup |= !options.full() && nanos >= SHORTEST_WARMUP.toNanos() && warmup.fails();
@@ -59,12 +66,11 @@ final class VerdictCheck {
   }
 
   /**
-   * Whether the measured time may end: the verdict is certain, or after a while the disk can no
-   * longer pass.
+   * Returns whether the measurement can end. It can when the verdict is certain, or when it has run long enough and the disk can no longer pass.
    *
-   * @param burst how many writes a second an early burst showed; null if another has to show it
-   * @param nanos its length so far
-   * @param warmupNanos length of the warm-up
+   * @param nanos the length of the measurement so far
+   * @param warmupNanos the length of the warm-up
+   * @param burst the writes per second measured by an early burst, or null if another burst is needed
    */
   boolean endsMeasuredTime(long nanos, long warmupNanos, @Nullable SequentialIops burst) {
     if (options.full()) {
@@ -77,7 +83,9 @@ final class VerdictCheck {
     return certain || (nanos >= options.enoughNanos() && !measured.mayPass(stall, burst));
   }
 
-  /** The longest stall beyond its soft limit that was not our own, of those with a known origin. */
+  /**
+   * Returns the length of the longest stall above the soft limit, or 0. Ignores stalls that etcd-probe caused itself and stalls whose origin is not known yet.
+   */
   private long longestStallNanos() {
     long known = System.nanoTime() - ORIGIN_KNOWN.toNanos();
     return stalls.atLeast(options.bounds().stall().soft()).stream()
@@ -88,12 +96,16 @@ final class VerdictCheck {
         .orElse(0);
   }
 
-  /** Whether the run ended early because the verdict was certain. */
+  /**
+   * Returns whether the run ended early because the verdict was certain.
+   */
   boolean certain() {
     return certain;
   }
 
-  /** Whether it ended early because a value was certainly beyond its hard limit. */
+  /**
+   * Returns whether the run ended early because a value clearly exceeded its hard limit.
+   */
   boolean fails() {
     return certain
         && (measured.certain().containsValue(Status.CRITICAL)

@@ -7,7 +7,9 @@ import io.etcdprobe.fsync.workspace.WorkDirectory;
 import java.lang.foreign.Arena;
 import java.util.SplittableRandom;
 
-/** Writes as etcd does: records into preallocated segments. */
+/**
+ * Writes records into preallocated WAL segments, as etcd does.
+ */
 final class WalWriter implements DurableWriter {
 
   private final Arena memory = Arena.ofShared();

@@ -12,12 +12,12 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pattern with its open files: the loop's writer and, for etcd's pattern, the database commits.
+ * Holds the open files of a write pattern: the loop's writer and, for etcd's pattern, the database.
  *
  * @param writer makes the loop's batches durable
- * @param commits bbolt's commits; null if the pattern has none
- * @param segmentBytes size of a WAL segment, 0 without segments
- * @param preallocation how segments are allocated; null without segments
+ * @param commits makes the bbolt commits, or null if the pattern has none
+ * @param segmentBytes the size of a WAL segment, or 0 if the pattern has no segments
+ * @param preallocation how segments are allocated, or null if the pattern has no segments
  */
 record Workload(
     DurableWriter writer,
@@ -25,28 +25,36 @@ record Workload(
     long segmentBytes,
     @Nullable Preallocation preallocation) {
 
-  /** The workload of a disk that failed while the files were made. */
+  /**
+   * Returns the workload for a disk that failed while the files were being created.
+   */
   static Workload failed(PosixException failure) {
     return new Workload(new FailedWriter(failure), null, 0, null);
   }
 
-  /** Bytes written since the files were opened. */
+  /**
+   * Returns the number of bytes written since the files were opened.
+   */
   long writtenBytes() {
     return writer.writtenBytes() + (commits == null ? 0 : commits.writtenBytes());
   }
 
   private static final int BLOCK_BYTES = 4096;
 
-  /** The shortest run that passes measures for 5 s. */
+  /**
+   * Time until the first segment cut. It must be below 5s, the shortest measurement that can pass.
+   */
   private static final long CUT_AFTER_NANOS = 3_000_000_000L;
 
-  /** Fixed, so that two runs write the same bytes to the same places. */
+  /**
+   * A fixed seed, so that every run writes the same bytes to the same offsets.
+   */
   private static final long SEED = 0x65746364L;
 
   /**
-   * Opens the files.
+   * Opens the files for the selected write pattern.
    *
-   * @param segmentBytes size of etcd's WAL segments
+   * @param segmentBytes the WAL segment size for etcd's pattern
    */
   static Workload open(
       DiskOptions options, Workspace workspace, TargetFacts target, long segmentBytes)
@@ -88,8 +96,7 @@ record Workload(
   }
 
   /**
-   * Rounds up to whole blocks, which O_DIRECT needs. If the block size is unknown, the page size is
-   * used: it suits every device that we know of.
+   * Rounds a size up to whole blocks, as O_DIRECT requires. If the block size is unknown, uses the page size, which works on every device that we know of.
    */
   static int wholeBlocks(int size, TargetFacts target) {
     TargetFacts.BlockDevice device = target.device();
@@ -99,9 +106,7 @@ record Workload(
   }
 
   /**
-   * Moves the log on in its segment so that the measured time sees a cut after some three seconds,
-   * or half-way if it is shorter. etcd's raft loop waits for a cut too, and at the usual rates a
-   * new segment takes minutes to fill.
+   * Advances the WAL within its segment so that a segment cut happens about 3s into the measurement, or halfway through a shorter measurement. etcd's raft loop also waits for cuts, but at typical rates a new segment would take minutes to fill.
    */
   void beginMeasuring(DiskOptions options) throws PosixException {
     double proposals = Double.POSITIVE_INFINITY;
@@ -115,7 +120,9 @@ record Workload(
     writer.endSegmentAfter((long) (proposals * (options.sizeBytes() + FRAME_BYTES)));
   }
 
-  /** Bytes of WAL that the options will write, 0 if that is unknown. */
+  /**
+   * Returns the number of WAL bytes that a run with these options will write, or 0 if unknown.
+   */
   static double plannedBytes(DiskOptions options) {
     double proposals = Double.POSITIVE_INFINITY;
     if (options.ratePerSecond() > 0 && options.durationNanos() > 0) {
@@ -129,6 +136,8 @@ record Workload(
     return Double.isInfinite(proposals) ? 0 : proposals * (options.sizeBytes() + FRAME_BYTES);
   }
 
-  /** Bytes of an entry's frame, with the hard state that belongs to it; see RecordEncoder. */
+  /**
+   * Size of an entry's frame in bytes, including its hard state. See RecordEncoder.
+   */
   static final int FRAME_BYTES = 72;
 }

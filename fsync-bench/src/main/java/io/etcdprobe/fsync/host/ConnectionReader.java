@@ -17,24 +17,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the kernel's figures of the TCP connections in this network namespace. It opens its socket
- * at the first reading. Any thread may use it.
+ * Reads the kernel's statistics for the TCP connections in this network namespace. Opens its netlink socket on the first read. Thread-safe.
  */
 public final class ConnectionReader implements AutoCloseable {
 
   private static final long MICRO = 1_000;
   private static final long MILLI = 1_000_000;
 
-  /** Limits memory, because anyone can connect to a port. A member has about ten per peer. */
+  /**
+   * Limits memory use, because anyone can connect to a port. A member has about ten sockets per peer.
+   */
   static final int MOST_SOCKETS = 2048;
 
   private @Nullable SocketDiag kernel;
   private boolean closed;
 
   /**
-   * Reads the sockets with one of the ports at either end.
+   * Returns the sockets whose local or remote port is one of the given ports.
    *
-   * @param ports at most 64
+   * @param ports at most 64 ports
    * @throws IOException if the kernel does not respond, or the ports have too many sockets
    */
   public synchronized List<TcpConnection> read(Collection<Integer> ports) throws IOException {
@@ -56,7 +57,7 @@ public final class ConnectionReader implements AutoCloseable {
             }
           });
     } catch (PosixException failed) {
-      // The rest of this answer would be read as the next one.
+      // Close the socket, or the rest of this response would be read as the next response.
       open.close();
       kernel = null;
       throw failed;
@@ -94,12 +95,16 @@ public final class ConnectionReader implements AutoCloseable {
             MILLI * socket.tcpInfo(TcpInfo.LAST_DATA_RECEIVED)));
   }
 
-  /** The kernel returns the largest number if the value is unknown. */
+  /**
+   * Converts the minimum round-trip time to nanoseconds, or to 0 if the kernel reports it as unknown (0xffffffff).
+   */
   private static long leastRoundTrip(long micros) {
     return micros == 0xffff_ffffL ? 0 : MICRO * micros;
   }
 
-  /** The JDK converts an IPv4-mapped IPv6 address to IPv4. */
+  /**
+   * Formats an IP address. The JDK converts an IPv4-mapped IPv6 address to IPv4.
+   */
   private static String address(byte[] bytes) {
     try {
       return InetAddress.getByAddress(bytes).getHostAddress();

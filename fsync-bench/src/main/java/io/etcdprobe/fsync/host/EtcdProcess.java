@@ -19,35 +19,47 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process on this machine that runs an etcd member: etcd, or {@code k3s server}, which embeds
- * one. A container sees processes of other containers only if it shares the host's process
- * identifiers.
+ * Represents a local process that runs an etcd member: either etcd or {@code k3s server}, which embeds etcd. A container sees the processes of other containers only if it shares the host's PID namespace.
  *
- * <p>Its methods read {@code /proc}, which may block while the process hangs.
+ * <p>The methods read {@code /proc}, which may block while the process hangs.
  */
 public final class EtcdProcess {
 
-  /** Longer than any command line, environment or configuration of etcd. */
+  /**
+   * Maximum file size to read. No etcd command line, environment or configuration file is this long.
+   */
   private static final int LONGEST_BYTES = 256 << 10;
 
-  /** Limits the memory for the command lines of all processes: any user can call one etcd. */
+  /**
+   * Memory limit for all stored command lines, because any user can start processes named etcd.
+   */
   private static final int KEPT_BYTES = 2 << 20;
 
-  /** The memory of a string apart from its characters. */
+  /**
+   * Memory overhead of a string, excluding its characters.
+   */
   private static final int STRING_BYTES = 48;
 
-  /** More than etcd has options and values. */
+  /**
+   * Maximum number of words in a command line. etcd has fewer options and values than this.
+   */
   private static final int MOST_WORDS = 1000;
 
   private static final int PATH_BYTES = 4096;
 
-  /** The database within the data directory (server/storage/backend.go). */
+  /**
+   * Path of the database inside the data directory (server/storage/backend.go).
+   */
   private static final String DATABASE = "/member/snap/db";
 
-  /** A segment of the WAL (server/storage/wal/util.go, walName). */
+  /**
+   * Matches the file name of a WAL segment (server/storage/wal/util.go, walName).
+   */
   private static final Pattern SEGMENT = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{16}\\.wal");
 
-  /** An address of the namespace in /proc/net/fib_trie (net/ipv4/fib_trie.c). */
+  /**
+   * Matches a local address of the network namespace in /proc/net/fib_trie (net/ipv4/fib_trie.c).
+   */
   private static final Pattern LOCAL_ROUTE = Pattern.compile("-- ([0-9.]+)\n +/32 host LOCAL");
 
   private final Path folder;
@@ -58,12 +70,16 @@ public final class EtcdProcess {
     this.commandLine = commandLine;
   }
 
-  /** Returns the visible ones, up to a limit of memory that hundreds of members stay below. */
+  /**
+   * Returns the visible etcd processes, up to a memory limit that allows for hundreds of members.
+   */
   public static List<EtcdProcess> all() {
     return all(Path.of("/proc"));
   }
 
-  /** Returns the visible ones in a proc file system. */
+  /**
+   * Returns the etcd processes that are visible in the given proc file system.
+   */
   public static List<EtcdProcess> all(Path proc) {
     List<EtcdProcess> found = new ArrayList<>();
     long room = KEPT_BYTES;
@@ -96,17 +112,23 @@ public final class EtcdProcess {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  /** The program and its arguments; k3s hides them. */
+  /**
+   * Returns the program and its arguments. k3s hides its arguments.
+   */
   public List<String> commandLine() {
     return commandLine;
   }
 
-  /** Whether it has not ended since it was found. */
+  /**
+   * Returns whether the process is still running.
+   */
   public boolean isRunning() {
     return commandLine.equals(commandLine(folder));
   }
 
-  /** The ETCD_ environment variables at its start; null without permission. */
+  /**
+   * Returns the ETCD_ environment variables that the process started with, or null if we may not read them.
+   */
   public @Nullable Map<String, String> environment() {
     String text = contents(folder.resolve("environ"));
     if (text == null) {
@@ -126,8 +148,7 @@ public final class EtcdProcess {
   }
 
   /**
-   * The configuration file of the member in k3s, in the data directory (k3s, pkg/daemons/executor,
-   * ToConfigFile). Null without such a member or without permission.
+   * Returns the configuration file of the member embedded in k3s, which is in the data directory (k3s, pkg/daemons/executor, ToConfigFile). Returns null if there is no such member or we lack permission.
    */
   public @Nullable String embeddedConfigFile() {
     String directory = isK3s() ? dataDirectory() : null;
@@ -137,17 +158,14 @@ public final class EtcdProcess {
   /**
    * The directories of a member's files, as paths that this process can use.
    *
-   * @param data holds the database
-   * @param wal holds the WAL
-   * @param membersMounts whether the paths lead through the member's own mounts. Ours may be
-   *     read-only although the member can write
+   * @param data the directory that contains the database
+   * @param wal the directory that contains the WAL
+   * @param membersMounts whether the paths go through the member's own mounts. Our mounts may be read-only even though the member can write
    */
   public record Directories(Path data, Path wal, boolean membersMounts) {}
 
   /**
-   * Returns the directories of the open database and WAL, or null if it has none open or we may not
-   * see them. The paths lead through /proc, so they reach into a container, and are valid only
-   * while the process runs.
+   * Returns the directories of the open database and WAL, or null if the process has none open or we lack permission. The paths go through /proc, so they reach into a container but are valid only while the process runs.
    */
   public @Nullable Directories directories() {
     Directories its = openDirectories();
@@ -155,8 +173,7 @@ public final class EtcdProcess {
   }
 
   /**
-   * Returns the same directories as paths that stay valid when the process exits. Returns null if
-   * we see other directories at these paths, as beside a container.
+   * Returns the database and WAL directories as paths that stay valid after the process exits. Returns null if those paths point to different directories for us, for example when etcd runs in a container.
    */
   public @Nullable Directories sharedDirectories() {
     Directories its = openDirectories();
@@ -239,38 +256,52 @@ public final class EtcdProcess {
     return folder.resolve("root");
   }
 
-  /** Returns whether this is k3s, which runs a member only if it has etcd's database open. */
+  /**
+   * Returns whether this is a k3s process. k3s runs a member only if it has etcd's database open.
+   */
   public boolean isK3s() {
     return fileName(commandLine.getFirst()).startsWith("k3s");
   }
 
-  /** Returns whether we have the permission to read its environment and its files. */
+  /**
+   * Returns whether we have permission to read the environment and files of the process.
+   */
   public boolean isInspectable() {
     return !target(folder.resolve("exe")).isEmpty();
   }
 
-  /** Returns the user that it runs as. */
+  /**
+   * Returns the user that the process runs as.
+   */
   public ProcessOwner owner() {
     return ProcessOwner.of(folder);
   }
 
-  /** Returns whether it runs as root or as our own user, so that it gains nothing from us. */
+  /**
+   * Returns whether the process runs as root or as our own user, so it cannot gain privileges through us.
+   */
   public boolean isTrusted() {
     long uid = owner().uid();
     return uid == 0 || (uid > 0 && uid == ProcessOwner.of(folder.resolveSibling("self")).uid());
   }
 
-  /** Returns whether its owner may have set up its mounts and addresses, as in rootless Docker. */
+  /**
+   * Returns whether the process's owner may have set up its mounts and addresses, as in rootless Docker.
+   */
   public boolean isRootless() {
     return !isTrusted() && !shares("user");
   }
 
-  /** Returns the text of its {@code cgroup} file, or an empty string. */
+  /**
+   * Returns the contents of the process's {@code cgroup} file, or an empty string.
+   */
   public String cgroups() {
     return Objects.requireNonNullElse(contents(folder.resolve("cgroup")), "");
   }
 
-  /** Returns the IPv4 addresses of its network namespace, except for loopback addresses. */
+  /**
+   * Returns the IPv4 addresses in the process's network namespace, except loopback addresses.
+   */
   public List<String> addresses() {
     String routes = Objects.requireNonNullElse(contents(folder.resolve("net/fib_trie")), "");
     return LOCAL_ROUTE
@@ -283,9 +314,7 @@ public final class EtcdProcess {
   }
 
   /**
-   * Returns our path for a file that the process sees at an absolute path. If possible, the path
-   * stays valid after the process exits: the same path, or the source of the container's volume.
-   * Otherwise it leads through {@link #root()}.
+   * Translates an absolute path as the process sees it into a path that we can use. Prefers a path that stays valid after the process exits: the same path, or the source of the container's volume. Otherwise the result goes through {@link #root()}.
    */
   public Path ourPath(Path path) {
     Path ourRoot = folder.resolve("../..").normalize();
@@ -301,7 +330,7 @@ public final class EtcdProcess {
           return ours;
         }
       } catch (IOException notThere) {
-        // Try the next one.
+        // Try the next candidate path.
       }
     }
     return inRoot(path);
@@ -312,10 +341,7 @@ public final class EtcdProcess {
   }
 
   /**
-   * Returns a directory on the volume of the open WAL in which a probe may write, or null. It is
-   * the data directory if possible, because etcd warns about other files in the WAL directory. If
-   * the process is not trusted, it is the nearest directory that its owner may write in and can't
-   * replace with a link.
+   * Returns a directory on the WAL's volume that a probe may write to, or null. Prefers the data directory, because etcd warns about unknown files in the WAL directory. For an untrusted process, returns the nearest directory that its owner can write to but cannot replace with a link.
    */
   public @Nullable Path probeDirectory() {
     Directories its = openDirectories();
@@ -345,7 +371,9 @@ public final class EtcdProcess {
     }
   }
 
-  /** Whether it is in the same network namespace as this process; true if unknown. */
+  /**
+   * Returns whether the process shares our network namespace, or true if that is unknown.
+   */
   public boolean inOurNetwork() {
     return shares("net");
   }
@@ -363,13 +391,17 @@ public final class EtcdProcess {
     }
   }
 
-  /** Returns the words of a command line. The last one holds all that exceed the limit. */
+  /**
+   * Returns the words of a command line. Any words beyond the limit are joined into the last element.
+   */
   private static @Nullable List<String> commandLine(Path process) {
     String text = contents(process.resolve("cmdline"));
     return text == null ? null : List.of(text.split("\0", MOST_WORDS));
   }
 
-  /** A file's contents; null if it cannot be read or is too long. */
+  /**
+   * Returns a file's contents, or null if the file is unreadable or too long.
+   */
   private static @Nullable String contents(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       return contents(in);

@@ -14,12 +14,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the state of the volume under a directory and of the machine. It keeps no file open between
- * readings, so the volume can be unmounted and replaced by another. Use from one thread.
+ * Reads the state of the machine and of the volume that holds a directory. Keeps no file open between reads, so the volume can be unmounted and replaced. Not thread-safe.
  */
 public final class HostStateReader {
 
-  /** Readings between two checks of mount options and limits, which rarely change. */
+  /**
+   * Number of reads between checks of the mount options and limits, which rarely change.
+   */
   private static final int INSPECT_EVERY = 300;
 
   private final Path directory;
@@ -31,7 +32,9 @@ public final class HostStateReader {
   private @Nullable FileSystemState fileSystem;
 
   /**
-   * @param directory on the volume; links are followed
+   * Creates a reader for the volume that holds a directory.
+   *
+   * @param directory any directory on the volume. Symbolic links are followed
    */
   public HostStateReader(Path directory) {
     this(directory, Path.of("/proc"), Path.of("/sys"));
@@ -44,9 +47,9 @@ public final class HostStateReader {
   }
 
   /**
-   * Reads everything once.
+   * Reads the current state of the volume and the machine.
    *
-   * @throws IOException if the directory does not exist or its file system does not answer
+   * @throws IOException if the directory does not exist or its file system does not respond
    */
   public HostReading read() throws IOException {
     Volume volume;

@@ -18,8 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the volumes under a member's database and WAL. It opens nothing on them, so the directories
- * need not be readable. It may block on a file system that hangs. Use from one thread.
+ * Reads the state of the volumes that hold a member's database and WAL. Opens no files on them, so the directories need not be readable. May block if a file system hangs. Not thread-safe.
  */
 public final class MemberVolumeReader {
 
@@ -29,11 +28,15 @@ public final class MemberVolumeReader {
   private final Directories directories;
   private final @Nullable Path probed;
 
-  /** The names of block devices by the numbers of their file systems. */
+  /**
+   * Block device names, keyed by the device number of their file system.
+   */
   private final Map<String, Optional<String>> devices = new HashMap<>();
 
   /**
-   * @param probed the probe's directory; null if there is none
+   * Creates a reader for a member's directories.
+   *
+   * @param probed the probe's directory, or null if there is none
    */
   public MemberVolumeReader(Directories directories, @Nullable Path probed) {
     this.directories = directories;
@@ -41,9 +44,9 @@ public final class MemberVolumeReader {
   }
 
   /**
-   * Reads the volumes once.
+   * Reads the current state of the volumes.
    *
-   * @throws IOException if a directory is gone, or its file system reports no size
+   * @throws IOException if a directory no longer exists, or its file system reports no size
    */
   public MemberVolumes read() throws IOException {
     String data = number(directories.data());
@@ -86,7 +89,8 @@ public final class MemberVolumeReader {
       if (Files.exists(block)) {
         return Optional.of(String.valueOf(block.toRealPath().getFileName()));
       }
-      // btrfs has numbers of its own. Our mounts show its device unless it is in a container.
+      // btrfs uses its own device numbers. Our mount table shows the real device, unless the
+      // directory is in a container.
       Path real = directory.toRealPath();
       return Files.isSameFile(real, directory)
           ? Optional.ofNullable(new TargetInspector(PROC, SYS).inspect(real).device())

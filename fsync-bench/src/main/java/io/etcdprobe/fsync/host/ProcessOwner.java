@@ -18,8 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The user that a process runs as. Any user can start a process that is named etcd, so we use its
- * files and directories only if that user could. The checks read mode bits and ignore ACLs.
+ * Identifies the user that a process runs as. Any user can start a process named etcd, so we access its files and directories only if that user could too. The checks use mode bits and ignore ACLs.
  *
  * @param uid the real user ID, or -1 if it is unknown
  * @param groups the real and the supplementary group IDs
@@ -40,7 +39,9 @@ public record ProcessOwner(long uid, Set<Long> groups) {
   private static final int LINK = 0120000;
   private static final int STICKY = 01000;
 
-  /** Copies the groups. */
+  /**
+   * Makes an immutable copy of the groups.
+   */
   public ProcessOwner {
     groups = Set.copyOf(groups);
   }
@@ -78,12 +79,10 @@ public record ProcessOwner(long uid, Set<Long> groups) {
   }
 
   /**
-   * Opens a regular file that this user may read. It holds each directory open while it checks the
-   * next name, so the user can't redirect it by replacing a directory with a link.
+   * Opens a regular file that this user may read. Holds each directory open while checking the next path element, so the user cannot redirect the lookup by replacing a directory with a link.
    *
-   * @param root the directory at which absolute paths and links start
-   * @param verified whether the user is known to reach this file by another path, such as a bind
-   *     mount. The checks then start at the first directory that the user can change
+   * @param root the directory that absolute paths and links are resolved against
+   * @param verified whether the user is known to reach this file by another path, such as a bind mount. The checks then start at the first directory that the user can change
    * @throws IOException if the file can't be opened, or the user may not read it
    */
   public InputStream open(Path root, Path file, boolean verified) throws IOException {
@@ -134,9 +133,9 @@ public record ProcessOwner(long uid, Set<Long> groups) {
   }
 
   /**
-   * Returns whether this user may write in a directory, and can't make its path lead elsewhere.
+   * Returns whether this user can write to a directory but cannot redirect its path to another location.
    *
-   * @param root the directory at which the path starts
+   * @param root the directory that the path is resolved against
    * @param directory an absolute path without links
    */
   boolean canWriteSafely(Path root, Path directory) throws IOException {

@@ -13,21 +13,20 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads this process's use of processor time, memory, threads and descriptors. An unavailable
- * figure is 0. The kernel's figures are read at most every five seconds, as reading costs processor
- * time too. Use from one thread.
+ * Reads this process's CPU time, memory use, thread count and file descriptor count. An unavailable value is 0. Values from the kernel are cached for 5s, because reading them also costs CPU time. Not thread-safe.
  */
 public final class SelfReader {
 
   /**
-   * The tick that the kernel shows to users (USER_HZ). It is the same on every architecture of the
-   * JDK.
+   * Length of the kernel's user-space clock tick (USER_HZ). It is the same on every architecture that the JDK supports.
    */
   private static final long TICK_NANOS = 10_000_000;
 
   private static final long FRESH_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /** The figures of the kernel. */
+  /**
+   * A snapshot of the values read from the kernel.
+   */
   private record Kernel(
       long atNanos, long cpuNanos, long resident, long anonymous, int threads, int descriptors) {}
 
@@ -37,7 +36,9 @@ public final class SelfReader {
   private @Nullable Kernel latest;
 
   /**
-   * @param pauses has this process's delays and garbage collections
+   * Creates a reader for the current process.
+   *
+   * @param pauses provides this process's delays and garbage collections
    */
   public SelfReader(PauseWatch pauses) {
     this(pauses, Path.of("/proc"));
@@ -63,9 +64,9 @@ public final class SelfReader {
   }
 
   /**
-   * Reads everything.
+   * Returns the current resource usage.
    *
-   * @param droppedEvents the caller's own count
+   * @param droppedEvents the number of dropped events, as counted by the caller
    */
   public SelfReading read(long droppedEvents) {
     Kernel kernel = latest;
@@ -86,7 +87,9 @@ public final class SelfReader {
         startSeconds);
   }
 
-  /** Fields 14 and 15 of /proc/PID/stat. The name before them may hold any characters. */
+  /**
+   * Returns the CPU time from fields 14 and 15 of /proc/PID/stat. The process name before them may contain any character.
+   */
   static long cpuNanos(@Nullable String stat) {
     if (stat == null) {
       return 0;
@@ -95,7 +98,9 @@ public final class SelfReader {
     return fields.length < 14 ? 0 : (number(fields[11]) + number(fields[12])) * TICK_NANOS;
   }
 
-  /** The number after a name in /proc/PID/status, in whatever unit it has there. */
+  /**
+   * Returns the value of a field in /proc/PID/status, in the unit that the file uses.
+   */
   static long kibibytes(@Nullable String status, String name) {
     int at = status == null ? -1 : ("\n" + status).indexOf("\n" + name);
     if (status == null || at < 0) {
@@ -113,7 +118,9 @@ public final class SelfReader {
     return digits ? Long.parseLong(text) : 0;
   }
 
-  /** The number of open descriptors, without the one that lists them. */
+  /**
+   * Returns the number of open file descriptors, excluding the one used to list them.
+   */
   private int descriptors() {
     int count = 0;
     try (DirectoryStream<Path> open = Files.newDirectoryStream(self.resolve("fd"))) {

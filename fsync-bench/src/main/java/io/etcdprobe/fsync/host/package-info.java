@@ -1,7 +1,5 @@
 /**
- * Readings that the sidecar takes about once a second: the state of the machine ({@link
- * io.etcdprobe.fsync.host.HostStateReader}) and of its own process ({@link
- * io.etcdprobe.fsync.host.SelfReader}). It writes nothing and starts no program.
+ * Provides the readings that the sidecar takes about once a second: the state of the machine ({@link io.etcdprobe.fsync.host.HostStateReader}) and of its own process ({@link io.etcdprobe.fsync.host.SelfReader}). This package writes nothing and starts no programs.
  *
  * {@snippet :
  * HostStateReader host = new HostStateReader(Path.of("/var/lib/etcd"));

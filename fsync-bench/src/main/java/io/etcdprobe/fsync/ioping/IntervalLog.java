@@ -26,7 +26,9 @@ final class IntervalLog {
     recorder.record(nanos);
   }
 
-  /** Reports the second if it has passed. */
+  /**
+   * Reports the current interval if a full second has passed.
+   */
   void reportIfDue(long now, RequestObserver observer) {
     if (now - startNanos >= SECOND) {
       report(observer);
@@ -34,7 +36,9 @@ final class IntervalLog {
     }
   }
 
-  /** Reports what was recorded since the last report. */
+  /**
+   * Reports the latencies recorded since the last report.
+   */
   void report(RequestObserver observer) {
     Instant end = Instant.now();
     for (Map.Entry<Operation, LatencyRecorder> entry : recorders.entrySet()) {

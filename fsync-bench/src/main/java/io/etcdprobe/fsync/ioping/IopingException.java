@@ -3,29 +3,41 @@ package io.etcdprobe.fsync.ioping;
 import io.etcdprobe.fsync.posix.CLocale;
 import io.etcdprobe.fsync.posix.PosixException;
 
-/** Requests are impossible. The message is one line for the user; the exit status is ioping's. */
+/**
+ * Signals that requests cannot be made. Carries a one-line message for the user and the exit status that ioping would use.
+ */
 public final class IopingException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  /** Exit status of wrong arguments. */
+  /**
+   * Exit status for invalid arguments.
+   */
   public static final int USAGE = 1;
 
-  /** Exit status of a target that cannot be prepared. */
+  /**
+   * Exit status when the target cannot be prepared.
+   */
   public static final int PREPARATION = 2;
 
-  /** Exit status of a request that failed. */
+  /**
+   * Exit status when a request fails.
+   */
   public static final int REQUEST = 3;
 
   private final int status;
 
-  /** Creates it with a line for the user. */
+  /**
+   * Creates an exception with an exit status and a one-line message for the user.
+   */
   public IopingException(int status, String message) {
     super(message);
     this.status = status;
   }
 
-  /** An exception with the failed operation and the kernel's error. */
+  /**
+   * Returns an exception whose message names the failed operation and the kernel's error.
+   */
   static IopingException of(int status, String attempt, PosixException failed) {
     return of(status, attempt, failed.number());
   }
@@ -34,7 +46,9 @@ public final class IopingException extends Exception {
     return new IopingException(status, attempt + ": " + CLocale.errorText(number));
   }
 
-  /** ioping's exit status. */
+  /**
+   * Returns the exit status that ioping would use.
+   */
   public int status() {
     return status;
   }

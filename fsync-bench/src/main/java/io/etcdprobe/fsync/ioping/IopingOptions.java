@@ -5,15 +5,15 @@ import io.etcdprobe.fsync.posix.VectorRequest;
 import java.util.Set;
 
 /**
- * Which requests to make to which target. The defaults are ioping's.
+ * Describes the requests to make and their target. The defaults match ioping's.
  *
- * @param path directory, file or device
+ * @param path the target directory, file or device
  * @param mode how the target is opened and requests are submitted
- * @param linear one after the other rather than at random
+ * @param linear whether offsets are sequential instead of random
  * @param write whether requests write, and what they may overwrite
- * @param workingSet the part of the target that requests go to
- * @param seed of the random numbers, 0 for a new one each time
- * @param bytes size of a request
+ * @param workingSet the range of the target that requests access
+ * @param seed the random seed, or 0 for a new seed on each run
+ * @param bytes the size of one request
  * @param pacing when requests are made, and for how long
  * @param reporting what is counted and reported
  */
@@ -29,14 +29,14 @@ public record IopingOptions(
     Reporting reporting) {
 
   /**
-   * How the target is opened and requests are submitted.
+   * Controls how the target is opened and requests are submitted.
    *
-   * @param cached leave the page cache alone: no dropping before reads, no fdatasync after writes
-   * @param direct past the page cache (O_DIRECT)
-   * @param sync open with O_SYNC
-   * @param dataSync open with O_DSYNC
-   * @param async by the kernel's asynchronous interface
-   * @param flags of each request
+   * @param cached whether to use the page cache, without dropping it before reads or calling fdatasync after writes
+   * @param direct whether to bypass the page cache (O_DIRECT)
+   * @param sync whether to open the target with O_SYNC
+   * @param dataSync whether to open the target with O_DSYNC
+   * @param async whether to use the kernel's asynchronous I/O interface
+   * @param flags the flags for each request
    */
   public record IoMode(
       boolean cached,
@@ -46,54 +46,55 @@ public record IopingOptions(
       boolean async,
       Set<VectorRequest.Flag> flags) {
 
-    /** Copies the set. */
+    /**
+     * Makes an immutable copy of the flags.
+     */
     public IoMode {
       flags = Set.copyOf(flags);
     }
   }
 
   /**
-   * Whether requests write, and what they may overwrite.
+   * Controls whether requests write, and what they may overwrite.
    *
-   * @param writes how many times the user asked for writing; three times allow to shred files and
-   *     devices
-   * @param alternate write and read in turn
-   * @param force write even to etcd's own files and into the last space of a volume
+   * @param writes how many times the user gave the write option. Three times allows overwriting existing files and devices
+   * @param alternate whether to alternate between writes and reads
+   * @param force whether to write even to etcd's own files and into the last free space of a volume
    */
   public record WriteMode(int writes, boolean alternate, boolean force) {}
 
   /**
-   * The part of the target that requests go to.
+   * The range of the target that requests access.
    *
-   * @param keep use a file of a known name in a directory, and leave it
-   * @param workBytes size of the part of the target that is used, 0 for all of it
-   * @param temporaryBytes size of the file made in a directory
-   * @param offset where that part begins
+   * @param keep whether to use a file with a fixed name in the target directory, and keep it afterward
+   * @param workBytes the size of the range, or 0 for the whole target
+   * @param temporaryBytes the size of the file created when the target is a directory
+   * @param offset the start of the range, in bytes
    */
   public record WorkingSet(boolean keep, long workBytes, long temporaryBytes, long offset) {}
 
   /**
-   * When requests are made, and for how long.
+   * Controls when requests are made, and for how long.
    *
-   * @param intervalNanos from one request's start to the next's
-   * @param burst requests without a pause, 0 for none
-   * @param workNanos maximum time to run, 0 for no limit
-   * @param count maximum number of requests, 0 for no limit
-   * @param fromIntended time each request from when it was due, and make up for late requests
+   * @param intervalNanos the time from the start of one request to the start of the next
+   * @param burst the number of requests made without a pause, or 0 for no bursts
+   * @param workNanos the maximum run time, or 0 for no limit
+   * @param count the maximum number of requests, or 0 for no limit
+   * @param fromIntended whether to time each request from when it was due, and to catch up on late requests
    */
   public record Pacing(
       long intervalNanos, long burst, long workNanos, long count, boolean fromIntended) {}
 
   /**
-   * What is counted and reported.
+   * Controls what is counted and reported.
    *
-   * @param filter which requests count
-   * @param periodRequests report figures after this many valid requests, 0 for never
-   * @param periodNanos report figures after this time, 0 for never
-   * @param silent do not report single requests
-   * @param quantiles keep the distribution for quantiles
-   * @param intervals report the distribution of each second
-   * @param spikeNanos remember requests over this, 0 for none
+   * @param filter selects the requests that count
+   * @param periodRequests the number of valid requests between periodic statistics, or 0 for never
+   * @param periodNanos the time between periodic statistics, or 0 for never
+   * @param silent whether to suppress the output for individual requests
+   * @param quantiles whether to keep the latency distribution for quantiles
+   * @param intervals whether to report the latency distribution of each second
+   * @param spikeNanos the latency above which a request is recorded as a spike, or 0 to record none
    */
   public record Reporting(
       RequestFilter filter,
@@ -105,8 +106,7 @@ public record IopingOptions(
       long spikeNanos) {}
 
   /**
-   * The same requests for {@link JitWarmup}: small, without pauses or end, and with a period after
-   * each.
+   * Returns options for {@link JitWarmup}. The requests are of the same kind, but small and without pauses or limits. If periodic statistics are enabled, each request ends a period.
    */
   IopingOptions jitWarmup() {
     return new IopingOptions(
@@ -134,7 +134,9 @@ public record IopingOptions(
     return write.writes() > 0;
   }
 
-  /** Whether the user confirmed the overwriting of the target. */
+  /**
+   * Returns whether the user confirmed that the target may be overwritten.
+   */
   boolean insists() {
     return write.writes() >= 3;
   }

@@ -19,17 +19,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A series of requests to one target, on the thread that calls {@link #make}.
+ * Runs a series of requests against one target, on the thread that calls {@link #make}.
  *
- * <p>A request's time runs from just before the call to just after it. It includes the fdatasync
- * after an uncached write. Nothing is allocated in between. The next request is due one interval
- * after the last one was due. If a request takes longer than that, the schedule slips, as in
- * ioping. It does not slip if times are taken from the schedule: late requests then follow at once,
- * and each counts from when it was due.
+ * <p>A request is timed from just before the system call to just after it, including the fdatasync after an uncached write. Nothing is allocated in between. Each request is due one interval after the previous one was due. If a request takes longer than the interval, the schedule slips, as in ioping. If requests are timed from their due time, the schedule does not slip and late requests are sent immediately.
  */
 public final class IopingRun implements AutoCloseable {
 
-  /** The kernel moves at most this much in one call: 2 GiB less a page. */
+  /**
+   * Maximum bytes that the kernel transfers in one call: 2 GiB minus one page.
+   */
   private static final long LARGEST_TRANSFER = 0x7ffff000L;
 
   private final IopingOptions options;
@@ -62,12 +60,10 @@ public final class IopingRun implements AutoCloseable {
   }
 
   /**
-   * Warms up the JIT compiler, then opens and prepares the target. The same thread must call {@link
-   * #make}. The target is prepared last, so that the file just written is in the processor's
-   * caches, as it is for ioping.
+   * Warms up the JIT compiler, then opens and prepares the target. The same thread must call {@link #make}. The target is prepared last, so that the newly written file is in the CPU caches, as it is for ioping.
    *
-   * @param warnings receives lines about options that cannot be applied as given
-   * @param warmup receives the requests of the warm-up
+   * @param warnings receives messages about options that cannot be applied as given
+   * @param warmup receives the warm-up requests
    * @throws IopingException if the target cannot be used
    */
   public static IopingRun open(
@@ -198,8 +194,7 @@ public final class IopingRun implements AutoCloseable {
   }
 
   /**
-   * Makes small requests to memory until their time no longer falls: the first calls in a JVM are
-   * slower than all others. The results are ignored.
+   * Makes small requests to an in-memory file until their latency stops falling, because the first calls in a JVM are slow. The results are ignored.
    */
   private static void warmUp(
       IopingOptions options,
@@ -220,12 +215,12 @@ public final class IopingRun implements AutoCloseable {
       observer.begin(new RequestTarget("warm-up", "", "", small.bytes()));
       new JitWarmup().run(series::step);
     } catch (PosixException | IopingException refused) {
-      // Without a warm-up the first requests take a little longer.
+      // Not fatal. Without a warm-up, the first requests are just a little slower.
     }
   }
 
   /**
-   * Makes requests until the count, the time or {@link #stop} ends it.
+   * Makes requests until the count or time limit is reached, or {@link #stop} is called.
    *
    * @throws IopingException if a request fails
    */
@@ -258,7 +253,9 @@ public final class IopingRun implements AutoCloseable {
     }
   }
 
-  /** Ends the run after the current request. Any thread may call it. */
+  /**
+   * Stops the run after the current request. May be called from any thread.
+   */
   public void stop() {
     stopped = true;
     LockSupport.unpark(maker);

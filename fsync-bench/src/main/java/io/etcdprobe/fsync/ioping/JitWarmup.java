@@ -4,17 +4,15 @@ import io.etcdprobe.fsync.posix.Posix;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Repeats a step until its time no longer falls and the JVM's compilers are idle.
+ * Repeats a step until it stops getting faster and the JIT compilers are idle.
  *
- * <p>The JVM compiles a method after a few hundred calls, on another thread. When it does so
- * depends on the load of the processors and on the other methods to compile, which are many just
- * after the start. So there is a short pause after each round. The warm-up compares the fastest
- * step of a round, as others may have been interrupted. It also checks the processor time of the
- * process during the pause, as a compiler that is still working would slow the requests down.
+ * <p>The JVM compiles a method on another thread after a few hundred calls. The exact time depends on the CPU load and on the compile queue, which is long just after startup. The warm-up therefore pauses briefly after each round. It compares only the fastest step of each round, because other steps may have been interrupted. It also checks the process's CPU time during the pause, because a compiler that is still working would slow down the requests.
  */
 final class JitWarmup {
 
-  /** One step. Anything that it throws ends the warm-up. */
+  /**
+   * One warm-up step. An exception ends the warm-up.
+   */
   interface Step {
     boolean make() throws IopingException;
   }
@@ -22,15 +20,21 @@ final class JitWarmup {
   private static final int STEPS_PER_ROUND = 100;
   private static final int MOST_ROUNDS = 100;
 
-  /** If the fastest step improves by more than this part of it, code was compiled. */
+  /**
+   * An improvement of the fastest step by more than 1/50 indicates that code was compiled.
+   */
   private static final int SIGNIFICANT = 50;
 
-  /** Rounds in a row without improvement after which the warm-up ends. */
+  /**
+   * Number of consecutive rounds without improvement that ends the warm-up.
+   */
   private static final int STABLE_ROUNDS = 4;
 
   private static final long PAUSE_NANOS = 1_000_000;
 
-  /** The process must use less than this during a pause. The pause itself takes a tenth of it. */
+  /**
+   * Maximum CPU time during a pause for the process to count as idle. The pause itself costs a tenth of this.
+   */
   private static final long IDLE_NANOS = PAUSE_NANOS / 4;
 
   private long fastest = Long.MAX_VALUE;
@@ -40,7 +44,7 @@ final class JitWarmup {
     for (int round = 1; round <= MOST_ROUNDS && stable < STABLE_ROUNDS; round++) {
       long before = fastest;
       play(step);
-      // Smaller gains are within the clock's resolution and noise.
+      // Ignore smaller improvements, which may be noise or clock resolution.
       boolean quicker = before - fastest > before / SIGNIFICANT;
       stable = quicker || busyInAPause() ? 0 : stable + 1;
     }

@@ -10,26 +10,29 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Refuses writes that would harm an etcd member: to its files, and into the last free space of its
- * volume. {@code disk} refuses the same. {@code --force} allows them.
+ * Refuses writes that would harm an etcd member, either by changing its files or by using the last free space on its volume. The {@code disk} command refuses the same writes. {@code --force} allows them.
  */
 final class MemberProtection {
 
-  /** Largest file that needs no check of free space, ioping's default. */
+  /**
+   * Largest file size that needs no free space check. This is ioping's default size.
+   */
   private static final long HARMLESS_BYTES = 1 << 20;
 
   private MemberProtection() {}
 
   /**
-   * @param file an existing file that would be overwritten
-   * @throws IopingException if it belongs to a member, or has other names that may belong to one
+   * Checks that an existing file may be overwritten.
+   *
+   * @param file the file that would be overwritten
+   * @throws IopingException if the file belongs to a member, or has hard links that may belong to one
    */
   static void checkFile(IopingOptions options, Path file, FileStatus status)
       throws IopingException {
     try (PosixDirectory directory = PosixDirectory.open(file.toRealPath().resolveSibling("."))) {
       checkOwner(options, directory);
     } catch (IOException unreadable) {
-      // Opening the file reports the error.
+      // The error is reported later, when the file is opened.
     }
     if (status.links() > 1 && !options.write().force()) {
       throw refused(
@@ -39,9 +42,10 @@ final class MemberProtection {
   }
 
   /**
-   * @param directory in which the run would make a file
-   * @throws IopingException if it is a member's own, or the file would use the {@link
-   *     ReservedSpace}
+   * Checks that the run may create a file in a directory.
+   *
+   * @param directory the directory in which the file would be created
+   * @throws IopingException if the directory belongs to a member, or the file would use the {@link ReservedSpace}
    */
   static void checkDirectory(IopingOptions options, PosixDirectory directory)
       throws IopingException, PosixException {
@@ -68,7 +72,7 @@ final class MemberProtection {
                 .formatted(options.path()));
       }
     } catch (IOException unreadable) {
-      // A directory that cannot be listed can still take a file.
+      // Continue, because a file can be created in a directory that cannot be listed.
     }
   }
 

@@ -6,11 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The file system of a device number, named as in ioping: the first mount of the device, with its
- * source resolved if that is a path.
+ * Names the file system of a device number as ioping does. Uses the first mount of the device, and resolves its source if that is a path.
  *
- * @param type empty if unknown
- * @param source empty if unknown
+ * @param type the file system type, or empty if unknown
+ * @param source the mount source, or empty if unknown
  */
 record MountSource(String type, String source) {
 

@@ -17,21 +17,21 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The open target.
+ * The opened target of the requests.
  *
- * @param file receives the requests
- * @param target its description for the user
- * @param workBytes size of the part that is used
+ * @param file the file that receives the requests
+ * @param target the description of the target for the user
+ * @param workBytes the size of the range that requests access
  */
 record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
 
   private static final String TEMPORARY = "ioping.tmp";
 
   /**
-   * Opens the target. In a directory it makes and fills a file.
+   * Opens the target. If the target is a directory, creates and fills a file in it.
    *
-   * @param memory a request's buffer, filled
-   * @param warnings receives lines about options that cannot be applied as given
+   * @param memory the request buffer, already filled with data
+   * @param warnings receives messages about options that cannot be applied as given
    */
   static RequestFile open(
       IopingOptions options,
@@ -52,7 +52,7 @@ record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
   }
 
   /**
-   * The size of the part of a target that is used.
+   * Returns the size of the range of the target that requests access.
    *
    * @throws IopingException if the target is too small
    */
@@ -92,7 +92,8 @@ record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
     }
     try {
       setDirect(options, file);
-      // Describe it before filling it: requests must follow while it is in the processor's caches.
+      // Describe the file before filling it, so that the requests start while its data is still in
+      // the CPU caches.
       RequestFile described = described(options, file, used, warnings);
       if (!options.workingSet().keep() || !filled(file, options.workingSet().offset() + used)) {
         fill(file, buffer, random, options.workingSet().offset(), used);
@@ -109,8 +110,7 @@ record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
   }
 
   /**
-   * Makes a file without a name. If the file system has no such files, the name exists only
-   * briefly.
+   * Creates an unnamed file. If the file system does not support that, creates a named file and unlinks it immediately.
    */
   private static PosixFile nameless(IopingOptions options, PosixDirectory directory)
       throws PosixException {
@@ -134,7 +134,9 @@ record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
     }
   }
 
-  /** EISDIR, the answer of a kernel without O_TMPFILE. */
+  /**
+   * EISDIR, the error returned by a kernel that does not support O_TMPFILE.
+   */
   private static final int IS_DIRECTORY = 21;
 
   private static PosixFile kept(IopingOptions options, PosixDirectory directory)

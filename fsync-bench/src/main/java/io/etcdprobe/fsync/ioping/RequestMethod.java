@@ -4,14 +4,18 @@ import io.etcdprobe.fsync.posix.AsyncRequest;
 import io.etcdprobe.fsync.posix.PlainRequest;
 import io.etcdprobe.fsync.posix.VectorRequest;
 
-/** How a request reaches the kernel. Both calls return bytes or the negative error number. */
+/**
+ * Selects the system calls used for requests. Both methods return the byte count or the negative error number.
+ */
 sealed interface RequestMethod {
 
   long read(long offset) throws AsyncRequest.SubmitException;
 
   long write(long offset) throws AsyncRequest.SubmitException;
 
-  /** pread(2) and pwrite(2). */
+  /**
+   * Uses pread(2) and pwrite(2).
+   */
   record Plain(PlainRequest request) implements RequestMethod {
     @Override
     public long read(long offset) {
@@ -24,7 +28,9 @@ sealed interface RequestMethod {
     }
   }
 
-  /** preadv2(2) and pwritev2(2), with flags for each request. */
+  /**
+   * Uses preadv2(2) and pwritev2(2), which accept per-request flags.
+   */
   record Vectored(VectorRequest request) implements RequestMethod {
     @Override
     public long read(long offset) {
@@ -37,7 +43,9 @@ sealed interface RequestMethod {
     }
   }
 
-  /** io_submit(2) and io_getevents(2). */
+  /**
+   * Uses io_submit(2) and io_getevents(2).
+   */
   record Asynchronous(AsyncRequest request) implements RequestMethod {
     @Override
     public long read(long offset) throws AsyncRequest.SubmitException {

@@ -17,14 +17,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes one request after another to one file. Use from one thread.
+ * Makes consecutive requests to one file. Not thread-safe.
  *
- * <p>Everything between two requests is in {@link #step}. So a warm-up of a few hundred steps has
- * all of it compiled. A loop around it would be interpreted for tens of thousands of requests.
+ * <p>All per-request work is in {@link #step}, so a warm-up of a few hundred steps gets all of it compiled. Code in an enclosing loop would be interpreted for tens of thousands of requests.
  */
 final class RequestSeries {
 
-  /** The file of the requests and the way to it. */
+  /**
+   * The file that receives the requests, and the system calls and buffer used to access it.
+   */
   record Target(
       PlainRequest plain,
       RequestMethod path,
@@ -87,7 +88,7 @@ final class RequestSeries {
       at = target.random.below(target.workBytes / options.bytes()) * options.bytes();
     }
     boolean write = options.write().alternate() ? (index & 1) == 1 : options.writing();
-    // Within a burst nothing is scheduled: a request is due when the one before it has ended.
+    // Requests within a burst have no schedule. Each is due when the previous one ends.
     long due = burst == 0 ? next : endNanos;
     Notice notice = request(write, options.workingSet().offset() + at);
     long now = endNanos;
@@ -126,17 +127,23 @@ final class RequestSeries {
             && (next - deadline >= 0 || System.nanoTime() - deadline >= 0));
   }
 
-  /** When the next request is due, nanoTime. */
+  /**
+   * Returns when the next request is due, as a nanoTime value.
+   */
   long next() {
     return next;
   }
 
-  /** When the last request ended, nanoTime. */
+  /**
+   * Returns when the last request ended, as a nanoTime value.
+   */
   long ended() {
     return endNanos;
   }
 
-  /** Ends the series and returns the figures of all requests. Call it once. */
+  /**
+   * Ends the series and returns the statistics of all requests. Call only once.
+   */
   RequestStatistics finish() {
     total.merge(part);
     if (intervals != null) {
@@ -145,7 +152,9 @@ final class RequestSeries {
     return total.finish(System.nanoTime(), options.bytes());
   }
 
-  /** The distribution of all requests; null without quantiles. */
+  /**
+   * Returns the latency distribution of all requests, or null if quantiles are disabled.
+   */
   @Nullable LatencyProfile latencies() {
     if (recorder == null) {
       return null;
@@ -169,8 +178,8 @@ final class RequestSeries {
       target.random.fill(target.buffer, options.bytes());
     }
     if (options.mode().cached()) {
-      // Printing has pushed the call's code out of the processor's caches, which would cost about a
-      // microsecond.
+      // Printing evicted the call's code from the CPU caches. Reload it, or the request would take
+      // about 1µs longer.
       target.plain.approach();
     }
     try {
@@ -191,7 +200,9 @@ final class RequestSeries {
     return partial();
   }
 
-  /** Only the measured calls are between the two readings of the clock. */
+  /**
+   * Times one request. Only the measured system calls run between the two clock reads.
+   */
   private void time(boolean write, long offset) throws AsyncRequest.SubmitException {
     RequestMethod path = target.path;
     long start = System.nanoTime();

@@ -11,7 +11,9 @@ import java.util.List;
 /** Keeps the requests that took longer than a threshold, with the origin of each delay. */
 final class SpikeLog implements AutoCloseable {
 
-  /** If there are more than this many, the others are only counted. */
+  /**
+   * Maximum number of slow requests to store. Further ones are only counted.
+   */
   private static final int REMEMBERED = 10_000;
 
   private record SlowRequest(long index, Operation operation, Instant at, long start, long nanos) {}

@@ -6,20 +6,20 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
 import java.lang.foreign.MemorySegment;
 
 /**
- * The random numbers for offsets and for the contents of buffers: xorshift128+ (Vigna, "Further
- * scramblings of Marsaglia's xorshift generators") seeded by splitmix64, as in ioping. So the same
- * seed gives both tools the same requests.
+ * Generates random offsets and buffer contents. Like ioping, it uses xorshift128+ (Vigna, "Further scramblings of Marsaglia's xorshift generators") seeded by splitmix64, so the same seed gives both tools the same requests.
  */
 final class XorShiftRandom {
 
   private long first;
   private long second;
 
-  /** An array, as it is faster in code that is not compiled yet. */
+  /**
+   * Staging array for random words. An array is faster in code that the JIT has not compiled yet.
+   */
   private final long[] chunk = new long[512];
 
   /**
-   * @param seed any number
+   * Creates a generator from any seed value.
    */
   XorShiftRandom(long seed) {
     first = mixed(seed);
@@ -36,7 +36,9 @@ final class XorShiftRandom {
     return z ^ (z >>> 31);
   }
 
-  /** The next 64 bits. */
+  /**
+   * Returns the next 64 random bits.
+   */
   long next() {
     long s1 = first;
     long s0 = second;
@@ -46,12 +48,16 @@ final class XorShiftRandom {
     return second + s0;
   }
 
-  /** A number from {@code 0} to {@code bound - 1}. */
+  /**
+   * Returns a random number from {@code 0} to {@code bound - 1}.
+   */
   long below(long bound) {
     return Long.remainderUnsigned(next(), bound);
   }
 
-  /** Fills the first bytes of a buffer. */
+  /**
+   * Fills the first {@code length} bytes of a buffer with random data.
+   */
   void fill(MemorySegment buffer, long length) {
     long words = length / Long.BYTES;
     for (long done = 0; done < words; ) {

@@ -1,5 +1,5 @@
 /**
- * Single requests to a directory, file or device, as ioping makes them.
+ * Makes individual I/O requests to a directory, file or device, as ioping does.
  *
  * <pre>{@code
  * try (IopingRun run = IopingRun.open(options, warnings, warmup)) {
@@ -7,10 +7,7 @@
  * }
  * }</pre>
  *
- * <p>In a directory, the run makes a file without a name and fills it with noise. The file
- * disappears with its descriptor, so nothing remains, however the process ends. Times, order and
- * contents of the requests are those of ioping 1.3. With the same seed, both tools make the same
- * requests.
+ * <p>In a directory, the run creates an unnamed file and fills it with random data. The file disappears when its descriptor is closed, so nothing remains no matter how the process exits. The timing, order and contents of the requests match ioping 1.3. With the same seed, both tools make the same requests.
  */
 @NullMarked
 package io.etcdprobe.fsync.ioping;

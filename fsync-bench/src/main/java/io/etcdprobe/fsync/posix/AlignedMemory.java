@@ -3,16 +3,19 @@ package io.etcdprobe.fsync.posix;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Memory for requests that bypass the page cache. It consists of whole pages, outside the heap and
- * outside the JVM's limit for direct memory.
+ * Page-aligned memory for requests that bypass the page cache. It is allocated outside the heap and does not count toward the JVM's direct memory limit.
  */
-@SuppressWarnings("restricted") // its size is the one that was asked for
+@SuppressWarnings("restricted") // Safe, because the segment gets exactly the size that was mapped.
 public final class AlignedMemory implements AutoCloseable {
 
-  /** PROT_READ | PROT_WRITE. */
+  /**
+   * The mmap protection flags PROT_READ | PROT_WRITE.
+   */
   private static final long READ_WRITE = 1 | 2;
 
-  /** MAP_PRIVATE | MAP_ANONYMOUS. */
+  /**
+   * The mmap flags MAP_PRIVATE | MAP_ANONYMOUS.
+   */
   private static final long PRIVATE_ANONYMOUS = 0x2 | 0x20;
 
   private final MemorySegment segment;
@@ -23,10 +26,10 @@ public final class AlignedMemory implements AutoCloseable {
   }
 
   /**
-   * Allocates memory.
+   * Allocates page-aligned memory.
    *
-   * @param bytes 1 or more
-   * @throws OutOfMemoryError if there is none
+   * @param bytes the size, 1 or more
+   * @throws OutOfMemoryError if the memory cannot be allocated
    */
   public static AlignedMemory allocate(long bytes) {
     long address = LibC.MMAP.call(LibC.newState(), 0, bytes, READ_WRITE, PRIVATE_ANONYMOUS, -1, 0);
@@ -36,7 +39,9 @@ public final class AlignedMemory implements AutoCloseable {
     return new AlignedMemory(MemorySegment.ofAddress(address).reinterpret(bytes));
   }
 
-  /** The memory. It must not be used after {@link #close}. */
+  /**
+   * Returns the memory, which must not be used after {@link #close}.
+   */
   public MemorySegment segment() {
     return segment;
   }

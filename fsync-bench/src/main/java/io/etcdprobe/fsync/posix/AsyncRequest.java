@@ -11,13 +11,13 @@ import java.lang.invoke.MethodHandle;
 import java.util.Set;
 
 /**
- * Reads and writes of one buffer through the kernel's asynchronous interface, one at a time:
- * io_submit(2), then io_getevents(2). The C library has no functions for these calls. Use from one
- * thread.
+ * Reads and writes one buffer through the kernel's asynchronous I/O interface, one request at a time. Each request calls io_submit(2) and then io_getevents(2), for which the C library has no wrappers. Not thread-safe.
  */
 public final class AsyncRequest implements AutoCloseable {
 
-  /** A call of the interface itself failed, not the target. */
+  /**
+   * Signals that the asynchronous I/O interface itself failed, rather than the I/O on the target.
+   */
   public static final class SubmitException extends PosixException {
     private static final long serialVersionUID = 1L;
 
@@ -40,10 +40,11 @@ public final class AsyncRequest implements AutoCloseable {
   private static final short WRITE = 1;
 
   private final Arena memory = Arena.ofShared();
-  // struct iocb: data 8, key 4, rw_flags 4, opcode 2, priority 2, fd 4, buf 8, nbytes 8, offset 8.
+  // Layout of struct iocb in bytes: data 8, key 4, rw_flags 4, opcode 2, priority 2, fd 4, buf 8,
+  // nbytes 8, offset 8.
   private final MemorySegment block = memory.allocate(64, 8);
   private final MemorySegment pointer = memory.allocate(ADDRESS);
-  // struct io_event: data 8, obj 8, res 8, res2 8.
+  // Layout of struct io_event in bytes: data 8, obj 8, res 8, res2 8.
   private final MemorySegment event = memory.allocate(32, 8);
   private final MemorySegment errno = LibC.errnoOfThisThread();
   private final long context;
@@ -54,9 +55,9 @@ public final class AsyncRequest implements AutoCloseable {
   }
 
   /**
-   * Sets the interface up.
+   * Creates an asynchronous I/O context.
    *
-   * @throws PosixException if the kernel has no such interface or no room for it
+   * @throws PosixException if the kernel does not support asynchronous I/O or has no resources left for it
    */
   public static AsyncRequest setUp() throws PosixException {
     try (Arena arena = Arena.ofConfined()) {
@@ -74,7 +75,9 @@ public final class AsyncRequest implements AutoCloseable {
     }
   }
 
-  /** Sets what the requests transfer: the whole buffer, from and to a file. */
+  /**
+   * Sets the file, buffer and flags for later requests. Each request transfers the whole buffer.
+   */
   public void prepare(PosixFile file, MemorySegment buffer, Set<VectorRequest.Flag> flags) {
     block.set(JAVA_INT, 12, VectorRequest.Flag.bits(flags));
     block.set(JAVA_INT, 20, file.descriptor());
@@ -82,12 +85,16 @@ public final class AsyncRequest implements AutoCloseable {
     block.set(JAVA_LONG, 32, buffer.byteSize());
   }
 
-  /** Reads once; returns bytes or the negative error number. */
+  /**
+   * Reads once and returns the byte count or the negative error number.
+   */
   public long read(long offset) throws SubmitException {
     return request(READ, offset);
   }
 
-  /** Writes once; returns bytes or the negative error number. */
+  /**
+   * Writes once and returns the byte count or the negative error number.
+   */
   public long write(long offset) throws SubmitException {
     return request(WRITE, offset);
   }

@@ -9,10 +9,9 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
 /**
- * Error texts and times as the C library formats them in the C locale. Scripts that parse ioping's
- * output expect these, whatever the user's locale.
+ * Formats error messages and times as the C library does in the C locale. Scripts that parse ioping's output expect this format regardless of the user's locale.
  */
-@SuppressWarnings("restricted") // what the library returns is known to be a string
+@SuppressWarnings("restricted") // Safe, because the C library is known to return a string.
 public final class CLocale {
 
   /** glibc's LC_ALL_MASK. */
@@ -20,7 +19,9 @@ public final class CLocale {
 
   private static final long LONGEST_ERROR = 1024;
 
-  /** struct tm is 56 bytes on 64-bit Linux. */
+  /**
+   * Buffer size for struct tm, which needs 56 bytes on 64-bit Linux.
+   */
   private static final long TM_BYTES = 64;
 
   private static final int LONGEST_TIME = 8192;
@@ -39,7 +40,9 @@ public final class CLocale {
     }
   }
 
-  /** The text of an error number (strerror). */
+  /**
+   * Returns the message for an error number (strerror).
+   */
   public static String errorText(int number) {
     try {
       MemorySegment text =
@@ -51,7 +54,9 @@ public final class CLocale {
     }
   }
 
-  /** Renders local times by one format (strftime). Use from one thread. */
+  /**
+   * Formats local times with a fixed strftime format. Not thread-safe.
+   */
   public static final class TimeFormat {
 
     private static final MethodHandle LOCAL_TIME =
@@ -66,13 +71,17 @@ public final class CLocale {
     private final MemorySegment text = memory.allocate(LONGEST_TIME);
 
     /**
-     * @param format see strftime(3)
+     * Creates a formatter.
+     *
+     * @param format a format as described in strftime(3)
      */
     public TimeFormat(String format) {
       this.format = memory.allocateFrom(format);
     }
 
-    /** The local time of a second since 1970; empty if the number or the text is too large. */
+    /**
+     * Formats seconds since the epoch as local time. Returns an empty string if the number or the result is too large.
+     */
     public String render(long epochSecond) {
       try {
         second.set(JAVA_LONG, 0, epochSecond);

@@ -3,8 +3,7 @@ package io.etcdprobe.fsync.posix;
 import java.util.Set;
 
 /**
- * The error numbers that etcd-probe distinguishes. They are the same on every Linux architecture of
- * the JDK.
+ * The error numbers that etcd-probe distinguishes. They are the same on every Linux architecture that the JDK supports.
  */
 public enum Errno {
   EPERM(1, "operation not permitted"),
@@ -29,10 +28,14 @@ public enum Errno {
   ESTALE(116, "stale file handle"),
   EUCLEAN(117, "the file system is damaged"),
   EDQUOT(122, "disk quota exceeded"),
-  /** Any other number. */
+  /**
+   * Any other error number.
+   */
   OTHER(-1, "error");
 
-  /** EBADE, ENODATA, ENOLINK, EILSEQ, ETIMEDOUT, EREMOTEIO. */
+  /**
+   * Block device errors that are treated as EIO: EBADE, ENODATA, ENOLINK, EILSEQ, ETIMEDOUT and EREMOTEIO.
+   */
   private static final Set<Integer> OF_BLOCK_DEVICES = Set.of(52, 61, 67, 84, 110, 121);
 
   private final int number;
@@ -44,8 +47,7 @@ public enum Errno {
   }
 
   /**
-   * The constant for a number; {@link #OTHER} if there is none. The numbers of a failed medium,
-   * cable or target (Linux: blk-core.c, blk_errors) are {@link #EIO}, too.
+   * Returns the constant for an error number, or {@link #OTHER} if there is none. Errors from a failed medium, cable or storage target (Linux: blk-core.c, blk_errors) map to {@link #EIO}.
    */
   public static Errno of(int number) {
     if (OF_BLOCK_DEVICES.contains(number)) {
@@ -59,12 +61,16 @@ public enum Errno {
     return OTHER;
   }
 
-  /** The number, -1 for {@link #OTHER}. */
+  /**
+   * Returns the error number, or -1 for {@link #OTHER}.
+   */
   public int number() {
     return number;
   }
 
-  /** Whether a write or a sync of an open file can fail with this number. */
+  /**
+   * Returns whether a write or sync of an open file can fail with this error number.
+   */
   static boolean canComeFromADisk(int number) {
     return switch (of(number)) {
       case EPERM,
@@ -84,7 +90,9 @@ public enum Errno {
     };
   }
 
-  /** The meaning, for people. */
+  /**
+   * Returns a human-readable description of the error.
+   */
   public String text() {
     return text;
   }

@@ -11,15 +11,14 @@ import java.nio.file.Path;
 /**
  * The status of a file (statx(2)).
  *
- * @param type kind of the file
- * @param bytes its size
- * @param allocatedBytes the space that it takes on the disk
- * @param links number of its names
- * @param deviceNumber {@code major:minor} of the device it is on, as mountinfo writes it
- * @param inode its number there
- * @param self its own {@code major:minor}, if it is a device
- * @param bornNanos when it was made, nanoseconds since the epoch; 0 if unknown. Inode numbers are
- *     reused at once, this time is not
+ * @param type the file type
+ * @param bytes the file size
+ * @param allocatedBytes the disk space that the file uses
+ * @param links the number of hard links
+ * @param deviceNumber {@code major:minor} of the device that holds the file, as in mountinfo
+ * @param inode the inode number on that device
+ * @param self the file's own {@code major:minor}, if it is a device
+ * @param bornNanos the creation time in nanoseconds since the epoch, or 0 if unknown. It distinguishes files that reuse an inode number
  */
 public record FileStatus(
     Type type,
@@ -31,7 +30,9 @@ public record FileStatus(
     String self,
     long bornNanos) {
 
-  /** The kind of a file. */
+  /**
+   * The type of a file.
+   */
   public enum Type {
     /** A regular file. */
     FILE,
@@ -52,12 +53,16 @@ public record FileStatus(
   private static final int AT_SYMLINK_NOFOLLOW = 0x100;
   private static final int BASIC_STATS_AND_BIRTH = 0xfff;
 
-  /** The status of the file that a path leads to. Links are followed. */
+  /**
+   * Returns the status of the file at a path, following symbolic links.
+   */
   public static FileStatus of(Path path) throws PosixException {
     return read(AT_FDCWD, path.toString(), 0, path.toString());
   }
 
-  /** The status of the file that a path names. It may be a link. */
+  /**
+   * Returns the status of the file at a path. If the file is a symbolic link, returns the status of the link itself.
+   */
   public static FileStatus ofName(Path path) throws PosixException {
     return read(AT_FDCWD, path.toString(), AT_SYMLINK_NOFOLLOW, path.toString());
   }
@@ -70,7 +75,9 @@ public record FileStatus(
     return read(descriptor, "", AT_EMPTY_PATH, name);
   }
 
-  /** Whether both are the same file. Its size may have changed meanwhile. */
+  /**
+   * Returns whether both statuses describe the same file, even if its size has changed.
+   */
   public boolean sameFile(FileStatus other) {
     return inode == other.inode
         && bornNanos == other.bornNanos

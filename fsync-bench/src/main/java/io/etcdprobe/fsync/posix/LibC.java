@@ -15,17 +15,13 @@ import java.lang.invoke.VarHandle;
 import java.util.Optional;
 
 /**
- * The C library's functions.
+ * Provides access to C library functions.
  *
- * <p>The JVM generates code for each shape of a call, which takes milliseconds of the start. So the
- * functions that are called rarely share one shape, {@link Function}. Functions that a measured
- * loop calls, or that only one command needs, have a shape of their own and are linked at their
- * first use.
+ * <p>The JVM generates code for each distinct call signature, which adds milliseconds to startup. Rarely called functions therefore share one signature, {@link Function}. Functions that a measured loop calls, or that only one command needs, have their own signature and are linked on first use.
  *
- * <p>No call that may wait is "critical" in the linker's sense: a critical call would hold up
- * garbage collections for as long as the disk takes.
+ * <p>No call that can block is linked as "critical", because a critical call would delay garbage collection until the disk responds.
  */
-@SuppressWarnings("restricted") // native access is this class's business
+@SuppressWarnings("restricted") // Native access is the purpose of this class.
 final class LibC {
 
   private static final Linker LINKER = Linker.nativeLinker();
@@ -33,7 +29,9 @@ final class LibC {
   private static final VarHandle ERRNO =
       STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
 
-  /** Errno is captured before the JVM can overwrite it. */
+  /**
+   * The shared call handle. It captures errno before the JVM can overwrite it.
+   */
   private static final MethodHandle CALL =
       LINKER.downcallHandle(
           FunctionDescriptor.of(
@@ -60,12 +58,16 @@ final class LibC {
   static final Function FCNTL = new Function("fcntl");
   static final Function SIGNAL = new Function("signal");
 
-  /** In glibc from 2.28 on. */
+  /**
+   * Available since glibc 2.28.
+   */
   static final Function STATX = new Function("statx", 332, 291);
 
   static final Function CLOCK_GETTIME = new Function("clock_gettime");
 
-  /** In glibc from 2.27 on. */
+  /**
+   * Available since glibc 2.27.
+   */
   static final Function MEMFD_CREATE = new Function("memfd_create", 319, 279);
 
   static final Function ADJTIMEX = new Function("adjtimex");
@@ -77,25 +79,29 @@ final class LibC {
   static final Function SENDTO = new Function("sendto");
   static final Function RECV = new Function("recv");
 
-  /** Returns the error number as its result. */
+  /**
+   * Unlike most functions, this one returns the error number instead of setting errno.
+   */
   static final Function FADVISE = new Function("posix_fadvise");
 
-  /** Returns the address of the calling thread's error number. */
+  /**
+   * Returns the address of the calling thread's errno.
+   */
   static final Function ERRNO_LOCATION = new Function("__errno_location");
 
   /**
-   * A function of up to six integers and addresses, called with six. On 64-bit Linux, x86 and ARM
-   * alike, each of them takes a register of its own at any width, and a function ignores the
-   * registers that it does not use.
+   * A C function with up to six integer or pointer arguments, always called with six. This works on 64-bit x86 and ARM Linux because each argument has its own register, regardless of width, and a function ignores unused registers.
    *
-   * <p>If the address of memory is given, the caller must keep that memory until the call is over.
+   * <p>If an argument is a memory address, the caller must keep that memory alive until the call returns.
    */
   static final class Function {
 
     private final String name;
     private final MemorySegment entry;
 
-    /** The number of its system call; -1 if the C library has the function. */
+    /**
+     * The number of the system call to use instead, or -1 if the C library has the function.
+     */
     private final long systemCall;
 
     private Function(String name) {
@@ -105,11 +111,10 @@ final class LibC {
     }
 
     /**
-     * A function of up to five parameters that older C libraries lack. There its system call is
-     * made directly.
+     * Looks up a function with up to five parameters that older C libraries lack. If it is missing, the system call is made directly.
      *
-     * @param x86 number of the system call on x86-64
-     * @param arm the same on aarch64
+     * @param x86 the system call number on x86-64
+     * @param arm the system call number on aarch64
      */
     Function(String name, long x86, long arm) {
       Optional<MemorySegment> found = LINKER.defaultLookup().find(name);
@@ -118,12 +123,16 @@ final class LibC {
       this.systemCall = found.isPresent() ? -1 : OpenFlag.ARM ? arm : x86;
     }
 
-    /** Returns the address of its code. */
+    /**
+     * Returns the address of the function.
+     */
     long address() {
       return entry.address();
     }
 
-    /** Calls it. If it fails, {@link LibC#errno} of the state is the error number. */
+    /**
+     * Calls the function. After a failure, pass the state to {@link LibC#errno} to get the error number.
+     */
     long call(MemorySegment state, long a, long b, long c, long d, long e, long f) {
       try {
         return systemCall < 0
@@ -165,9 +174,7 @@ final class LibC {
   }
 
   /**
-   * The two calls of the measured loop. They do not capture errno: that would allocate a slice of
-   * its memory at each call until the last stage of compilation. {@link #errnoNow} reads it
-   * afterwards.
+   * Holds the two calls of the measured loop. They do not capture errno, because that would allocate a memory slice on each call until the code is fully compiled. {@link #errnoNow} reads errno afterward.
    */
   static final class Measured {
 
@@ -175,9 +182,7 @@ final class LibC {
     static final MethodHandle FDATASYNC = plain("fdatasync", JAVA_INT, JAVA_INT);
 
     /**
-     * A "critical" call: it does not change the thread's state, which could overwrite the error
-     * number. It is linked together with the others, because linking certainly overwrites that
-     * number.
+     * Finds errno with a "critical" call, which avoids a thread state change that could overwrite errno. It is linked in advance, together with the other calls, because linking always overwrites errno.
      */
     private static final MethodHandle ERRNO_NOW =
         LINKER.downcallHandle(
@@ -188,9 +193,7 @@ final class LibC {
     private Measured() {}
 
     /**
-     * The error number of the calling thread's last failed plain call. In the rare case that the
-     * JVM stopped the thread on its way out of that call, the number may belong to another call. So
-     * callers treat an unlikely number as an input/output error.
+     * Returns the errno of the calling thread's last failed call that did not capture it. In rare cases the JVM pauses the thread as that call returns, and the value may come from another call. Callers therefore treat an implausible value as an I/O error.
      */
     static int errnoNow() {
       try {
@@ -204,13 +207,17 @@ final class LibC {
 
   private LibC() {}
 
-  /** A call with a shape of its own, without errno. Only some commands need such calls. */
+  /**
+   * Links a function with its own signature, without capturing errno. Only some commands need such calls.
+   */
   static MethodHandle plain(String name, MemoryLayout result, MemoryLayout... parameters) {
     return LINKER.downcallHandle(
         LINKER.defaultLookup().findOrThrow(name), FunctionDescriptor.of(result, parameters));
   }
 
-  /** The same with errno. */
+  /**
+   * Links a function with its own signature, and captures errno on each call.
+   */
   static MethodHandle capturing(String name, MemoryLayout result, MemoryLayout... parameters) {
     return LINKER.downcallHandle(
         LINKER.defaultLookup().findOrThrow(name),
@@ -218,7 +225,9 @@ final class LibC {
         Linker.Option.captureCallState("errno"));
   }
 
-  /** A direct system call, without errno. */
+  /**
+   * Links a direct system call, without capturing errno.
+   */
   static MethodHandle systemCall(MemoryLayout... parameters) {
     MemoryLayout[] all = new MemoryLayout[parameters.length + 1];
     all[0] = JAVA_LONG;
@@ -229,19 +238,22 @@ final class LibC {
         Linker.Option.firstVariadicArg(1));
   }
 
-  /** Allocates memory for errno. It is freed with the last reference to it. */
+  /**
+   * Allocates memory for capturing errno. The garbage collector frees it.
+   */
   static MemorySegment newState() {
     return Arena.ofAuto().allocate(STATE);
   }
 
-  /** The error number of the last call with this state, if that failed. */
+  /**
+   * Returns the errno captured in a state. It is valid only if the last call with that state failed.
+   */
   static int errno(MemorySegment state) {
     return (int) ERRNO.get(state, 0L);
   }
 
   /**
-   * The memory in which the C library keeps the calling thread's error number. After a plain call
-   * has failed, the number can be read there at once.
+   * Returns the memory where the C library stores the calling thread's errno. Read it immediately after a failed call that does not capture errno.
    */
   static MemorySegment errnoOfThisThread() {
     return MemorySegment.ofAddress(ERRNO_LOCATION.call(newState()))
@@ -249,7 +261,7 @@ final class LibC {
   }
 
   /**
-   * Handles the checked Throwable of a method handle. It cannot happen, as the calls throw nothing.
+   * Wraps the Throwable that a method handle declares. None is expected, because native calls do not throw.
    */
   static AssertionError impossible(Throwable thrown) {
     if (thrown instanceof Error error) {

@@ -7,13 +7,9 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
 /**
- * Reads and writes of one buffer (pread64(2), pwrite64(2)), and the calls that go with them. All
- * calls must come from the thread that made the object. The buffer must live longer than the
- * object.
+ * Reads and writes one buffer with pread64(2) and pwrite64(2), and provides related calls. Only the thread that created the object may use it. The buffer must outlive the object.
  *
- * <p>The system calls are made directly. In a process with threads, the C library's functions do
- * two more atomic operations, so that a thread can be cancelled in them. That is a twentieth of a
- * request that finds its page in memory.
+ * <p>The system calls are made directly. In a multithreaded process, the C library's wrappers add two atomic operations to support thread cancellation. That would add 5% to a request served from the page cache.
  */
 public final class PlainRequest {
 
@@ -23,7 +19,9 @@ public final class PlainRequest {
   private static final long FDATASYNC = ARM ? 83 : 75;
   private static final long FADVISE = ARM ? 223 : 221;
 
-  /** POSIX_FADV_DONTNEED. */
+  /**
+   * The fadvise constant POSIX_FADV_DONTNEED.
+   */
   private static final long DO_NOT_NEED = 4;
 
   private static final long NO_DESCRIPTOR = -1;
@@ -36,40 +34,45 @@ public final class PlainRequest {
   private final long address;
   private final long length;
 
-  /** Prepares requests of the whole buffer. */
+  /**
+   * Prepares requests that each transfer the whole buffer.
+   */
   public PlainRequest(PosixFile file, MemorySegment buffer) {
     descriptor = file.descriptor();
     address = buffer.address();
     length = buffer.byteSize();
   }
 
-  /** Reads once; returns bytes or the negative error number. */
+  /**
+   * Reads once and returns the byte count or the negative error number.
+   */
   public long read(long offset) {
     return call(READ, address, length, offset);
   }
 
-  /** Writes once; returns bytes or the negative error number. */
+  /**
+   * Writes once and returns the byte count or the negative error number.
+   */
   public long write(long offset) {
     return call(WRITE, address, length, offset);
   }
 
-  /** Makes the data durable; returns 0 or the negative error number. */
+  /**
+   * Makes the data durable. Returns 0 or the negative error number.
+   */
   public long sync() {
     return call(FDATASYNC, 0, 0, 0);
   }
 
   /**
-   * Asks the kernel to drop the next request's pages from its cache; returns 0 or the negative
-   * error number.
+   * Asks the kernel to drop the next request's pages from the page cache. Returns 0 or the negative error number.
    */
   public long dropCache(long offset) {
     return call(FADVISE, offset, length, DO_NOT_NEED);
   }
 
   /**
-   * Makes a read call that the kernel refuses at once, as it names no file. This brings the code
-   * between the caller and the kernel into the processor's caches, but not the file's path through
-   * the kernel.
+   * Warms up the CPU caches with a read on an invalid descriptor, which the kernel rejects immediately. This loads the code between the caller and the kernel, but not the kernel's file I/O code.
    */
   public void approach() {
     invoke(READ, NO_DESCRIPTOR, address, 0, 0);
@@ -84,7 +87,9 @@ public final class PlainRequest {
     return -errno.get(JAVA_INT, 0);
   }
 
-  /** A method of its own, so that it is small enough to be inlined into its callers. */
+  /**
+   * Makes the system call. This is a separate method so that it is small enough to be inlined.
+   */
   private long invoke(long number, long file, long a, long b, long c) {
     try {
       return (long) CALL.invokeExact(number, file, a, b, c);

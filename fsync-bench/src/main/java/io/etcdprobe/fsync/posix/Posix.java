@@ -6,7 +6,9 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 
-/** System calls for the process and the thread, apart from files. */
+/**
+ * Provides system calls for the process and the thread that do not involve files.
+ */
 public final class Posix {
 
   private static final int PR_SET_TIMERSLACK = 29;
@@ -29,7 +31,7 @@ public final class Posix {
    */
   public static @Nullable Boolean clockSynchronized() {
     try (Arena arena = Arena.ofConfined()) {
-      // With all modes zero, the call only reads.
+      // With all mode bits zero, adjtimex only reads the clock state.
       int state =
           (int) LibC.ADJTIMEX.call(LibC.newState(), arena.allocate(TIMEX_BYTES, 8).address());
       return state < 0 ? null : (Boolean) (state != TIME_ERROR);
@@ -37,15 +39,17 @@ public final class Posix {
   }
 
   /**
-   * Gives SIGHUP a handler that does nothing. The JVM refuses to handle a signal that is ignored,
-   * and the default action would end the process until the JVM has installed its handler.
+   * Installs a no-op handler for SIGHUP. The JVM refuses to handle an ignored signal, and the default action would terminate the process before the JVM installs its own handler.
    */
   public static void catchHangup() {
-    // getpagesize(2) takes no argument and has no effect.
+    // getpagesize(2) works as a no-op handler because it takes no arguments and has no side
+    // effects.
     LibC.SIGNAL.call(LibC.newState(), SIGHUP, LibC.GETPAGESIZE.address());
   }
 
-  /** Time that all threads of this process have spent on processors so far, nanoseconds. */
+  /**
+   * Returns the total CPU time of all threads of this process, in nanoseconds.
+   */
   public static long processorNanos() {
     try (Arena arena = Arena.ofConfined()) {
       // struct timespec: seconds and nanoseconds, eight bytes each.
@@ -55,18 +59,19 @@ public final class Posix {
     }
   }
 
-  /** The size of the system's memory pages, bytes. */
+  /**
+   * Returns the system's memory page size in bytes.
+   */
   public static int pageBytes() {
     return (int) LibC.GETPAGESIZE.call(LibC.newState());
   }
 
   /**
-   * Lets timers of the calling thread fire on time. By default the kernel may delay each by 50 µs
-   * to save wake-ups (prctl, PR_SET_TIMERSLACK). That delay would count as waiting that we caused.
+   * Makes the calling thread's timers fire on time. By default, the kernel may delay each timer by 50µs to save wake-ups (prctl, PR_SET_TIMERSLACK). That delay would be added to the measured response time.
    */
   public static void sharpenTimers() {
     MemorySegment state = LibC.newState();
-    // If the kernel refuses, the default slack stays. It shows only in the response time.
+    // If the call fails, the default timer slack remains. That affects only the response time.
     LibC.PRCTL.call(state, PR_SET_TIMERSLACK, 1);
   }
 }

@@ -11,11 +11,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An open directory, and the only way to make or remove files in it.
+ * An open directory, through which all files in it are created and removed.
  *
- * <p>All calls use the directory's descriptor. So a path that is renamed or replaced meanwhile
- * cannot lead us elsewhere. Names are single components. No symbolic link in the directory is
- * followed. {@link #create} and {@link #makeDirectory} accept no name that exists.
+ * <p>All calls use the directory's descriptor, so renaming or replacing its path cannot redirect them. File names must be single path components, and symbolic links in the directory are never followed. {@link #create} and {@link #makeDirectory} fail if the name already exists.
  */
 public final class PosixDirectory implements AutoCloseable {
 
@@ -38,7 +36,9 @@ public final class PosixDirectory implements AutoCloseable {
     return open(AT_FDCWD, path.toString());
   }
 
-  /** Opens the directory that a path leads to. Links are followed. */
+  /**
+   * Opens the directory at a path, following symbolic links.
+   */
   public static PosixDirectory openFollowing(Path path) throws PosixException {
     return new PosixDirectory(
         openAt(AT_FDCWD, path.toString(), OpenFlag.DIRECTORY, 0), path.toString());
@@ -48,7 +48,9 @@ public final class PosixDirectory implements AutoCloseable {
     return openAt(AT_FDCWD, path, flags, 0);
   }
 
-  /** Opens a directory in this one. */
+  /**
+   * Opens a subdirectory.
+   */
   public PosixDirectory openDirectory(String child) throws PosixException {
     return open(descriptor, component(child));
   }
@@ -58,7 +60,9 @@ public final class PosixDirectory implements AutoCloseable {
         openAt(parent, path, OpenFlag.DIRECTORY | OpenFlag.NO_FOLLOW, 0), path);
   }
 
-  /** Makes a directory for this user only. The name must not exist. */
+  /**
+   * Creates a subdirectory that only this user can access. The name must not exist yet.
+   */
   public void makeDirectory(String child) throws PosixException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment state = LibC.newState();
@@ -72,23 +76,27 @@ public final class PosixDirectory implements AutoCloseable {
     }
   }
 
-  /** Makes a file for this user only and opens it for writing. The name must not exist. */
+  /**
+   * Creates a file that only this user can access, and opens it for writing. The name must not exist yet.
+   */
   public PosixFile create(String child, Set<OpenFlag> flags) throws PosixException {
     int bits = OpenFlag.bits(flags) | OpenFlag.CREATE | OpenFlag.EXCLUSIVE | OpenFlag.NO_FOLLOW;
     return new PosixFile(openAt(descriptor, component(child), bits, 0600), child);
   }
 
   /**
-   * Makes a file without a name, for this user only. It disappears with its descriptor (O_TMPFILE).
+   * Creates an unnamed file (O_TMPFILE) that only this user can access. It disappears when it is closed.
    *
-   * @throws PosixException if the file system has no such files
+   * @throws PosixException if the file system does not support unnamed files
    */
   public PosixFile createUnnamed(Set<OpenFlag> flags) throws PosixException {
     int bits = OpenFlag.bits(flags) | OpenFlag.UNNAMED;
     return new PosixFile(openAt(descriptor, ".", bits, 0600), name);
   }
 
-  /** Opens a file for writing. Makes it if it does not exist. */
+  /**
+   * Opens a file for writing, creating it if necessary.
+   */
   public PosixFile openOrCreate(String child, Set<OpenFlag> flags) throws PosixException {
     int bits = OpenFlag.bits(flags) | OpenFlag.CREATE | OpenFlag.NO_FOLLOW;
     return new PosixFile(openAt(descriptor, component(child), bits, 0600), child);
@@ -148,11 +156,10 @@ public final class PosixDirectory implements AutoCloseable {
   }
 
   /**
-   * Takes the directory's advisory lock (flock). The kernel releases it when this process ends,
-   * however it ends.
+   * Tries to take the directory's advisory lock (flock). The kernel releases the lock when this process exits for any reason.
    *
-   * @return false if another process holds it
-   * @throws PosixException if the file system has no such locks
+   * @return false if another process holds the lock
+   * @throws PosixException if the file system does not support flock
    */
   public boolean tryLock() throws PosixException {
     MemorySegment state = LibC.newState();
@@ -173,17 +180,23 @@ public final class PosixDirectory implements AutoCloseable {
     check((int) LibC.FLOCK.call(state, descriptor, UNLOCK), state, "flock", name);
   }
 
-  /** The status of the directory itself. */
+  /**
+   * Returns the status of the directory itself.
+   */
   public FileStatus status() throws PosixException {
     return FileStatus.ofDescriptor(descriptor, name);
   }
 
-  /** The status of a name in it. It may be a link. */
+  /**
+   * Returns the status of an entry in this directory, without following symbolic links.
+   */
   public FileStatus status(String child) throws PosixException {
     return FileStatus.ofName(descriptor, component(child));
   }
 
-  /** Size and free space of the directory's file system. */
+  /**
+   * Returns the size and free space of the directory's file system.
+   */
   public Volume volume() throws PosixException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment statvfs = arena.allocate(256, 8);
@@ -193,12 +206,16 @@ public final class PosixDirectory implements AutoCloseable {
     }
   }
 
-  /** A path that leads to this very directory, even after it was renamed. */
+  /**
+   * Returns a path that refers to this directory even after it is renamed.
+   */
   public Path stablePath() {
     return Path.of("/proc/self/fd/" + descriptor);
   }
 
-  /** Names in this directory, in no order. */
+  /**
+   * Returns the names of the entries in this directory, in no particular order.
+   */
   public List<String> list() throws IOException {
     List<String> names = new ArrayList<>();
     try (DirectoryStream<Path> children = Files.newDirectoryStream(stablePath())) {

@@ -2,7 +2,9 @@ package io.etcdprobe.fsync.posix;
 
 import java.io.IOException;
 
-/** A system call failed. The message names the call, the file and what is wrong. */
+/**
+ * Signals that a system call failed. The message names the call, the file and the error.
+ */
 public sealed class PosixException extends IOException permits AsyncRequest.SubmitException {
 
   private static final long serialVersionUID = 1L;
@@ -19,37 +21,47 @@ public sealed class PosixException extends IOException permits AsyncRequest.Subm
   }
 
   /**
-   * The failure of a call.
+   * Creates an exception for a failed system call.
    *
-   * @param call the system call's name
-   * @param file the file that it was called for
-   * @param errno what went wrong, not {@link Errno#OTHER}
+   * @param call the name of the system call
+   * @param file the file that the call operated on
+   * @param errno the error, which must not be {@link Errno#OTHER}
    */
   public static PosixException of(String call, String file, Errno errno) {
     return new PosixException(call, file, errno.number());
   }
 
-  /** The failure of any use of an object that was closed meanwhile. */
+  /**
+   * Creates an exception for the use of an object that is already closed.
+   */
   public static PosixException closed(String what) {
     return of("use", what, Errno.EBADF);
   }
 
-  /** The system call's name. */
+  /**
+   * Returns the name of the system call.
+   */
   public String call() {
     return call;
   }
 
-  /** The error number itself. */
+  /**
+   * Returns the raw error number.
+   */
   public int number() {
     return number;
   }
 
-  /** What went wrong. */
+  /**
+   * Returns the error as an enum constant.
+   */
   public Errno errno() {
     return errno;
   }
 
-  /** What went wrong, for people. */
+  /**
+   * Returns a human-readable description of the error.
+   */
   public String text() {
     return text(number);
   }

@@ -17,7 +17,9 @@ public final class PosixFile implements AutoCloseable {
 
   private static final int SET_FLAGS = 4;
 
-  /** ioctl request BLKGETSIZE64, the same on x86-64 and aarch64. */
+  /**
+   * The ioctl request BLKGETSIZE64, which is the same on x86-64 and aarch64.
+   */
   private static final long GET_DEVICE_SIZE = 0x80081272L;
 
   private final int descriptor;
@@ -31,15 +33,16 @@ public final class PosixFile implements AutoCloseable {
   }
 
   /**
-   * Opens the file that a path leads to. Links are followed. It is opened for reading, and with
-   * {@link OpenFlag#READ_WRITE} for writing too.
+   * Opens the file at a path, following symbolic links. The file is read-only unless {@link OpenFlag#READ_WRITE} is given.
    */
   public static PosixFile open(Path path, Set<OpenFlag> flags) throws PosixException {
     int bits = OpenFlag.bits(flags) & ~OpenFlag.WRITE_ONLY;
     return new PosixFile(PosixDirectory.openAnywhere(path.toString(), bits), path.toString());
   }
 
-  /** Makes a private file in memory. It disappears with its descriptor. */
+  /**
+   * Creates a private in-memory file that disappears when it is closed.
+   */
   public static PosixFile inMemory(String name) throws PosixException {
     MemorySegment state = LibC.newState();
     try (Arena arena = Arena.ofConfined()) {
@@ -52,7 +55,7 @@ public final class PosixFile implements AutoCloseable {
   }
 
   /**
-   * Writes {@code length} bytes at the file's position. Repeats a short write until all is written.
+   * Writes {@code length} bytes at the current file position. Continues after a short write until all bytes are written.
    */
   public void write(MemorySegment buffer, long length) throws PosixException {
     long written = 0;
@@ -72,7 +75,7 @@ public final class PosixFile implements AutoCloseable {
   }
 
   /**
-   * Writes {@code length} bytes of the buffer from {@code from} at the given offset of the file.
+   * Writes {@code length} bytes, starting at {@code from} in the buffer, to the given file offset.
    */
   public void pwrite(MemorySegment buffer, long from, long length, long offset)
       throws PosixException {
@@ -89,7 +92,9 @@ public final class PosixFile implements AutoCloseable {
     }
   }
 
-  /** Makes the data durable, and the metadata that is needed to read them back. */
+  /**
+   * Makes the data durable, along with the metadata needed to read it back.
+   */
   public void fdatasync() throws PosixException {
     int result;
     try {
@@ -111,8 +116,7 @@ public final class PosixFile implements AutoCloseable {
   }
 
   /**
-   * Allocates {@code size} bytes from the beginning, which also sets the file's size (fallocate
-   * mode 0).
+   * Allocates the first {@code size} bytes of the file, which also sets its size (fallocate mode 0).
    */
   public void fallocate(long size) throws PosixException {
     checked("fallocate", (int) LibC.FALLOCATE.call(state, descriptor, 0, 0, size));
@@ -124,8 +128,7 @@ public final class PosixFile implements AutoCloseable {
   }
 
   /**
-   * Asks the kernel to drop the clean pages of the first bytes from its cache
-   * (POSIX_FADV_DONTNEED).
+   * Asks the kernel to drop clean pages in the first {@code length} bytes from the page cache (POSIX_FADV_DONTNEED).
    */
   public void dropCache(long length) throws PosixException {
     int error = advise(0, length, 4);
@@ -135,7 +138,7 @@ public final class PosixFile implements AutoCloseable {
   }
 
   /**
-   * Announces random reads of a range to the kernel, which then does not read ahead.
+   * Tells the kernel to expect random reads in a range, which disables readahead.
    *
    * @return 0, or the error number
    */
@@ -148,9 +151,9 @@ public final class PosixFile implements AutoCloseable {
   }
 
   /**
-   * Writes once. The kernel may take fewer bytes.
+   * Makes a single write call, which may write fewer bytes than requested.
    *
-   * @return bytes written, or the negative error number
+   * @return the bytes written, or the negative error number
    */
   public long writeOnce(MemorySegment buffer, long length, long offset) {
     long result = LibC.PWRITE.call(state, descriptor, buffer.address(), length, offset);
@@ -158,21 +161,20 @@ public final class PosixFile implements AutoCloseable {
   }
 
   /**
-   * Makes reads and writes bypass the page cache from now on (O_DIRECT).
+   * Makes further reads and writes bypass the page cache (O_DIRECT).
    *
-   * @throws PosixException if the file system cannot
+   * @throws PosixException if the file system does not support direct I/O
    */
   public void setDirect() throws PosixException {
     checked("fcntl", (int) LibC.FCNTL.call(state, descriptor, SET_FLAGS, OpenFlag.DIRECT.bits()));
   }
 
-  /** The file's status. */
   public FileStatus status() throws PosixException {
     return FileStatus.ofDescriptor(descriptor, name);
   }
 
   /**
-   * Size of the block device, in bytes.
+   * Returns the size of the block device in bytes.
    *
    * @throws PosixException if this is not a block device
    */
@@ -184,7 +186,9 @@ public final class PosixFile implements AutoCloseable {
     }
   }
 
-  /** Size of the file's file system, in bytes. */
+  /**
+   * Returns the size in bytes of the file system that holds this file.
+   */
   public long fileSystemBytes() throws PosixException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment statvfs = arena.allocate(256, 8);
@@ -197,14 +201,15 @@ public final class PosixFile implements AutoCloseable {
     return descriptor;
   }
 
-  /** The name by which it was opened. */
+  /**
+   * Returns the name that the file was opened with.
+   */
   public String name() {
     return name;
   }
 
   /**
-   * Closes it once. A failure to close is not reported, as everything that matters was synced
-   * before.
+   * Closes the file if it is still open. Errors are ignored because all important data was synced earlier.
    */
   @Override
   public synchronized void close() {
@@ -215,7 +220,9 @@ public final class PosixFile implements AutoCloseable {
     PosixDirectory.closeDescriptor(descriptor);
   }
 
-  /** For functions that return an int: the upper half of the register is undefined. */
+  /**
+   * Checks the result of a function that returns an int. The upper half of the register is undefined for such functions.
+   */
   private void checked(String call, int result) throws PosixException {
     checked(call, (long) result);
   }

@@ -13,12 +13,9 @@ import java.util.Collection;
 import java.util.function.Consumer;
 
 /**
- * Reads the TCP sockets of all processes in this network namespace by netlink's sock_diag(7), which
- * needs no privilege. The kernel searches its table of connections, and copies only the sockets
- * with the given ports.
+ * Reads the TCP sockets of all processes in this network namespace with netlink's sock_diag(7), which needs no privileges. The kernel searches its connection table and returns only the sockets with the given ports.
  *
- * <p>Layouts and numbers are those of linux/netlink.h, sock_diag.h, inet_diag.h and tcp.h. They are
- * the same on x86-64 and aarch64.
+ * <p>The layouts and constants come from linux/netlink.h, sock_diag.h, inet_diag.h and tcp.h. They are the same on x86-64 and aarch64.
  */
 public final class SocketDiag implements AutoCloseable {
 
@@ -44,13 +41,17 @@ public final class SocketDiag implements AutoCloseable {
   private static final int FILTER = 1;
   private static final int TCP_INFO = 2;
 
-  /** The kernel's numbers of states: bits of the request. */
+  /**
+   * The kernel's TCP state numbers, used as bit positions in the request.
+   */
   private static final int ESTABLISHED = 1;
 
   private static final int SYN_SENT = 2;
   private static final int LISTEN = 10;
 
-  /** Operations of the filter (inet_diag.h, INET_DIAG_BC_...). */
+  /**
+   * Opcodes of the filter program (inet_diag.h, INET_DIAG_BC_...).
+   */
   private static final int JUMP = 1;
 
   private static final int SOURCE_AT_LEAST = 2;
@@ -58,16 +59,22 @@ public final class SocketDiag implements AutoCloseable {
   private static final int TARGET_AT_LEAST = 4;
   private static final int TARGET_AT_MOST = 5;
 
-  /** Two conditions of 8 bytes each for the source, a jump, two for the target, a jump. */
+  /**
+   * Filter size per port. The source and the destination each need two 8-byte conditions and a 4-byte jump.
+   */
   private static final int PORT_BYTES = 2 * (2 * 8 + 4);
 
   private static final int BUFFER_BYTES = 64 * 1024;
   private static final int MOST_PORTS = 64;
 
-  /** Longest wait for the kernel, which normally answers at once. */
+  /**
+   * Timeout for the kernel's response, which normally arrives immediately.
+   */
   private static final long TIMEOUT_SECONDS = 1;
 
-  /** One socket. It is valid during the call that gets it. */
+  /**
+   * A view of one socket in the kernel's response. It is valid only during the callback that receives it.
+   */
   public static final class Socket {
 
     private final ByteBuffer answer;
@@ -82,17 +89,23 @@ public final class SocketDiag implements AutoCloseable {
       this.infoBytes = infoBytes;
     }
 
-    /** The kernel's unique number for it. */
+    /**
+     * Returns the kernel's unique ID for the socket.
+     */
     public long id() {
       return answer.getLong(at + 44);
     }
 
-    /** Whether it waits for connections. */
+    /**
+     * Returns whether the socket is listening for connections.
+     */
     public boolean listening() {
       return state() == LISTEN;
     }
 
-    /** Whether it is waiting for the answer to a connection request. */
+    /**
+     * Returns whether the socket is waiting for the response to a connection request (SYN_SENT).
+     */
     public boolean dialling() {
       return state() == SYN_SENT;
     }
@@ -101,28 +114,38 @@ public final class SocketDiag implements AutoCloseable {
       return answer.get(at + 1);
     }
 
-    /** Its own port. */
+    /**
+     * Returns the local port.
+     */
     public int localPort() {
       return port(4);
     }
 
-    /** The other end's port. */
+    /**
+     * Returns the remote port.
+     */
     public int remotePort() {
       return port(6);
     }
 
-    /** Ports are in the order of the network. */
+    /**
+     * Reads a port number in network byte order.
+     */
     private int port(int offset) {
       return Byte.toUnsignedInt(answer.get(at + offset)) << 8
           | Byte.toUnsignedInt(answer.get(at + offset + 1));
     }
 
-    /** Its own address: 4 or 16 bytes. */
+    /**
+     * Returns the local address, 4 or 16 bytes long.
+     */
     public byte[] localAddress() {
       return address(8);
     }
 
-    /** The other end's address: 4 or 16 bytes. */
+    /**
+     * Returns the remote address, 4 or 16 bytes long.
+     */
     public byte[] remoteAddress() {
       return address(24);
     }
@@ -133,12 +156,16 @@ public final class SocketDiag implements AutoCloseable {
       return address;
     }
 
-    /** Bytes written by the process and not acknowledged by the other host (idiag_wqueue). */
+    /**
+     * Returns the bytes that the process has written but the remote host has not acknowledged (idiag_wqueue).
+     */
     public long queuedBytes() {
       return Integer.toUnsignedLong(answer.getInt(at + 60));
     }
 
-    /** An unsigned field of struct tcp_info, 0 if this kernel does not have it. */
+    /**
+     * Returns an unsigned field of struct tcp_info, or 0 if this kernel does not provide it.
+     */
     public long tcpInfo(TcpInfo field) {
       if (field.offset + field.bytes > infoBytes) {
         return 0;
@@ -152,38 +179,68 @@ public final class SocketDiag implements AutoCloseable {
     }
   }
 
-  /** Fields of struct tcp_info (linux/tcp.h). Later kernels append fields and move none. */
+  /**
+   * Fields of struct tcp_info (linux/tcp.h). Newer kernels append fields but never move existing ones.
+   */
   public enum TcpInfo {
-    /** Retransmission timeouts in a row of the oldest segment. */
+    /**
+     * Number of consecutive retransmission timeouts for the oldest segment.
+     */
     RETRANSMITS(2, 1),
-    /** How long an acknowledgement is waited for before a segment is sent again, microseconds. */
+    /**
+     * Retransmission timeout, in microseconds.
+     */
     RESEND(8, 4),
-    /** Largest segment that is sent, bytes. */
+    /**
+     * Maximum segment size for sending, in bytes.
+     */
     SEND_MSS(16, 4),
-    /** Segments on their way or lost. */
+    /**
+     * Number of unacknowledged segments, either in flight or lost.
+     */
     UNACKED(24, 4),
-    /** Since data came, milliseconds. */
+    /**
+     * Time since data was last received, in milliseconds.
+     */
     LAST_DATA_RECEIVED(52, 4),
-    /** Since an acknowledgement came, milliseconds. */
+    /**
+     * Time since an acknowledgment was last received, in milliseconds.
+     */
     LAST_ACK_RECEIVED(56, 4),
-    /** MTU of the path, bytes. */
+    /**
+     * Path MTU, in bytes.
+     */
     PATH_MTU(60, 4),
-    /** Smoothed round trip, microseconds. */
+    /**
+     * Smoothed round-trip time, in microseconds.
+     */
     ROUND_TRIP(68, 4),
-    /** Segments that were sent again, of this connection's life. */
+    /**
+     * Number of segments retransmitted over the life of the connection.
+     */
     TOTAL_RETRANSMITS(100, 4),
-    /** Data received, bytes. */
+    /**
+     * Total data received, in bytes.
+     */
     BYTES_RECEIVED(128, 8),
-    /** Shortest round trip lately, microseconds. */
+    /**
+     * Minimum recent round-trip time, in microseconds.
+     */
     LEAST_ROUND_TRIP(148, 4),
-    /** Segments with data that were sent. */
+    /**
+     * Number of data segments sent.
+     */
     DATA_SEGMENTS_SENT(156, 4),
-    /** Segments that the other host reported as received twice (DSACK). Linux 4.19 or later. */
+    /**
+     * Number of segments that the remote host reported as duplicates (DSACK). Requires Linux 4.19 or later.
+     */
     DUPLICATES(216, 4);
 
     private final int offset;
 
-    /** 1, 4 or 8. */
+    /**
+     * Size of the field in bytes: 1, 4 or 8.
+     */
     private final int bytes;
 
     TcpInfo(int offset, int bytes) {
@@ -196,7 +253,9 @@ public final class SocketDiag implements AutoCloseable {
   private final MemorySegment state = LibC.newState();
   private final MemorySegment buffer = arena.allocate(BUFFER_BYTES, 8);
 
-  /** The same memory. It is read without compiled code most of the time, where this is quicker. */
+  /**
+   * A ByteBuffer view of the buffer. It is faster in interpreted code, which is how this class mostly runs.
+   */
   private final ByteBuffer answer = buffer.asByteBuffer().order(ByteOrder.nativeOrder());
 
   private final int descriptor;
@@ -219,11 +278,10 @@ public final class SocketDiag implements AutoCloseable {
   }
 
   /**
-   * Gives the sockets that listen, dial or are connected, with one of the ports at one of their
-   * ends, to a consumer, each once.
+   * Passes each listening, connecting or connected socket whose local or remote port matches to a consumer, once.
    *
-   * @param ports 1 to 65535, at most 64 of them
-   * @throws PosixException if the kernel refuses
+   * @param ports at most 64 port numbers from 1 to 65535
+   * @throws PosixException if the kernel rejects the request
    */
   public synchronized void read(Collection<Integer> ports, Consumer<Socket> found)
       throws PosixException {
@@ -233,7 +291,7 @@ public final class SocketDiag implements AutoCloseable {
     for (int family : new int[] {AF_INET, AF_INET6}) {
       request(family, ports);
       while (!take(found)) {
-        // The next part of the answer.
+        // Keep receiving until the response is complete.
       }
     }
   }
@@ -260,9 +318,7 @@ public final class SocketDiag implements AutoCloseable {
   }
 
   /**
-   * Writes the filter, a program: for each port "if the source is it, accept; if the target is it,
-   * accept". Accepting is a jump to the end, refusing one 4 bytes beyond it. The kernel requires
-   * every jump's target to be on the path of the conditions that hold.
+   * Writes the filter program, which accepts a socket if its source or destination port is one of the ports. A jump to the end accepts, and a jump 4 bytes past the end rejects. The kernel requires every jump target to lie on the path taken when all conditions are true.
    */
   private static void fill(MemorySegment filter, Collection<Integer> ports) {
     int end = (int) filter.byteSize();
@@ -286,14 +342,18 @@ public final class SocketDiag implements AutoCloseable {
     operation(filter, at + 4, 0, 0, port);
   }
 
-  /** struct inet_diag_bc_op. */
+  /**
+   * Writes one filter instruction (struct inet_diag_bc_op).
+   */
   private static void operation(MemorySegment filter, int at, int code, int yes, int no) {
     filter.set(JAVA_BYTE, at, (byte) code);
     filter.set(JAVA_BYTE, at + 1, (byte) yes);
     filter.set(JAVA_SHORT_UNALIGNED, at + 2, (short) no);
   }
 
-  /** Takes one part of the answer and returns whether it was the last. */
+  /**
+   * Receives one part of the response and returns whether it was the last.
+   */
   private boolean take(Consumer<Socket> found) throws PosixException {
     long length = LibC.RECV.call(state, descriptor, buffer.address(), BUFFER_BYTES, MSG_TRUNC);
     if (length < 0) {

@@ -5,7 +5,9 @@ import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
-/** A standard stream and what it is connected to. */
+/**
+ * Identifies a standard stream and queries the terminal that it may be connected to.
+ */
 public enum Terminal {
   /** Standard input. */
   STDIN(0),
@@ -15,7 +17,9 @@ public enum Terminal {
   /** Standard error. */
   STDERR(2);
 
-  /** ioctl request TIOCGWINSZ, the same on x86-64 and aarch64. */
+  /**
+   * The ioctl request TIOCGWINSZ, which is the same on x86-64 and aarch64.
+   */
   private static final long GET_WINDOW_SIZE = 0x5413;
 
   private final int descriptor;
@@ -24,24 +28,30 @@ public enum Terminal {
     this.descriptor = descriptor;
   }
 
-  /** Whether the stream is a terminal. */
+  /**
+   * Returns whether the stream is connected to a terminal.
+   */
   public boolean interactive() {
     MemorySegment state = LibC.newState();
     return (int) LibC.ISATTY.call(state, descriptor) == 1;
   }
 
-  /** Its width in columns; 0 if unknown. */
+  /**
+   * Returns the terminal's width in columns, or 0 if unknown.
+   */
   public int columns() {
     return size(1);
   }
 
-  /** Its height in lines; 0 if unknown. */
+  /**
+   * Returns the terminal's height in lines, or 0 if unknown.
+   */
   public int rows() {
     return size(0);
   }
 
   private int size(int index) {
-    // struct winsize: rows, columns, and two more, two bytes each.
+    // struct winsize has four 2-byte fields, starting with rows and columns.
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment size = arena.allocate(8, 2);
       MemorySegment state = LibC.newState();

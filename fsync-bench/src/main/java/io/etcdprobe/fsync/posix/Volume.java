@@ -7,28 +7,34 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 
 /**
- * Size and free space of a file system (statvfs(3)).
+ * The size and free space of a file system (statvfs(3)).
  *
- * @param sizeBytes its size
- * @param freeBytes free bytes for all users; what is reserved for root is left out
- * @param inodes total number of inodes; 0 if unlimited
- * @param freeInodes free inodes for all users
- * @param readOnly whether it is mounted read-only
+ * @param sizeBytes the total size
+ * @param freeBytes the bytes available to all users, excluding the space reserved for root
+ * @param inodes the total number of inodes, or 0 if unlimited
+ * @param freeInodes the inodes available to all users
+ * @param readOnly whether the file system is mounted read-only
  */
 public record Volume(
     long sizeBytes, long freeBytes, long inodes, long freeInodes, boolean readOnly) {
 
   private static final long READ_ONLY = 1;
 
-  /** More than the struct has. */
+  /**
+   * Buffer size for struct statvfs, with room to spare.
+   */
   private static final long STATVFS_BYTES = 256;
 
-  /** Whether size and free space are known. Some file systems in user space do not give them. */
+  /**
+   * Returns whether the size and free space are known. Some FUSE file systems do not report them.
+   */
   public boolean isKnown() {
     return sizeBytes > 0;
   }
 
-  /** The file system of a file or directory. Links are followed; it need not be readable. */
+  /**
+   * Returns the file system that holds a file or directory. Follows symbolic links. The file need not be readable.
+   */
   public static Volume of(Path path) throws PosixException {
     MemorySegment state = LibC.newState();
     try (Arena arena = Arena.ofConfined()) {
@@ -43,8 +49,7 @@ public record Volume(
   }
 
   /**
-   * Reads struct statvfs of 64-bit Linux, eight bytes each: f_bsize, f_frsize, f_blocks, f_bfree,
-   * f_bavail, f_files, f_ffree, f_favail, f_fsid, f_flag.
+   * Parses struct statvfs on 64-bit Linux. Its 8-byte fields are f_bsize, f_frsize, f_blocks, f_bfree, f_bavail, f_files, f_ffree, f_favail, f_fsid and f_flag.
    */
   static Volume of(MemorySegment statvfs) {
     long fragment = statvfs.getAtIndex(JAVA_LONG, 1);

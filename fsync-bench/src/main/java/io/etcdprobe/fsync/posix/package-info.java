@@ -1,4 +1,6 @@
-/** System calls that java.nio does not offer, through java.lang.foreign. */
+/**
+ * Uses java.lang.foreign to make system calls that java.nio does not offer.
+ */
 @NullMarked
 package io.etcdprobe.fsync.posix;
 

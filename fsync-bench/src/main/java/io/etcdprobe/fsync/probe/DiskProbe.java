@@ -20,24 +20,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Samples a volume at a low rate for as long as the process runs.
  *
- * <p>A sample is one write(2) and one fdatasync(2) of the record that {@link ProbeSegment} lays
- * out, at the times that {@link SampleSchedule} sets. Each sample holds the time at which it was
- * due, so its response time includes its waiting. If a sample takes longer than a heartbeat
- * interval, and this process itself was not paused, the next samples become rarer, up to half a
- * minute apart: the probe must not make a bad situation worse. A call that hangs shows in {@link
- * #report} while it hangs.
+ * <p>A sample is one write(2) and one fdatasync(2) of a record prepared by {@link ProbeSegment}, at a time set by {@link SampleSchedule}. Each sample records when it was due, so its response time includes any wait. If a sample takes longer than a heartbeat interval and this process was not paused, the probe backs off to as little as one sample every 32s, so that it does not make the problem worse. {@link #report} shows a hanging call while it still hangs.
  *
- * <p>After each sample the probe checks that its file and directory are still its own and in their
- * place, and that there is space. If the disk fails a write or a sync, the file system is full or
- * read-only, or the file is gone, the probe releases its file, reports the reason and starts again
- * later. It does not repeat a failed sync, as a second one may succeed although data was lost.
+ * <p>After each sample, the probe checks that its file and directory have not been moved or replaced, and that there is free space. If a write or sync fails, the file system is full or read-only, or the file is gone, the probe releases its file, reports the reason and starts again later. It never retries a failed sync, because a retry may succeed even though data was lost.
  *
- * <p>{@link DiskSampler} makes the steps. The probe has one daemon thread, {@code disk-probe}, in
- * addition to that of {@link PauseWatch}.
+ * <p>{@link DiskSampler} performs the steps. The probe runs one daemon thread, {@code disk-probe}, in addition to the thread of {@link PauseWatch}.
  */
 public final class DiskProbe implements AutoCloseable {
 
-  /** How long starting and ending wait for a disk that hangs. */
+  /**
+   * Maximum time that starting and closing wait for a hanging disk.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private static final NanoClock CLOCK = System::nanoTime;
@@ -68,9 +61,8 @@ public final class DiskProbe implements AutoCloseable {
    * Starts sampling.
    *
    * @param sink receives each sample, on the probe's thread
-   * @param pauses of this process; the caller closes it later
-   * @throws ProbeException if the directory can never be used: it is missing, not writable, etcd's
-   *     own, or sampled by another process. A disk in trouble does not prevent the start
+   * @param pauses records the pauses of this process. The caller must close it
+   * @throws ProbeException if the directory can never be used because it is missing, is not writable, belongs to etcd or is sampled by another process. A slow or failing disk does not prevent the start
    */
   public static DiskProbe start(
       DiskProbeOptions options, Consumer<DiskSample> sink, PauseWatch pauses)
@@ -90,14 +82,15 @@ public final class DiskProbe implements AutoCloseable {
     return probe;
   }
 
-  /** Uses this timing, which is the member's own, to classify samples as stalls from now on. */
+  /**
+   * Sets the member's actual election timing, which is used to classify later samples as stalls.
+   */
   public void follow(ElectionTiming timing) {
     sampling.follow(timing);
   }
 
   /**
-   * Returns why the probe ended by itself; null while it continues. {@link #start} throws this
-   * exception instead if the disk answers in time.
+   * Returns the error that made the probe stop by itself, or null if there is none. If the disk responds in time, {@link #start} throws this exception instead.
    */
   public @Nullable ProbeException refusal() {
     return sampling.refusal();
@@ -120,9 +113,7 @@ public final class DiskProbe implements AutoCloseable {
   }
 
   /**
-   * Ends sampling and removes the probe's files, within two seconds even if the disk hangs. Files
-   * that a hanging disk does not release are removed later: by the thread that hangs, when it
-   * continues, or by the next start.
+   * Stops sampling and removes the probe's files. Returns within 2s even if the disk hangs. In that case the files are removed later, when the blocked thread resumes or at the next start.
    */
   @Override
   public void close() {

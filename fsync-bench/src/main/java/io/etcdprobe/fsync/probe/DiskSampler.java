@@ -24,22 +24,25 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sampling of one volume as single steps: {@link #begin}, then {@link #turn} again and again,
- * then {@link #end}. Clock, random numbers, volume and waiting are passed in. So a test can play
- * years, stalls and hangs in a moment. {@link DiskProbe} passes the real ones and runs a thread.
+ * Samples one volume step by step. Call {@link #begin}, then {@link #turn} repeatedly, then {@link #end}. The clock, random numbers, volume and sleep function are injected, so a test can simulate years, stalls and hangs instantly. {@link DiskProbe} supplies the real ones and runs the thread.
  *
- * <p>One thread makes the steps. Any thread may call {@link #report}, {@link #follow}, {@link
- * #refusal} and {@link #stop}; they never wait for the disk.
+ * <p>One thread performs the steps. Any thread may call {@link #report}, {@link #follow}, {@link #refusal} and {@link #stop}, which never wait for the disk.
  */
 final class DiskSampler {
 
-  /** The longest time between two samples or attempts. */
+  /**
+   * Maximum time between two samples or attempts while backing off.
+   */
   static final Duration LONGEST_INTERVAL = Duration.ofSeconds(32);
 
-  /** Everything is made ready this long before a sample is due. */
+  /**
+   * A sample is prepared this long before it is due.
+   */
   private static final long LEAD_NANOS = Duration.ofMillis(2).toNanos();
 
-  /** An operation that may wait for the disk and is not a sample. */
+  /**
+   * An operation other than a sample that may block on the disk.
+   */
   private interface Step {
     void run() throws ProbeException, ProbeUnavailableException, PosixException;
   }
@@ -61,11 +64,11 @@ final class DiskSampler {
   private volatile boolean closing;
 
   /**
-   * Starts nothing yet.
+   * Creates the sampler without starting it.
    *
    * @param sink receives each sample
-   * @param wall the time of day, for stamps
-   * @param wait lets a number of nanoseconds pass, more than 0; it may return early
+   * @param wall the wall clock, for timestamps
+   * @param wait sleeps for a positive number of nanoseconds, and may return early
    * @param random places each sample within its slot
    */
   DiskSampler(
@@ -95,27 +98,37 @@ final class DiskSampler {
             random);
   }
 
-  /** Uses this timing, which is the member's own, to classify samples as stalls from now on. */
+  /**
+   * Sets the member's actual election timing, which is used to classify later samples as stalls.
+   */
   void follow(ElectionTiming timing) {
     heartbeatNanos = timing.heartbeatNanos();
   }
 
-  /** Returns why sampling ended by itself; null while it continues. */
+  /**
+   * Returns the error that made sampling stop by itself, or null if there is none.
+   */
   @Nullable ProbeException refusal() {
     return refusal;
   }
 
-  /** Ends sampling: the current step is the last. */
+  /**
+   * Stops sampling after the current step.
+   */
   void stop() {
     closing = true;
   }
 
-  /** Returns whether it was stopped or ended by itself. */
+  /**
+   * Returns whether sampling has stopped, either on request or by itself.
+   */
   boolean stopped() {
     return closing;
   }
 
-  /** Makes the file for the first time. If that fails, {@link #turn} tries again. */
+  /**
+   * Creates the probe's first file. If that fails, {@link #turn} tries again.
+   */
   void begin() {
     try {
       step(volume::open);
@@ -146,7 +159,9 @@ final class DiskSampler {
     return failed.getCause() == null;
   }
 
-  /** Waits for the next sample and takes it. Returns early without a sample if it was woken. */
+  /**
+   * Waits until the next sample is due and takes it. Returns without a sample if the thread is woken early.
+   */
   void turn() {
     origins.expect(schedule.due());
     if (waited(schedule.due() - LEAD_NANOS)) {
@@ -154,7 +169,9 @@ final class DiskSampler {
     }
   }
 
-  /** Waits; returns false if it was woken early. */
+  /**
+   * Waits until the given nanoTime value. Returns false if the thread was woken early.
+   */
   private boolean waited(long until) {
     long left = until - clock.nanoTime();
     if (left > 0) {
@@ -163,7 +180,9 @@ final class DiskSampler {
     return until - clock.nanoTime() <= 0;
   }
 
-  /** Takes the due sample, with the checks before and after it. */
+  /**
+   * Takes the sample that is due, including the checks before and after it.
+   */
   private void sample() {
     boolean begun = false;
     boolean completed = false;
@@ -222,7 +241,9 @@ final class DiskSampler {
     }
   }
 
-  /** Sets the state. It can no longer change after sampling was stopped. */
+  /**
+   * Sets the probe's state, unless sampling has been stopped.
+   */
   private void is(ProbeState state, String reason) {
     if (!closing) {
       account.is(state, reason);
@@ -235,7 +256,9 @@ final class DiskSampler {
         + " until it is fast again";
   }
 
-  /** Hands a sample over; returns whether it went well. */
+  /**
+   * Records a sample and passes it to the sink. Returns false if it was a stall that this process did not cause.
+   */
   private boolean took(Instant at, long due) {
     long nanos = write.end() - write.start();
     boolean longer = nanos > heartbeatNanos;
@@ -262,7 +285,9 @@ final class DiskSampler {
             + (stall.origin() == StallOrigin.HOST ? ", while the whole host paused" : "");
   }
 
-  /** Changes a full file and inspects the current one; returns whether that was fast enough. */
+  /**
+   * Replaces the file if it is full, and checks the current file. Returns whether that took no longer than a heartbeat interval.
+   */
   private boolean kept() throws ProbeException, ProbeUnavailableException, PosixException {
     long nanos = 0;
     RecordFile file = volume.file();
@@ -300,7 +325,7 @@ final class DiskSampler {
   }
 
   /**
-   * Handles an error of the disk. Earlier synced data may be lost too, so the segment is abandoned.
+   * Handles a disk error. Abandons the segment, because data synced earlier may also be lost.
    */
   private void refused(PosixException failed) {
     account.addFailure();
@@ -324,12 +349,14 @@ final class DiskSampler {
         | ProbeUnavailableException
         | PosixException
         | RuntimeException ignored) {
-      // Files that cannot be removed now are removed with the leftovers when the probe begins anew.
+      // Files that cannot be removed now are cleaned up as leftovers when the probe starts again.
       return;
     }
   }
 
-  /** The report so far. Any thread may call it, and it never waits for the disk. */
+  /**
+   * Returns the report so far. Any thread may call it, and it never waits for the disk.
+   */
   DiskProbeReport report() {
     long now = clock.nanoTime();
     return account.report(
@@ -341,7 +368,9 @@ final class DiskSampler {
         schedule.skipped(now));
   }
 
-  /** How long the current sample or step has lasted. Both wait for the same disk. */
+  /**
+   * Returns how long the current sample or other disk operation has been running, or 0 if there is none.
+   */
   private long underWayNanos(long now) {
     long since = write.underWaySince();
     since = since == TimedWrite.IDLE ? stepSince : since;
@@ -354,7 +383,9 @@ final class DiskSampler {
     volume.release();
   }
 
-  /** Sets the final state. Does not wait for the disk. */
+  /**
+   * Sets the final state, OFF, without waiting for the disk.
+   */
   void ended() {
     account.is(ProbeState.OFF, "ended");
   }

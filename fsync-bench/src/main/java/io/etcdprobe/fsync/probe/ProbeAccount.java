@@ -8,8 +8,10 @@ import io.etcdprobe.core.watch.sidecar.ProbeState;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** What a probe has done, and its state. One thread writes, any thread reads. */
-@SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
+/**
+ * Holds a probe's counters and current state. One thread writes, and any thread may read.
+ */
+@SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread writes the counters.
 final class ProbeAccount {
 
   /** The probe's state and the reason for it. */
@@ -29,7 +31,7 @@ final class ProbeAccount {
   /**
    * Adds a sample.
    *
-   * @param written bytes written since the start
+   * @param written the total bytes written since the probe started
    */
   void add(DiskSample sample, long written) {
     recent.add(sample);
@@ -47,10 +49,10 @@ final class ProbeAccount {
   }
 
   /**
-   * The report so far.
+   * Returns the report so far.
    *
-   * @param underWayNanos how long the sample or step under way has taken
-   * @param intervalNanos present time between two samples
+   * @param underWayNanos how long the current sample or step has been running
+   * @param intervalNanos the current time between two samples
    */
   DiskProbeReport report(
       DiskProbeOptions options,

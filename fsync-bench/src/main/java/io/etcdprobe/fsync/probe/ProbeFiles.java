@@ -11,11 +11,13 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The probe's file in a directory of its own, on a real volume. */
+/**
+ * Manages the probe's file in a dedicated directory on a real volume.
+ */
 final class ProbeFiles implements ProbedVolume {
 
   /**
-   * Small, so that it takes little room and is made quickly. At a sample a second it lasts an hour.
+   * Size of the probe's file. It is small so that it needs little space and is fast to create. At one sample per second, it fills in about an hour.
    */
   static final long SEGMENT_BYTES = 4L << 20;
 
@@ -29,9 +31,10 @@ final class ProbeFiles implements ProbedVolume {
   private long writtenBefore;
 
   /**
-   * @param directory may be a symbolic link, which is followed anew for each workspace. In the
-   *     place of a directory that was none, no link is followed
-   * @param size of the data in a record, bytes
+   * Prepares the probe's files without creating them.
+   *
+   * @param directory the parent directory. If it is a symbolic link, the link is resolved again for each workspace. A link that later replaces a real directory is never followed
+   * @param size the size of the data in one record, in bytes
    */
   ProbeFiles(Path directory, int size) {
     this.directory = directory;

@@ -1,8 +1,7 @@
 package io.etcdprobe.fsync.probe;
 
 /**
- * The probe's file is not available for now, for example because the volume is full. Neither the
- * disk nor the choice of the directory is at fault. The message is for the user.
+ * Signals that the probe's file is temporarily unavailable, for example because the volume is full. This does not mean that the disk is faulty or the directory is wrong. The message is for the user.
  */
 final class ProbeUnavailableException extends Exception {
 
@@ -15,7 +14,9 @@ final class ProbeUnavailableException extends Exception {
     this.text = message;
   }
 
-  /** The message, for the user. */
+  /**
+   * Returns the message for the user.
+   */
   String text() {
     return text;
   }

@@ -6,10 +6,7 @@ import io.etcdprobe.fsync.posix.PosixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The probe's file on a volume, with its operations. {@link ProbeFiles} is the one on a real disk;
- * tests use a scripted one that stalls, hangs and fails. The probe's thread calls it, and any call
- * may block while the disk hangs. Only {@link #remove} may be called by another thread at the same
- * time.
+ * Manages the probe's file on a volume. {@link ProbeFiles} uses a real disk, and tests use a fake that stalls, hangs and fails. The probe's thread makes the calls, and any of them may block while the disk hangs. Only {@link #remove} may be called concurrently by another thread.
  */
 interface ProbedVolume {
 
@@ -17,36 +14,40 @@ interface ProbedVolume {
   @Nullable RecordFile file();
 
   /**
-   * Makes the file.
+   * Creates the file.
    *
-   * @return the file
+   * @return the new file
    * @throws ProbeException if the directory cannot be used
-   * @throws ProbeUnavailableException if there is too little room
-   * @throws PosixException if the disk refused the file
+   * @throws ProbeUnavailableException if there is not enough free space
+   * @throws PosixException if the disk returned an error
    */
   RecordFile open() throws ProbeException, ProbeUnavailableException, PosixException;
 
   /**
-   * Changes to a new file. Does nothing while there is none.
+   * Replaces the current file with a new one. Does nothing if there is no current file.
    *
-   * @throws PosixException if the disk refused the file
+   * @throws PosixException if the disk returned an error
    */
   void turn() throws PosixException;
 
   /**
-   * Checks that the file is still ours and in its place, and that there is enough space.
+   * Checks that the file has not been removed, moved or replaced, and that there is enough free space.
    *
-   * @throws ProbeUnavailableException if not
+   * @throws ProbeUnavailableException if a check fails
    * @throws PosixException if the disk returned an error
    */
   void inspect() throws ProbeUnavailableException, PosixException;
 
-  /** Returns the bytes handed to the kernel so far, in all files. */
+  /**
+   * Returns the bytes passed to the kernel so far, across all files.
+   */
   long writtenBytes();
 
   /** Closes the file and removes the probe's files, but no others. */
   void release();
 
-  /** Removes the probe's files, even while its thread hangs in a call. Any thread may call it. */
+  /**
+   * Removes the probe's files, even while the probe's thread is blocked in a call. May be called from any thread.
+   */
   void remove();
 }

@@ -12,30 +12,31 @@ import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * The samples of the last five minutes and the latest stalls. There are few samples, so they are
- * kept one by one. They are put into histograms only on request, and at most every 15 seconds
- * unless there was a stall. That takes two milliseconds, more than all the sampling of a second.
- * Any thread may use it.
+ * Keeps the samples of the last five minutes and the latest stalls. The samples are few, so they are stored individually. Histograms are built only on request, and at most every 15s unless there was a stall, because building them takes 2ms, which is more than a second of sampling costs. Thread-safe.
  */
 final class RecentSamples {
 
-  /** The period of the report's recent figures. */
+  /**
+   * The time window of the recent metrics in the report.
+   */
   static final Duration WINDOW = Duration.ofMinutes(5);
 
   private static final int STALLS = 20;
   private static final long FRESH_NANOS = Duration.ofSeconds(15).toNanos();
 
-  /** Up to this number of samples, each new one is shown at once. */
+  /**
+   * Up to this number of samples, the histograms are rebuilt for every new sample.
+   */
   private static final int FEW = 10;
 
   /**
-   * The distributions of the two parts of the samples.
+   * The write and sync latency distributions of the recent samples.
    *
-   * @param first number of the oldest sample
-   * @param added number of all samples so far
-   * @param madeAt when the histograms were made, a nanoTime tick
-   * @param write of write(2)
-   * @param fsync of fdatasync(2)
+   * @param first the sequence number of the oldest sample
+   * @param added the total number of samples so far
+   * @param madeAt when the histograms were built, as a nanoTime value
+   * @param write the latencies of write(2)
+   * @param fsync the latencies of fdatasync(2)
    */
   record Profiles(
       long first, long added, long madeAt, LatencyProfile write, LatencyProfile fsync) {}
@@ -66,12 +67,16 @@ final class RecentSamples {
     }
   }
 
-  /** The latest stalls, newest first. */
+  /**
+   * Returns the latest stalls, newest first.
+   */
   synchronized List<Stall> stalls() {
     return List.copyOf(stalls);
   }
 
-  /** The distributions at a nanoTime tick or shortly before. */
+  /**
+   * Returns the distributions as of the given nanoTime value. The result may be cached for up to 15s.
+   */
   synchronized Profiles profiles(long now) {
     dropOld(now);
     long first = added - samples.size();
@@ -91,7 +96,8 @@ final class RecentSamples {
     for (DiskSample sample : samples) {
       highest = Math.max(highest, figure.applyAsLong(sample));
     }
-    // Only as large as needed: most windows need a third of the memory of the whole range.
+    // Size the histogram to the data. Most windows need only a third of the memory of a full-range
+    // histogram.
     Histogram histogram =
         new Histogram(1, Math.min(highest, LatencyRecorder.MAX_NANOS), LatencyRecorder.DIGITS);
     long clamped = 0;

@@ -3,21 +3,17 @@ package io.etcdprobe.fsync.probe;
 import java.util.random.RandomGenerator;
 
 /**
- * Schedules samples.
+ * Schedules the samples of the disk probe.
  *
- * <p>Time is cut into slots of one interval. The sample of a slot is at a random time within the
- * slot's first part. That is an open-loop schedule: it does not depend on how long samples take.
- * While the disk is well, each slot has its sample. A sample that goes badly doubles the stride, up
- * to a longest interval. {@link #WELL_TO_RETURN} good ones in a row halve it. Slots without a
- * sample are counted as skipped and never made up for. They are slots that the stride leaves out,
- * and slots that passed before an earlier sample ended.
+ * <p>Time is divided into slots of one interval. Each sample is due at a random time in the first part of its slot. The schedule is open-loop, so it does not depend on how long samples take. While the disk is healthy, every slot has a sample. A slow or failed sample doubles the stride (the number of slots per sample), up to a maximum interval. {@link #WELL_TO_RETURN} good samples in a row halve it. Slots that the stride leaves out, or that pass while an earlier sample is running, count as skipped and are never made up.
  *
- * <p>Reads no clock: nanoTime ticks are passed in and compared only by their difference. Any thread
- * may use it.
+ * <p>The class reads no clock. Callers pass in nanoTime values, which are compared only by their difference. Thread-safe.
  */
 final class SampleSchedule {
 
-  /** Good samples in a row that halve the stride. */
+  /**
+   * Number of consecutive good samples that halves the stride.
+   */
   static final int WELL_TO_RETURN = 3;
 
   private final long origin;
@@ -34,11 +30,12 @@ final class SampleSchedule {
   private long skipped;
 
   /**
-   * @param origin beginning of slot 0
-   * @param intervalNanos length of a slot
-   * @param jitter part of a slot within which its sample is placed at random, 0 to 1
-   * @param longestNanos longest time between two samples; a shorter interval is stretched in powers
-   *     of two, at most to this
+   * Creates a schedule whose first sample is in slot 0.
+   *
+   * @param origin the start of slot 0
+   * @param intervalNanos the length of a slot
+   * @param jitter the fraction of a slot within which its sample is placed at random, 0 to 1
+   * @param longestNanos the maximum time between two samples. Backoff doubles a shorter interval until it would exceed this
    */
   SampleSchedule(
       long origin, long intervalNanos, double jitter, long longestNanos, RandomGenerator random) {
@@ -59,25 +56,30 @@ final class SampleSchedule {
     return Math.floorDiv(now - origin, intervalNanos);
   }
 
-  /** When the next sample is due. */
+  /**
+   * Returns when the next sample is due.
+   */
   synchronized long due() {
     return due;
   }
 
-  /** Notes that the due sample begins. */
+  /**
+   * Records that the due sample has started.
+   */
   synchronized void begin() {
     last = slot;
     made++;
   }
 
-  /** Notes that the due sample cannot be made. */
+  /**
+   * Records that the due sample could not be taken.
+   */
   synchronized void miss() {
     last = slot;
   }
 
   /**
-   * Notes that the sample ended well. The next one is due in the next slot of the stride, or in the
-   * current slot if that one has passed.
+   * Records a good sample. The next sample is due one stride later, or in the current slot if that time has passed.
    */
   synchronized void completed(long now) {
     if (stride > 1 && ++completed >= WELL_TO_RETURN) {
@@ -87,7 +89,9 @@ final class SampleSchedule {
     place(Math.max(last + stride, slotOf(now)));
   }
 
-  /** Notes that the sample ended badly. The next one is due a full, longer stride from now. */
+  /**
+   * Records a slow or failed sample. Doubles the stride and schedules the next sample one full stride from now.
+   */
   synchronized void failed(long now) {
     stride = Math.min(longestStride, stride * 2);
     completed = 0;
@@ -95,20 +99,23 @@ final class SampleSchedule {
   }
 
   /**
-   * The number of slots that passed without a sample. It never gets smaller: a slot whose sample
-   * comes late stays counted until another one is skipped.
+   * Returns the number of slots that passed without a sample. The value never decreases, so a slot whose sample arrives late stays counted until another slot is skipped.
    */
   synchronized long skipped(long now) {
     skipped = Math.max(skipped, last + 1 - made + Math.max(0, slotOf(now) - (last + 1)));
     return skipped;
   }
 
-  /** The present time between two samples, on average. */
+  /**
+   * Returns the current average time between two samples.
+   */
   synchronized long intervalNanos() {
     return stride * intervalNanos;
   }
 
-  /** Whether samples are rarer than configured. */
+  /**
+   * Returns whether samples are less frequent than configured.
+   */
   synchronized boolean backingOff() {
     return stride > 1;
   }

@@ -8,16 +8,17 @@ import java.nio.file.Path;
 final class SpaceGuard {
 
   /**
-   * To start again, this many times the file's size must be free in addition, so that the file is
-   * not removed and made again repeatedly.
+   * Extra free space required to start, as a multiple of the file size. The margin keeps the file from being removed and recreated repeatedly.
    */
   private static final int TO_BEGIN = 4;
 
   private SpaceGuard() {}
 
   /**
-   * @param fileBytes what the probe will take
-   * @throws ProbeUnavailableException if there is too little space to begin
+   * Checks that there is enough free space to start the probe.
+   *
+   * @param fileBytes the size of the probe's file
+   * @throws ProbeUnavailableException if there is not enough free space
    */
   static void requireToBegin(Path directory, Volume volume, long fileBytes)
       throws ProbeUnavailableException {
@@ -25,7 +26,9 @@ final class SpaceGuard {
   }
 
   /**
-   * @throws ProbeUnavailableException if there is too little space to stay
+   * Checks that there is enough free space to keep the probe running.
+   *
+   * @throws ProbeUnavailableException if there is not enough free space
    */
   static void requireToGoOn(Path directory, Volume volume) throws ProbeUnavailableException {
     require(directory, volume, ReservedSpace.bytes(volume.sizeBytes()));

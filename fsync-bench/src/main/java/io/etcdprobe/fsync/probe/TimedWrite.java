@@ -7,17 +7,20 @@ import io.etcdprobe.fsync.posix.PosixException;
 import java.util.function.BooleanSupplier;
 
 /**
- * One durable write and its times. Between the first and the last reading of the clock, nothing is
- * allocated, logged or locked.
+ * Performs one durable write and records its timestamps. Nothing is allocated, logged or locked between the first and last clock reads.
  *
- * <p>Use from one thread, except for {@link #underWaySince}.
+ * <p>Not thread-safe, except for {@link #underWaySince}.
  */
 final class TimedWrite {
 
-  /** The value of {@link #underWaySince} when nothing is under way. */
+  /**
+   * The value of {@link #underWaySince} when no write is in progress.
+   */
   static final long IDLE = Long.MIN_VALUE;
 
-  /** Enough for the virtual machine to link, customise and compile the code of a sample. */
+  /**
+   * Number of warm-up samples. It is enough for the JVM to link, specialize and compile the sampling code.
+   */
   private static final int PRACTICE = 2_500;
 
   private static final long PRACTICE_BYTES = 1 << 18;
@@ -32,7 +35,9 @@ final class TimedWrite {
     this.clock = clock;
   }
 
-  /** Makes the prepared record of the file durable. */
+  /**
+   * Writes and syncs the file's prepared record, and records the timestamps.
+   */
   void take(RecordFile file) throws PosixException {
     start = clock.nanoTime();
     underWaySince = start;
@@ -47,12 +52,11 @@ final class TimedWrite {
   }
 
   /**
-   * Takes some thousand samples in memory. At one sample a second the virtual machine would need
-   * hours to compile the code, and would allocate memory meanwhile.
+   * Warms up the JIT compiler with a few thousand in-memory samples. At one sample per second, the JVM would need hours to compile the code and would allocate memory until then.
    *
-   * @param clock the clock of the samples
-   * @param sizeBytes of the data in a record
-   * @param enough ends the practice early
+   * @param clock the clock used for the samples
+   * @param sizeBytes the size of the data in one record
+   * @param enough stops the warm-up early when it returns true
    */
   static void practise(NanoClock clock, int sizeBytes, BooleanSupplier enough) {
     try (ProbeSegment memory = ProbeSegment.inMemory(PRACTICE_BYTES, sizeBytes)) {
@@ -65,27 +69,35 @@ final class TimedWrite {
         write.take(memory);
       }
     } catch (PosixException unavailable) {
-      // The first samples are then some microseconds slower.
+      // Not fatal. Without a warm-up, the first samples are a few microseconds slower.
       return;
     }
   }
 
-  /** When the current write began, a nanoTime tick, or {@link #IDLE}. Any thread may call it. */
+  /**
+   * Returns the start of the current write as a nanoTime value, or {@link #IDLE}. May be called from any thread.
+   */
   long underWaySince() {
     return underWaySince;
   }
 
-  /** Before write(2). */
+  /**
+   * Returns the time just before write(2).
+   */
   long start() {
     return start;
   }
 
-  /** After write(2), before fdatasync(2). */
+  /**
+   * Returns the time between write(2) and fdatasync(2).
+   */
   long written() {
     return written;
   }
 
-  /** After fdatasync(2). */
+  /**
+   * Returns the time just after fdatasync(2).
+   */
   long end() {
     return end;
   }

@@ -1,20 +1,15 @@
 /**
- * The low-rate probe: about one durable write per second, for years, on the volume of a running
- * etcd member.
+ * Implements the low-rate disk probe. It makes about one durable write per second on the volume of a running etcd member, and can run for years.
  *
  * {@snippet :
  * var options =
  *     new DiskProbeOptions(directory, Duration.ofSeconds(1), 0.5, 2300, ElectionTiming.DEFAULT);
  * try (DiskProbe probe = DiskProbe.start(options, sample -> ..., pauses)) {
- *   DiskProbeReport report = probe.report();  // whenever wanted; never waits for the disk
+ *   DiskProbeReport report = probe.report();  // call at any time; never waits for the disk
  * }
  * }
  *
- * <p>It writes one small file ({@link io.etcdprobe.fsync.pattern.wal.ProbeSegment}) in a directory
- * of its own that {@link io.etcdprobe.fsync.workspace} manages. {@link
- * io.etcdprobe.fsync.probe.SampleSchedule} sets when samples are due: an open-loop schedule with
- * random times, which becomes thinner while the disk is in trouble. Trouble with the file, the
- * directory or the volume is a state with a reason. It never ends the probe.
+ * <p>The probe writes one small file ({@link io.etcdprobe.fsync.pattern.wal.ProbeSegment}) in a dedicated directory that {@link io.etcdprobe.fsync.workspace} manages. {@link io.etcdprobe.fsync.probe.SampleSchedule} places samples at random times on an open-loop schedule, and backs off while the disk has problems. A problem with the file, directory or volume is reported as a state with a reason, and never stops a running probe.
  */
 @NullMarked
 package io.etcdprobe.fsync.probe;

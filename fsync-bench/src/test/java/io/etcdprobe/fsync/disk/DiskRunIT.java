@@ -52,7 +52,7 @@ class DiskRunIT {
   @ParameterizedTest
   @EnumSource(WritePattern.class)
   @Timeout(60)
-  void shouldMakeExactlyTheWritesItWasAskedForAndLeaveNothing(WritePattern pattern)
+  void makesRequestedNumberOfWritesAndRemovesItsFiles(WritePattern pattern)
       throws Exception {
     DiskReport report = measure(options(pattern, 0, 23, 0));
 
@@ -68,7 +68,7 @@ class DiskRunIT {
 
   @Test
   @Timeout(60)
-  void shouldCutASegmentAndCommitBesideTheLogInAShortRun() throws Exception {
+  void cutsSegmentAndCommitsToBackendInShortRun() throws Exception {
     DiskReport report = measure(options(WritePattern.ETCD, 200, 0, 2_000_000_000L));
 
     assertThat(report.latency(Phase.SEGMENT_CUT).count()).isEqualTo(1);
@@ -80,7 +80,7 @@ class DiskRunIT {
 
   @Test
   @Timeout(60)
-  void shouldHandOverInIntervalsExactlyWhatItReports() throws Exception {
+  void intervalSampleCountsAddUpToReportTotals() throws Exception {
     Map<Phase, Long> handedOver = new EnumMap<>(Phase.class);
     DiskObserver observer =
         new DiskObserver() {
@@ -111,7 +111,7 @@ class DiskRunIT {
 
   @Test
   @Timeout(60)
-  void shouldReturnWhatItHasWhenItIsStopped() throws Exception {
+  void returnsPartialReportWhenStopped() throws Exception {
     try (DiskRun run = DiskRun.open(options(WritePattern.ETCD, 100, 0, 600_000_000_000L), "test")) {
       DiskReport report =
           run.measure(
@@ -127,10 +127,12 @@ class DiskRunIT {
     assertThat(directory).isEmptyDirectory();
   }
 
-  /** A burst would make the paced writes look slower, and the stalls of the disk more. */
+  /**
+   * Including the burst would inflate the latency of the rate-limited writes and the number of stalls.
+   */
   @Test
   @Timeout(60)
-  void shouldKeepTheBurstOutOfAllOtherFigures() throws Exception {
+  void excludesBurstFromAllOtherMetrics() throws Exception {
     DiskReport report = measure(options(WritePattern.ETCD, 100, 0, 1_000_000_000L));
 
     assertThat(report.backToBack()).isNotNull();
@@ -144,7 +146,7 @@ class DiskRunIT {
 
   @Test
   @Timeout(60)
-  void shouldReturnWhatItHasWhenItIsStoppedInTheBurst() throws Exception {
+  void returnsPartialReportWhenStoppedDuringBurst() throws Exception {
     try (DiskRun run = DiskRun.open(options(WritePattern.ETCD, 100, 5, 0), "test")) {
       DiskReport report =
           run.measure(
@@ -163,10 +165,12 @@ class DiskRunIT {
     assertThat(directory).isEmptyDirectory();
   }
 
-  /** At 150 writes a second this disk is as quick as one that makes thousands. */
+  /**
+   * The run is planned for three hours, so it ends in time only if the full volume stops it.
+   */
   @Test
   @Timeout(60)
-  void shouldLeaveTheLastSpaceToEtcdIfOthersFillTheVolume() throws Exception {
+  void stopsToLeaveSpaceForEtcdWhenOtherProcessesFillVolume() throws Exception {
     try (LoopVolume volume = LoopVolume.create(directory, 1L << 30, "defaults")) {
       Require.that(volume != null, "root, loop devices and mkfs.ext4");
       DiskOptions hours =
@@ -225,7 +229,7 @@ class DiskRunIT {
 
   @Test
   @Timeout(60)
-  void shouldNotPassADiskWithACapOnWrites() throws Exception {
+  void warnsAboutDiskWithWriteIopsLimit() throws Exception {
     try (LoopVolume volume = LoopVolume.create(directory, 1L << 30, "defaults")) {
       Require.that(volume != null, "root, loop devices and mkfs.ext4");
       assumeTrue(volume.capWrites(1_100), "needs the block controller of cgroup v1");
@@ -257,7 +261,7 @@ class DiskRunIT {
 
   @Test
   @Timeout(60)
-  void shouldWriteTheRecipesFileOnceAndNotWrapRound() throws Exception {
+  void fioPatternWritesFileOnceWithoutWrappingAround() throws Exception {
     DiskOptions large =
         new DiskOptions(
             directory,
@@ -279,9 +283,9 @@ class DiskRunIT {
   }
 
   @Test
-  void shouldRefuseToFillTheFileSystem() {
-    // The free space of /dev/shm is not predictable, so no run can be refused reliably. Check the
-    // needed space itself: 7 segments and the largest database.
+  void estimatesDiskSpaceNeededForRun() {
+    // The free space of /dev/shm is unpredictable, so the test cannot force a refusal. It checks
+    // the space estimate instead: 7 segments plus the largest database.
     DiskOptions endless = options(WritePattern.ETCD, 0, 0, 0);
 
     assertThat(SpaceCheck.neededBytes(endless)).isBetween(700L << 20, 900L << 20);
@@ -290,7 +294,7 @@ class DiskRunIT {
   }
 
   @Test
-  void shouldExplainWhyItCannotOpen() {
+  void reportsMissingDirectoryWhenOpening() {
     DiskOptions missing =
         new DiskOptions(
             directory.resolve("no"),
@@ -315,7 +319,7 @@ class DiskRunIT {
 
   @Test
   @Timeout(60)
-  void shouldAllocateNothingPerOperation() throws Exception {
+  void allocatesNoMemoryPerOperation() throws Exception {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     try (Workspace workspace = Workspace.open(directory);
         DurableWriter writer =
@@ -326,8 +330,8 @@ class DiskRunIT {
       loop.run(recorders, 0, 2000);
       double least = Double.MAX_VALUE;
       for (int round = 0; round < 5; round++) {
-        // Loading classes and compiling allocate, too, but only once. The smallest round shows the
-        // loop itself.
+        // Class loading and JIT compilation also allocate, but only once. The round with the fewest
+        // allocations shows the cost of the loop itself.
         least = Math.min(least, allocatedBy(threads, loop, recorders, 2000) / 2000.0);
       }
 

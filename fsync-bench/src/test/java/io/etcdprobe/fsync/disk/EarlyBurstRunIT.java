@@ -23,7 +23,9 @@ class EarlyBurstRunIT {
 
   private static final double SECOND = 1e9;
 
-  /** No disk that works is near these limits, however busy the machine is. */
+  /**
+   * Limits so loose that any working disk passes, even on a busy machine.
+   */
   private static final DiskBounds WIDE =
       new DiskBounds(
           new Limits(10 * SECOND, 50 * SECOND),
@@ -35,7 +37,7 @@ class EarlyBurstRunIT {
 
   @Test
   @Timeout(90)
-  void shouldPassWithFewCommitsAfterABurstInTheWarmup() throws Exception {
+  void passesWithFewCommitsAfterEarlyBurst() throws Exception {
     List<DiskProgress.Part> parts = new ArrayList<>();
     DiskOptions options =
         new DiskOptions(

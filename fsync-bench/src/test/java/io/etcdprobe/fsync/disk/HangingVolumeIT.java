@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A run on a volume that no longer answers, with little time for it to come back. */
+/**
+ * Tests runs on a volume that stops responding, using a short grace period.
+ */
 @Timeout(60)
 class HangingVolumeIT {
 
@@ -30,7 +32,7 @@ class HangingVolumeIT {
   @TempDir Path directory;
 
   @Test
-  void shouldCountTheCallThatHangsAsAStallAndFail() throws Exception {
+  void countsHangingCallAsStallAndReportsCritical() throws Exception {
     try (LoopVolume volume = LoopVolume.create(directory, 1L << 30, "defaults")) {
       Require.that(volume != null, "root, loop devices and mkfs.ext4");
       DiskReport report;
@@ -53,7 +55,7 @@ class HangingVolumeIT {
   }
 
   @Test
-  void shouldFailADiskThatHangsBeforeTheFirstWrite() throws Exception {
+  void reportsCriticalWhenDiskHangsBeforeFirstWrite() throws Exception {
     try (LoopVolume volume = LoopVolume.create(directory, 1L << 30, "defaults")) {
       Require.that(volume != null, "root, loop devices and mkfs.ext4");
       DiskReport report;
@@ -90,7 +92,9 @@ class HangingVolumeIT {
         true);
   }
 
-  /** Freezes the volume after the first second. */
+  /**
+   * Returns an observer that freezes the volume after the first second.
+   */
   private static DiskObserver freezing(LoopVolume volume) {
     return new DiskObserver() {
       private boolean frozen;

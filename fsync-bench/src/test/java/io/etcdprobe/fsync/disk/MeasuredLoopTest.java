@@ -23,8 +23,9 @@ class MeasuredLoopTest {
 
   @Test
   @Timeout(30)
-  void shouldChargeAStallToEveryProposalThatHadToWaitForIt() throws Exception {
-    // One sync takes 200 ms. At 1000 proposals per second some 200 arrive meanwhile.
+  void includesStallInResponseTimeOfEveryWaitingProposal() throws Exception {
+    // One sync takes 200ms. At 1000 proposals per second, about 200 proposals arrive during that
+    // sync.
     Scripted disk = new Scripted();
     disk.stallAt = 50;
     disk.stallNanos = 200 * MILLI;
@@ -46,7 +47,7 @@ class MeasuredLoopTest {
 
   @Test
   @Timeout(30)
-  void shouldSeeAStallOfAWriteThatALargeBatchMakesWhileItIsEncoded() throws Exception {
+  void detectsWriteStallWhileEncodingLargeBatch() throws Exception {
     Scripted disk = new Scripted();
     disk.stallAt = 5;
     disk.stallNanos = 200 * MILLI;
@@ -66,7 +67,7 @@ class MeasuredLoopTest {
 
   @Test
   @Timeout(30)
-  void shouldKeepShortStallsForALowLimitButNotForTheForecast() {
+  void keepsShortStallsForLowLimitButExcludesThemFromForecast() {
     StallLog stalls = new StallLog(100 * MILLI, 20 * MILLI);
     stalls.offer(0, 19 * MILLI, Phase.WAL_FSYNC);
     stalls.offer(0, 90 * MILLI, Phase.WAL_FSYNC);
@@ -81,7 +82,7 @@ class MeasuredLoopTest {
 
   @Test
   @Timeout(30)
-  void shouldMeasureTheCutOfASegmentApart() throws Exception {
+  void measuresSegmentCutSeparately() throws Exception {
     Scripted disk = new Scripted();
     disk.cutAt = 10;
     MeasuredLoop loop =
@@ -98,19 +99,19 @@ class MeasuredLoopTest {
 
   @Test
   @Timeout(30)
-  void shouldEndWhenItsTimeIsOverEvenIfNothingArrives() throws Exception {
+  void endsAtTimeLimitEvenIfNoProposalArrives() throws Exception {
     MeasuredLoop loop =
         new MeasuredLoop(new Scripted(), 0.001, new SlowestOperations(), new StallLog(100 * MILLI));
 
     Map<Phase, LatencyProfile> profiles = run(loop, 50 * MILLI, 0);
 
-    // The first proposal is due at once, the second a thousand seconds later.
+    // The first proposal arrives immediately, and the second arrives 1000s later.
     assertThat(profiles.get(Phase.WAL_FSYNC).count()).isEqualTo(1);
   }
 
   @Test
   @Timeout(30)
-  void shouldStopAtOnceWhenAsked() throws Exception {
+  void stopsImmediatelyOnRequest() throws Exception {
     MeasuredLoop loop =
         new MeasuredLoop(new Scripted(), 0.001, new SlowestOperations(), new StallLog(100 * MILLI));
     Thread runner =
@@ -139,7 +140,9 @@ class MeasuredLoopTest {
     return recorders.profiles(new EarlyEnd(DiskBounds.defaults(ElectionTiming.DEFAULT), false));
   }
 
-  /** A disk whose stalls are given in advance. */
+  /**
+   * A fake disk that stalls at a predefined write.
+   */
   private static final class Scripted implements DurableWriter {
     private int stallAt = -1;
     private long stallNanos;

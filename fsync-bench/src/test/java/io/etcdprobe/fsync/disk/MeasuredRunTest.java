@@ -25,7 +25,9 @@ import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs on a disk that takes no time, until it hangs. */
+/**
+ * Tests runs on a fake disk that responds instantly unless it is set to hang.
+ */
 @Timeout(60)
 class MeasuredRunTest {
 
@@ -56,7 +58,7 @@ class MeasuredRunTest {
   }
 
   @Test
-  void shouldMakeTheBurstAfterTheWholeOfALongWarmupAndCutTheSegmentSoonAfterIt() throws Exception {
+  void runsBurstAfterFullLongWarmupAndCutsSegmentSoonAfter() throws Exception {
     DiskOptions options = options(SIZE, SECOND * 21 / 10);
     try (NoiseMonitor noise = NoiseMonitor.startWithoutDevice()) {
       MeasuredRun measurement =
@@ -75,7 +77,7 @@ class MeasuredRunTest {
   }
 
   @Test
-  void shouldFailWhereACommitOfTheBurstHangs() throws Exception {
+  void reportsCriticalWhenBurstCommitHangs() throws Exception {
     disk.hangsAt = 200;
     DiskOptions options = options(SIZE, 2 * SECOND);
     try (NoiseMonitor noise = NoiseMonitor.startWithoutDevice()) {
@@ -99,9 +101,11 @@ class MeasuredRunTest {
     }
   }
 
-  /** A thousand commits of a large size would write more than there is room for. */
+  /**
+   * With large proposals, a thousand commits would need more space than the burst may use.
+   */
   @Test
-  void shouldMakeNoBurstWithLargeProposals() {
+  void skipsBurstForLargeProposals() {
     Histogram quick = new Histogram(3);
     quick.recordValueWithCount(1_000, 100);
 
@@ -122,7 +126,9 @@ class MeasuredRunTest {
         });
   }
 
-  /** A log and a database whose writes take no time. */
+  /**
+   * A fake WAL and database whose writes complete instantly.
+   */
   private static final class ScriptedDisk implements DurableWriter, Backend {
     private final CountDownLatch released = new CountDownLatch(1);
     private int hangsAt = -1;

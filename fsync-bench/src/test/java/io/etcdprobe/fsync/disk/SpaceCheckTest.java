@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How much space a run asks for, so that a member on the same volume keeps its own. */
+/**
+ * Tests how much free space a run requires, including the space reserved for a member on the same volume.
+ */
 class SpaceCheckTest {
 
   private static final double MB = 1e6;
@@ -22,24 +24,26 @@ class SpaceCheckTest {
   private static final ElectionTiming TIMING = ElectionTiming.DEFAULT;
 
   @Test
-  void shouldAskForWhatTheDocumentsSay() {
+  void needsTheDocumentedAmountOfSpace() {
     assertThat(Math.round(SpaceCheck.neededBytes(options(150, 100)) / MB)).isEqualTo(351);
     assertThat(Math.round(SpaceCheck.neededBytes(options(0, 60)) / MB)).isEqualTo(775);
   }
 
-  /** 335 MiB for 100 s, and 5 % of 10,000 MiB. A run with less space is shorter. */
+  /**
+   * A 100s run needs 335 MiB, plus a reserve of 5% of 10,000 MiB. With less space, the run must be shorter.
+   */
   @Test
-  void shouldKnowWhetherThereIsRoomForTheLongestRun() {
+  void checksWhetherLongestRunFits() {
     assertThat(SpaceCheck.hasRoom(options(150, 100), volume(10_000, 836))).isTrue();
     assertThat(SpaceCheck.hasRoom(options(150, 100), volume(10_000, 833))).isFalse();
     assertThat(SpaceCheck.hasRoom(options(150, 50), volume(10_000, 833))).isTrue();
   }
 
   @Test
-  void shouldLeaveTheLastSpaceToEtcd() throws Exception {
+  void reservesLastFreeSpaceForEtcd() throws Exception {
     DiskOptions usual = options(150, 60);
 
-    // 294 MiB for the run, and 5 % of 10,000 MiB.
+    // The run needs 294 MiB, plus a reserve of 5% of 10,000 MiB.
     assertThat(SpaceCheck.segmentBytes(usual, volume(10_000, 796))).isEqualTo(Wal.SEGMENT_BYTES);
     assertThat(SpaceCheck.segmentBytes(usual, volume(10_000, 793))).isEqualTo(32_000_000);
     assertThatThrownBy(() -> SpaceCheck.segmentBytes(usual, volume(10_000, 560)))
@@ -50,13 +54,13 @@ class SpaceCheckTest {
   }
 
   @Test
-  void shouldMeasureAVolumeOf256MibWithSmallerSegments() throws Exception {
+  void usesSmallerSegmentsOn256MibVolume() throws Exception {
     assertThat(SpaceCheck.segmentBytes(options(150, 60), volume(230, 214)))
         .isEqualTo(8 * (long) MB);
   }
 
   @Test
-  void shouldAdviseAShorterRunOnlyWhereThatHelps() {
+  void suggestsShorterRunOnlyIfItWouldFit() {
     assertThatThrownBy(() -> SpaceCheck.segmentBytes(options(150, 3600), volume(10_000, 700)))
         .hasMessageEndingWith(" MiB or use --duration 50s");
     assertThatThrownBy(() -> SpaceCheck.segmentBytes(options(150, 3600), volume(230, 92)))
@@ -65,7 +69,7 @@ class SpaceCheckTest {
 
   @ParameterizedTest
   @CsvSource({"2300, 4096", "100000, 640", "1500000, 42"})
-  void shouldNotWriteMoreThanASegmentAtOnceAfterAStall(int sizeBytes, int proposals) {
+  void limitsBatchSizeToOneSegment(int sizeBytes, int proposals) {
     assertThat(MeasuredLoop.largestBatch(1000, sizeBytes)).isEqualTo(proposals);
     assertThat((double) proposals * sizeBytes).isLessThanOrEqualTo(64 * MB);
   }

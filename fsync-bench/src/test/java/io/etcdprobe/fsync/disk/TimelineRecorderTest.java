@@ -18,7 +18,7 @@ class TimelineRecorderTest {
   private final TimelineRecorder recorder = new TimelineRecorder();
 
   @Test
-  void shouldKeepEachSecondOfAShortRun() {
+  void keepsOnePointPerSecondForShortRun() {
     record(600, new SplittableRandom(1));
 
     assertThat(recorder.timeline().points())
@@ -28,7 +28,7 @@ class TimelineRecorderTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 599, 601, 1200, 1201, 3600, 90_000})
-  void shouldKeepARunOfAnyLengthInBoundedSpaceWithoutLosingAStall(int seconds) {
+  void limitsNumberOfPointsWithoutLosingLongestLatency(int seconds) {
     long[] expected = record(seconds, new SplittableRandom(seconds));
 
     List<Point> points = recorder.timeline().points();
@@ -47,7 +47,7 @@ class TimelineRecorderTest {
   }
 
   @Test
-  void shouldAddWhatComesAfterTheEndToTheLastPoint() {
+  void mergesLateSamplesIntoLastPoint() {
     recorder.add(point(0, SECOND, 5, 0));
     recorder.add(point(SECOND, SECOND, 2, 0));
 

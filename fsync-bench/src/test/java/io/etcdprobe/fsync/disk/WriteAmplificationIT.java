@@ -14,14 +14,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How many more bytes reach the device than were made durable. */
+/**
+ * Tests the ratio of bytes written to the device to bytes made durable.
+ */
 class WriteAmplificationIT {
 
   @TempDir Path scratch;
 
   @Test
   @Timeout(120)
-  void shouldShowThatBtrfsWritesManyTimesWhatItMakesDurable() throws Exception {
+  void reportsHighWriteAmplificationOnBtrfs() throws Exception {
     try (LoopVolume volume = LoopVolume.createBtrfs(scratch, 1L << 30)) {
       Require.that(volume != null, "root, a loop device and mkfs.btrfs (btrfs-progs)");
       DiskReport report = appends(volume.path());

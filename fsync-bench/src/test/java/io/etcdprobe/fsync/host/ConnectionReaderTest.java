@@ -19,13 +19,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the kernel tells about real connections. */
+/**
+ * Tests reading the kernel's statistics for real TCP connections.
+ */
 @Timeout(60)
 class ConnectionReaderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "::1"})
-  void shouldSeeBothEndsOfAConnectionAndWhatPassed(String host) throws IOException {
+  void reportsBothEndsOfConnectionAndTheirTraffic(String host) throws IOException {
     InetAddress address = InetAddress.ofLiteral(host);
     try (ServerSocket server = new ServerSocket(0, 5, address);
         Socket client = new Socket(address, server.getLocalPort());
@@ -59,7 +61,7 @@ class ConnectionReaderTest {
   }
 
   @Test
-  void failsInsteadOfKeepingAFloodOfConnections() throws IOException {
+  void failsWhenPortsHaveTooManySockets() throws IOException {
     List<Socket> sockets = new ArrayList<>();
     try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         ConnectionReader reader = new ConnectionReader()) {
@@ -85,7 +87,7 @@ class ConnectionReaderTest {
   }
 
   @Test
-  void shouldSeeWhatWaitsForAnOtherEndThatDoesNotRead() throws IOException {
+  void reportsQueuedBytesWhenPeerDoesNotRead() throws IOException {
     InetAddress address = InetAddress.getLoopbackAddress();
     try (ServerSocket server = new ServerSocket(0, 5, address);
         Socket client = new Socket(address, server.getLocalPort());
@@ -108,12 +110,12 @@ class ConnectionReaderTest {
     try {
       client.getOutputStream().write(new byte[8 << 20]);
     } catch (IOException closed) {
-      // The test has seen enough.
+      // The test is over and has closed the socket.
     }
   }
 
   @Test
-  void shouldGiveOnlyTheSocketsOfThePortsThatItWasAskedFor() throws IOException {
+  void returnsOnlySocketsOfRequestedPorts() throws IOException {
     InetAddress address = InetAddress.getLoopbackAddress();
     try (ServerSocket one = new ServerSocket(0, 5, address);
         ServerSocket two = new ServerSocket(0, 5, address);
@@ -136,7 +138,7 @@ class ConnectionReaderTest {
   }
 
   @Test
-  void shouldRefuseToReadWhenItIsClosed() {
+  void rejectsReadAfterClose() {
     ConnectionReader reader = new ConnectionReader();
     reader.close();
 

@@ -9,7 +9,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members among the processes of a {@code /proc} that the test writes. */
+/**
+ * Tests finding etcd processes in a fake {@code /proc}.
+ */
 class EtcdProcessTest {
 
   @TempDir Path proc;
@@ -27,7 +29,7 @@ class EtcdProcessTest {
   }
 
   @Test
-  void shouldReadWhatStartedAMember() throws Exception {
+  void readsCommandLineAndEtcdEnvironmentVariables() throws Exception {
     process(1, "/sbin/init\0");
     process(2, "");
     process(3, "/usr/bin/etcdctl\0get\0");
@@ -75,15 +77,17 @@ class EtcdProcessTest {
   }
 
   @Test
-  void shouldNotKnowAnEnvironmentThatItMayNotRead() throws Exception {
+  void returnsNullForUnreadableEnvironment() throws Exception {
     process(50, "etcd\0");
 
     assertThat(only().environment()).isNull();
   }
 
-  /** k3s writes its title over its arguments. Its open database tells where the file is. */
+  /**
+   * k3s overwrites its arguments with a process title, so the file is located through the open database.
+   */
   @Test
-  void shouldFindTheConfigurationOfAMemberInsideK3s() throws Exception {
+  void findsConfigFileOfMemberEmbeddedInK3s() throws Exception {
     Path k3s = process(50, "/usr/local/bin/k3s server\0\0\0\0");
     Path files = Files.createDirectories(k3s.resolve("fd"));
     Files.createSymbolicLink(files.resolve("0"), Path.of("/dev/null"));
@@ -94,7 +98,7 @@ class EtcdProcessTest {
   }
 
   @Test
-  void shouldNotTakeAnotherDirectoryForThatOfAContainer() throws Exception {
+  void doesNotMistakeHostDirectoryForContainerDirectoryWithSamePath() throws Exception {
     Path data = Files.createDirectories(proc.resolve("data"));
     Path etcd = process(50, "etcd\0");
     Path files = Files.createDirectories(etcd.resolve("fd"));
@@ -118,7 +122,7 @@ class EtcdProcessTest {
   }
 
   @Test
-  void shouldReadFilesAsTheProcessSeesThem() throws Exception {
+  void readsFilesAsTheProcessSeesThem() throws Exception {
     Path etcd = process(50, "etcd\0");
     Path root = Files.createDirectories(etcd.resolve("root/etc"));
     Files.writeString(root.resolve("etcd.yaml"), "in the container");

@@ -40,7 +40,7 @@ class HostStateReaderTest {
   }
 
   @Test
-  void shouldSayNullForWhatTheSystemDoesNotOffer() throws Exception {
+  void returnsNullForUnavailableMetrics() throws Exception {
     HostReading reading = read();
 
     assertThat(reading.volume().sizeBytes()).isPositive();
@@ -56,7 +56,7 @@ class HostStateReaderTest {
   }
 
   @Test
-  void shouldReadTheTotalsOfARealMachine() throws Exception {
+  void parsesCpuPressureAndDeviceTotals() throws Exception {
     write(
         proc,
         "stat",
@@ -101,7 +101,7 @@ class HostStateReaderTest {
   }
 
   @Test
-  void shouldNotKnowTheFlushesOfAnOldKernel() throws Exception {
+  void returnsNullFlushCountersOnOldKernel() throws Exception {
     write(proc, "self/mountinfo", "60 27 254:1 / " + directory + " rw - ext4 /dev/vdz rw\n");
     write(sys, "class/block/vdz/stat", "1 2 3 4 5 6 7 8 9 10 11\n");
 
@@ -114,7 +114,7 @@ class HostStateReaderTest {
   }
 
   @Test
-  void shouldWarnOfAFileSystemThatHurtsEtcd() throws Exception {
+  void warnsAboutBtrfsWithSynchronousDiscard() throws Exception {
     String mount = "60 27 0:40 / " + directory + " rw - btrfs /dev/vdz rw,";
     write(proc, "self/mountinfo", mount + "discard=async\n");
     assertThat(read().volume().warnings()).isEmpty();
@@ -126,7 +126,7 @@ class HostStateReaderTest {
   }
 
   @Test
-  void shouldFollowALinkAndFailForWhatIsNotThere() throws Exception {
+  void followsSymlinkAndFailsForMissingDirectory() throws Exception {
     Path link = Files.createSymbolicLink(root.resolve("link"), directory);
 
     assertThat(new HostStateReader(link, proc, sys).read().volume().sizeBytes()).isPositive();
@@ -136,7 +136,7 @@ class HostStateReaderTest {
   }
 
   @Test
-  void shouldReadThisMachine() throws Exception {
+  void readsStateOfCurrentMachine() throws Exception {
     HostReading reading = new HostStateReader(Path.of("/")).read();
 
     assertThat(reading.volume().sizeBytes()).isPositive();
@@ -145,7 +145,7 @@ class HostStateReaderTest {
   }
 
   @Property(tries = 50)
-  void shouldAnswerNonsenseWithNull(@ForAll byte[] bytes, @ForAll String text) throws Exception {
+  void returnsNullForMalformedInput(@ForAll byte[] bytes, @ForAll String text) throws Exception {
     Path odd = Files.createTempDirectory("odd");
     try {
       Files.write(odd.resolve("stat"), bytes);

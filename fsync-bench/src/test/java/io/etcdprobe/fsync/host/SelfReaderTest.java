@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SelfReaderTest {
 
   @Test
-  void shouldReadItself() {
+  void readsResourceUsageOfOwnProcess() {
     double now = System.currentTimeMillis() / 1000.0;
     try (PauseWatch pauses = PauseWatch.start()) {
       SelfReading reading = new SelfReader(pauses).read(7);
@@ -34,7 +34,7 @@ class SelfReaderTest {
   }
 
   @Test
-  void shouldCountADescriptorThatIsOpened(@TempDir Path directory) throws Exception {
+  void countsNewlyOpenedFileDescriptor(@TempDir Path directory) throws Exception {
     try (PauseWatch pauses = PauseWatch.start()) {
       SelfReader reader = new SelfReader(pauses);
       reader.read(0);
@@ -43,13 +43,13 @@ class SelfReaderTest {
         assertThat(new SelfReader(pauses).read(0).openDescriptors()).isEqualTo(before + 1);
         open.write(1);
       }
-      // The kernel's figures are not read again yet, but the caller's figure is new.
+      // The kernel's values are still cached, but the count passed by the caller is current.
       assertThat(reader.read(3).droppedEvents()).isEqualTo(3);
     }
   }
 
   @Test
-  void shouldSayZeroForWhatTheSystemDoesNotOffer(@TempDir Path empty) {
+  void returnsZeroForUnavailableMetrics(@TempDir Path empty) {
     try (PauseWatch pauses = PauseWatch.start()) {
       SelfReading reading = new SelfReader(pauses, empty).read(0);
 
@@ -60,7 +60,7 @@ class SelfReaderTest {
   }
 
   @Test
-  void shouldReadProcessorTimeBehindAnyName() {
+  void parsesCpuTimeAfterAnyProcessName() {
     String fields = " S 1 1 1 0 -1 4194304 1 2 3 4 150 50 0 0 20 0 14 0 1000 1 1";
 
     assertThat(SelfReader.cpuNanos("12 (java)" + fields)).isEqualTo(2_000_000_000L);
@@ -69,7 +69,7 @@ class SelfReaderTest {
   }
 
   @Test
-  void shouldReadANameOfTheStatusOnlyAtTheBeginningOfALine() {
+  void matchesStatusFieldOnlyAtStartOfLine() {
     String status = "Name:\tRssAnon: 9\nVmRSS:\t  68644 kB\nRssAnon:\t  31234 kB\nThreads:\t14\n";
 
     assertThat(SelfReader.kibibytes(status, "RssAnon:")).isEqualTo(31_234);
@@ -80,7 +80,7 @@ class SelfReaderTest {
   }
 
   @Property(tries = 500)
-  void shouldNotStumbleOverNonsense(@ForAll String text) {
+  void toleratesMalformedInput(@ForAll String text) {
     assertThat(SelfReader.cpuNanos(text)).isNotNegative();
     assertThat(SelfReader.kibibytes("VmRSS:" + text, "VmRSS:")).isNotNegative();
     assertThat(SelfReader.kibibytes(text, "VmRSS:")).isNotNegative();

@@ -13,12 +13,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LibCTest {
 
-  /** In statx(2)'s mask, and in its answer: the size of the file. */
+  /**
+   * The statx(2) mask bit that requests the file size.
+   */
   private static final int SIZE = 0x200;
 
-  /** As in glibc 2.26, which Amazon Linux 2 has. */
+  /**
+   * Simulates glibc 2.26 on Amazon Linux 2, which has no statx function.
+   */
   @Test
-  void shouldMakeTheSystemCallIfTheCLibraryLacksTheFunction(@TempDir Path directory)
+  void fallsBackToSystemCallWhenCLibraryLacksFunction(@TempDir Path directory)
       throws Exception {
     Function statx = new Function("statx_of_a_later_version", 332, 291);
     Path file = Files.writeString(directory.resolve("file"), "12345");

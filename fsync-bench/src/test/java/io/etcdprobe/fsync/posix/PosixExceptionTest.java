@@ -7,7 +7,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PosixExceptionTest {
 
-  /** The numbers of asm-generic/errno.h. A medium that cannot be read answers ENODATA. */
+  /**
+   * The numbers come from asm-generic/errno.h. An unreadable medium causes ENODATA.
+   */
   @ParameterizedTest
   @CsvSource({
     "5, EIO, input/output error",
@@ -16,7 +18,7 @@ class PosixExceptionTest {
     "117, EUCLEAN, the file system is damaged",
     "107, OTHER, Transport endpoint is not connected",
   })
-  void shouldSayWhatIsWrong(int number, Errno errno, String text) {
+  void mapsErrorNumberToErrnoAndMessage(int number, Errno errno, String text) {
     PosixException failed = new PosixException("mkdir", "a", number);
 
     assertThat(failed.errno()).isEqualTo(errno);

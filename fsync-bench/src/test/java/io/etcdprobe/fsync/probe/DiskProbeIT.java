@@ -87,7 +87,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldSampleAndLeaveTheDirectoryAsItFoundIt() throws Exception {
+  void takesSamplesAndRemovesItsFilesOnClose() throws Exception {
     try (DiskProbe probe = start(directory)) {
       DiskProbeReport report =
           awaitReport(probe, is -> is.samples() >= 5 && is.state() == ProbeState.RUNNING);
@@ -114,14 +114,14 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldEndEveryThreadOfItsOwn() throws Exception {
+  void stopsAllItsThreadsOnClose() throws Exception {
     DiskProbe.start(
             new DiskProbeOptions(directory, Duration.ofMillis(100), 0, 1, ElectionTiming.DEFAULT),
             samples::add,
             pauses)
         .close();
 
-    // Threads of other probes that hung may need a moment to end.
+    // Threads of other probes that were blocked may need a moment to exit.
     await("its threads exit")
         .until(() ->
             Thread.getAllStackTraces().keySet().stream()
@@ -129,7 +129,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldRefuseWhatCanNeverDo() throws Exception {
+  void rejectsUnusableDirectories() throws Exception {
     Path data = Files.createDirectory(scratch.resolve("data"));
     Path wal = Files.createDirectories(data.resolve("member/wal"));
 
@@ -145,7 +145,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldSayThatItsFileWasRemovedAndMakeAnother() throws Exception {
+  void reportsRemovedFileAndCreatesNewOne() throws Exception {
     try (DiskProbe probe = start(directory)) {
       awaitMore(probe, 2);
       Files.delete(segments(directory).getFirst());
@@ -162,7 +162,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldLeaveAFileThatSomebodyPutInThePlaceOfItsOwn() throws Exception {
+  void preservesForeignFileThatReplacedItsOwn() throws Exception {
     Path replaced;
     try (DiskProbe probe = start(directory)) {
       awaitMore(probe, 2);
@@ -180,7 +180,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldFollowNoLinkThatSomebodyPutInThePlaceOfItsFileOrDirectory() throws Exception {
+  void doesNotFollowSymlinkThatReplacedItsFileOrDirectory() throws Exception {
     Path target = Files.writeString(scratch.resolve("target"), "precious");
     Path elsewhere = Files.createDirectory(scratch.resolve("elsewhere"));
     try (DiskProbe probe = start(directory)) {
@@ -202,7 +202,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldFollowALinkToItsDirectoryAlsoWhenItLeadsElsewhere() throws Exception {
+  void followsConfiguredSymlinkAfterItsTargetChanges() throws Exception {
     Path other = Files.createDirectory(scratch.resolve("other"));
     Path link = Files.createSymbolicLink(scratch.resolve("link"), directory);
     try (DiskProbe probe = start(link)) {
@@ -220,7 +220,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldComeBackWhenItsDirectoryDoes() throws Exception {
+  void resumesWhenDirectoryIsRecreated() throws Exception {
     try (DiskProbe probe = start(directory)) {
       awaitMore(probe, 2);
       try (Stream<Path> tree = Files.walk(directory)) {
@@ -236,7 +236,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldRemoveWhatAKilledProcessLeft() throws Exception {
+  void removesFilesLeftByKilledProcess() throws Exception {
     Process child =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -278,7 +278,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldAllocateNothingBetweenTheReadsOfTheClock() throws Exception {
+  void allocatesNoMemoryDuringTimedWrite() throws Exception {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     try (Workspace workspace = Workspace.open(directory);
         ProbeSegment segment =
@@ -292,7 +292,7 @@ class DiskProbeIT {
         shot.take(segment);
         allocated[i] = threads.getCurrentThreadAllocatedBytes() - before;
       }
-      // The compiler also allocates once when it installs new code.
+      // Allow a few exceptions, because the JIT compiler allocates once when it installs new code.
       assertThat(LongStream.of(allocated).filter(bytes -> bytes > 0).count())
           .as("samples that allocated")
           .isLessThan(4);
@@ -300,7 +300,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldChangeToANewSegmentWhenOneIsFull() throws Exception {
+  void switchesToNewSegmentWhenFull() throws Exception {
     ProbeFiles files = new ProbeFiles(directory, 2300);
     ProbeSegment first = files.open();
     assertThat(current(files).full()).isFalse();
@@ -335,7 +335,9 @@ class DiskProbeIT {
     return Objects.requireNonNull(volume);
   }
 
-  /** Fills a file system until only this many bytes are free. */
+  /**
+   * Fills a file system until only the given number of bytes is free.
+   */
   private static void fill(Path on, long leftBytes) throws IOException {
     try (PosixDirectory volume = PosixDirectory.open(on);
         PosixFile filler = volume.create("filler", Set.of())) {
@@ -344,7 +346,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldLeaveTheLastSpaceToOthersAndComeBack() throws Exception {
+  void pausesWhileFreeSpaceIsLowAndResumesAfterward() throws Exception {
     try (LoopVolume volume = volume();
         DiskProbe probe = start(volume.path())) {
       awaitMore(probe, 2);
@@ -370,7 +372,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldStartOnAReadOnlyVolumeAndComeBack() throws Exception {
+  void startsOnReadOnlyVolumeAndSamplesOnceItIsWritable() throws Exception {
     try (LoopVolume volume = volume()) {
       volume.remount("ro");
       try (DiskProbe probe = start(volume.path())) {
@@ -386,7 +388,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldFailWhenTheFileSystemGivesUpUnderIt() throws Exception {
+  void reportsFailureAfterFileSystemError() throws Exception {
     try (LoopVolume volume = volume()) {
       Path trigger = Path.of("/sys/fs/ext4", volume.name(), "trigger_fs_error");
       assumeTrue(Files.isWritable(trigger), "needs ext4's trigger");
@@ -401,13 +403,13 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldGiveUpASegmentWhoseSyncFailed() throws Exception {
-    // The disk is an image on a tmpfs that has no room for further writes to the disk.
+  void abandonsSegmentAfterFailedSync() throws Exception {
+    // The disk is an image file on a tmpfs. Once the tmpfs is full, writes to the disk fail.
     Require.that(LoopVolume.mountTmpfs(scratch, 128L << 20), "root");
     try (LoopVolume volume = volume();
         DiskProbe probe = start(volume.path())) {
       awaitMore(probe, 2);
-      // The image grows meanwhile, so the free space is no guide.
+      // Write until the tmpfs is full. Its free space keeps changing because the image grows.
       try (InputStream zeros = Files.newInputStream(Path.of("/dev/zero"))) {
         assertThatIOException().isThrownBy(() -> Files.copy(zeros, scratch.resolve("filler")));
       }
@@ -415,8 +417,7 @@ class DiskProbeIT {
       DiskProbeReport report = awaitState(probe, ProbeState.FAILED);
       assertThat(report.reason()).startsWith("fdatasync in " + volume.path() + " failed with E");
       assertThat(report.failures()).isEqualTo(1);
-      // The journal has no room either, so the file system has given up. The probe tries again and
-      // fails.
+      // Journal writes fail too, so the file system has aborted. The probe retries and fails again.
       awaitReport(probe, is -> is.failures() > 1 && is.state() == ProbeState.FAILED);
       assertThat(probe.report().samples()).isEqualTo(report.samples());
     } finally {
@@ -425,7 +426,7 @@ class DiskProbeIT {
   }
 
   @Test
-  void shouldReportASampleThatHangsAndEndInTimeAllTheSame() throws Exception {
+  void reportsHangingSampleAndStillClosesInTime() throws Exception {
     try (LoopVolume volume = volume()) {
       DiskProbe probe = start(volume.path());
       awaitMore(probe, 3);

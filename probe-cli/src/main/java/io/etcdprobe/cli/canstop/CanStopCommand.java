@@ -48,7 +48,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code etcd-probe can-stop}: may this member be stopped now? */
+/**
+ * Implements {@code etcd-probe can-stop}, which checks whether a member can safely be stopped now.
+ */
 @Command(
     name = "can-stop",
     description = {
@@ -183,12 +185,14 @@ public final class CanStopCommand extends ProbeCommand {
     try (MemberSources sources = access.sources(settings);
         Holds holds = new Holds(sources, endpoints, holding.holder(), InstantSource.system())) {
       URI first = endpoints.getFirst();
-      // Another machine's address may be a load balancer's, which leads to any member.
+      // A remote address may be a load balancer that routes to any member, so the user must name
+      // the member.
       if (member == null && !holding.release() && !settings.isLocal(first)) {
         throw new UsageException(
             "no endpoint is on this node, so name the member: etcd-probe can-stop MEMBER");
       }
-      // With --wait, the members may still be restarting, and the progress lines show the error.
+      // Skips the connection check with --wait, because members may still be restarting. The
+      // progress lines show any error.
       if (wait.isZero()) {
         AccessOptions.checkConnection(settings, sources);
       }
@@ -205,7 +209,9 @@ public final class CanStopCommand extends ProbeCommand {
     return new StopGate(reports, member, purpose(), handover, System::nanoTime, stop, progress());
   }
 
-  /** Refuses options, and a member, that have no meaning here. */
+  /**
+   * Rejects options that have no effect with the given option, and rejects a member name with --fleet.
+   */
   private void refuseBeside(String option, Set<String> allowed) throws UsageException {
     for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
       if (!allowed.contains(given.longestName())) {
@@ -252,7 +258,9 @@ public final class CanStopCommand extends ProbeCommand {
     }
   }
 
-  /** Prints each answer on standard error that differs from the one before. */
+  /**
+   * Returns a consumer that prints an answer to standard error when it differs from the previous one.
+   */
   private static Consumer<StopAnswer> progress() {
     StringBuilder last = new StringBuilder();
     return answer -> {
@@ -270,7 +278,9 @@ public final class CanStopCommand extends ProbeCommand {
     return ExitStatus.of(answer.verdict());
   }
 
-  /** Prints a table, and returns the status of the worst answer in it. */
+  /**
+   * Prints the answers as a table, and returns the exit status of the worst answer.
+   */
   private int list(List<StopAnswer> answers) throws IOException, ProbeException {
     print(answers, StopText.table(answers, display.style()));
     return ExitStatus.of(

@@ -18,21 +18,25 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/** The answer for each member of many clusters. */
+/**
+ * Computes the can-stop answer for every member of every cluster in a fleet.
+ */
 final class FleetAnswers {
 
   private static final Duration ROUND = Duration.ofSeconds(5);
 
-  /** Two rounds, and the answers of the second. */
+  /**
+   * The time to watch the fleet, long enough for two polling rounds and the responses to the second round.
+   */
   private static final Duration LOOK = Duration.ofSeconds(13);
 
   private FleetAnswers() {}
 
   /**
-   * Watches the clusters for some seconds.
+   * Watches the clusters for a few seconds and returns an answer for each member.
    *
-   * @param place a file or a folder that lists clusters
-   * @return by cluster; a cluster without a known member has one unknown answer
+   * @param place a file or directory that lists clusters
+   * @return the answers sorted by cluster, with one unknown answer for a cluster that has no known members
    */
   static List<StopAnswer> of(Path place, StopPurpose purpose, CountDownLatch stop)
       throws UsageException, InterruptedException {

@@ -22,13 +22,17 @@ final class Handover {
 
   /** Sends the MoveLeader request. */
   interface Request {
-    /** Returns the error, or null once the target leads. */
+    /**
+     * Sends the request and returns its error, or null once the target is the leader.
+     */
     @Nullable ReadError send(URI leader, String targetId);
   }
 
   private final Request request;
 
-  /** The name of the member that took over; null before a successful move. */
+  /**
+   * The name of the new leader, or null before a successful move.
+   */
   private @Nullable String movedTo;
 
   private boolean failed;
@@ -37,7 +41,9 @@ final class Handover {
     this.request = request;
   }
 
-  /** Returns a handover that asks the real leader. */
+  /**
+   * Returns a handover that sends its request to the real leader.
+   */
   static Handover through(MemberSources sources) {
     return new Handover((leader, targetId) -> {
       try (MemberSource source = sources.source(leader)) {
@@ -46,17 +52,23 @@ final class Handover {
     });
   }
 
-  /** Returns whether the answer is a yes for a member that still has to hand over. */
+  /**
+   * Returns whether the stop is allowed but the member is still the leader.
+   */
   boolean needed(StopAnswer answer, WatchReport report) {
     return answer.allowed() && leader(answer, report) != null;
   }
 
-  /** Returns whether waiting is useless, because the one request failed or did not last. */
+  /**
+   * Returns whether further waiting is pointless, because the only request failed or the member became the leader again.
+   */
   boolean exhausted(StopAnswer answer, WatchReport report) {
     return failed || (movedTo != null && leader(answer, report) != null);
   }
 
-  /** Withdraws a yes for a leader that cannot hand over, or that has already done so. */
+  /**
+   * Downgrades a yes answer if the member is the leader and either has no successor or has regained the leadership after a move.
+   */
   StopAnswer check(StopAnswer answer, WatchReport report) {
     if (!needed(answer, report)) {
       return answer;
@@ -73,10 +85,10 @@ final class Handover {
   }
 
   /**
-   * Asks the leader to hand over to its successor.
+   * Asks the leader to transfer the leadership to its successor.
    *
    * @param yes an answer for which a handover is {@link #needed} and that passed {@link #check}
-   * @return the same answer, or an unknown one if the request failed
+   * @return the unchanged answer, or an unknown answer if the request failed
    */
   StopAnswer move(StopAnswer yes, WatchReport report) {
     MemberAvailability successor =
@@ -105,7 +117,9 @@ final class Handover {
     return yes;
   }
 
-  /** Adds the move to the final answer. It has the answer's verdict, so that it is always shown. */
+  /**
+   * Adds a reason about the leadership move to the final answer. The reason has the same verdict as the answer, so that it is always shown.
+   */
   StopAnswer reported(StopAnswer answer) {
     return movedTo == null
         ? answer
@@ -121,7 +135,9 @@ final class Handover {
             "moving the leadership to " + successor.name() + " failed: " + why, advice));
   }
 
-  /** Returns the member of the answer if it leads, and null otherwise. */
+  /**
+   * Returns the member that the answer is about if that member is the leader, and null otherwise.
+   */
   private static @Nullable MemberAvailability leader(StopAnswer answer, WatchReport report) {
     ClusterAvailability cluster = report.availability();
     return cluster == null

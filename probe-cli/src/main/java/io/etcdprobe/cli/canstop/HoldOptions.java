@@ -10,10 +10,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options for the permission that only one caller can hold at a time. */
+/**
+ * The options for the hold, a cluster-wide lock that lets only one caller stop a member at a time.
+ */
 final class HoldOptions {
 
-  /** Shorter than the restart of a member. */
+  /**
+   * The minimum hold time. Restarting a member takes longer than this.
+   */
   private static final Duration SHORTEST = Duration.ofSeconds(30);
 
   private static final Duration LONGEST = Duration.ofDays(1);
@@ -47,7 +51,9 @@ final class HoldOptions {
     }
   }
 
-  /** How long to hold it; null for not at all. */
+  /**
+   * Returns how long to keep the hold, or null if no hold was requested.
+   */
   @Nullable Duration time() {
     return time;
   }

@@ -25,16 +25,22 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Takes and releases the cluster's hold, through the first endpoint that responds. */
+/**
+ * Acquires and releases the hold (the cluster-wide lock for stopping a member) through the first endpoint that responds.
+ */
 final class Holds implements AutoCloseable {
 
-  /** The endpoint that responded last comes first. */
+  /**
+   * One client per endpoint, with the endpoint that most recently responded first.
+   */
   private final List<HoldKey> keys;
 
   private final String holder;
   private final InstantSource clock;
 
   /**
+   * Creates a client for the hold on each endpoint.
+   *
    * @param holder the name that other callers see
    */
   Holds(MemberSources sources, List<URI> endpoints, String holder, InstantSource clock) {
@@ -43,38 +49,47 @@ final class Holds implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Begins an attempt to take the hold for this long. */
+  /**
+   * Starts an attempt to acquire the hold for the given time.
+   */
   Claim claim(Duration time) {
     return new Claim(time);
   }
 
   /**
-   * One attempt to take the hold. Unless it is kept, closing it releases a hold that it created. It
-   * never releases or shortens a hold from an earlier call.
+   * One attempt to acquire the hold. Closing the attempt releases the hold that it created, unless the hold was kept. It never releases or shortens a hold from an earlier call.
    */
   final class Claim implements AutoCloseable {
 
     private final Duration time;
 
-    /** The leases that this attempt created for itself alone. */
+    /**
+     * The IDs of the leases to revoke when this attempt is closed.
+     */
     private final List<Long> leases = new ArrayList<>();
 
     private Claim(Duration time) {
       this.time = time;
     }
 
-    /** Creates the hold unless this caller has it already; returns the answer with the outcome. */
+    /**
+     * Creates the hold unless this caller already has it, and returns the answer updated with the outcome.
+     */
     StopAnswer take(StopAnswer yes) {
       return write(yes, false);
     }
 
-    /** Restarts the time of the hold and keeps it; returns the answer with the outcome. */
+    /**
+     * Renews the hold so that it outlives this attempt, and returns the answer updated with the outcome.
+     */
     StopAnswer keep(StopAnswer yes) {
       StopAnswer kept = write(yes, true);
       return kept.allowed() ? kept : abandon(kept);
     }
 
-    /** Returns the answer without the hold that closing will release. */
+    /**
+     * Removes the hold from the answer if closing this attempt will release that hold.
+     */
     StopAnswer abandon(StopAnswer answer) {
       StopHold hold = answer.hold();
       return !leases.isEmpty() && hold != null && owns(hold, answer) ? answer.held(null) : answer;
@@ -100,7 +115,9 @@ final class Holds implements AutoCloseable {
       }
     }
 
-    /** Writes the hold with a new lease; returns null if another caller changed the key first. */
+    /**
+     * Writes the hold with a new lease. Returns null if another caller changed the key first.
+     */
     private @Nullable StopHold replace(
         HoldKey.@Nullable Entry present, StopAnswer yes, boolean keep) throws HoldException {
       Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
@@ -110,7 +127,8 @@ final class Holds implements AutoCloseable {
       }
       StopHold hold = new StopHold(String.valueOf(yes.id()), yes.member(), holder, until);
       long lease = answer(keys.getFirst().grant(Duration.between(now, until)));
-      // A write that times out may still happen. Revoking its lease would then delete the key.
+      // A write that times out may still be applied. Revoking its lease would then delete the key,
+      // including a hold from an earlier call.
       boolean earlierCall = present != null && !leases.contains(present.lease());
       if (!earlierCall) {
         leases.add(lease);
@@ -136,9 +154,7 @@ final class Holds implements AutoCloseable {
   }
 
   /**
-   * An alarm blocks the hold as it blocks every write. A defragmentation or the removal of a
-   * corrupt member is the cure and takes no vote away, so it may go ahead. Two restarts could lose
-   * the quorum.
+   * Returns the reason to report when the hold could not be written. An alarm blocks all writes, including the hold. Defragmenting or removing a corrupt member may still proceed, because it fixes the alarm and does not reduce the number of working voters. A restart may not, because two concurrent restarts could lose the quorum.
    */
   private static StopReason unwritten(HoldException failed, StopAnswer yes) {
     if (!failed.alarm) {
@@ -157,8 +173,8 @@ final class Holds implements AutoCloseable {
   /**
    * Releases this caller's hold.
    *
-   * @param member the name or ID of the member that the hold must be for; null for any
-   * @param out receives one line
+   * @param member the name or ID of the member that the hold must be for, or null for any member
+   * @param out the stream for the one-line result
    * @return the exit status
    * @throws ProbeException if the key cannot be read or deleted
    */
@@ -187,12 +203,16 @@ final class Holds implements AutoCloseable {
     return answer(anywhere(HoldKey::read));
   }
 
-  /** A lease that cannot be revoked ends by itself. */
+  /**
+   * Revokes a lease and ignores failures, because the lease expires on its own anyway.
+   */
   private void revokeQuietly(long lease) {
     anywhere(key -> key.revoke(lease));
   }
 
-  /** Sends a request to one endpoint after the other; returns the last failure if all fail. */
+  /**
+   * Tries a request on each endpoint in turn until one succeeds. Returns the last failure if all fail.
+   */
   private <T> ReadResult<T> anywhere(Function<HoldKey, ReadResult<T>> request) {
     ReadResult<T> result = request.apply(keys.getFirst());
     for (int i = 1; i < keys.size() && !result.ok(); i++) {
@@ -210,7 +230,9 @@ final class Holds implements AutoCloseable {
     return answer;
   }
 
-  /** A failed request for the key. */
+  /**
+   * Signals that a request for the hold key failed.
+   */
   private static final class HoldException extends Exception {
 
     private static final long serialVersionUID = 1L;

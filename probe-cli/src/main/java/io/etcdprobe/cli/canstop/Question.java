@@ -13,19 +13,23 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * Asks whether a member may be stopped for a purpose.
+ * A query about whether one member can be stopped for a given purpose.
  *
- * @param member its name, ID or one of its URLs; empty if it is not known yet
+ * @param member the member's name, ID or one of its URLs, or empty if it is not known yet
  */
 record Question(String member, StopPurpose purpose) {
 
-  /** Returns the answer by the latest readings of a report, whatever their age. */
+  /**
+   * Returns a provisional answer based on the latest readings in a report, regardless of their age.
+   */
   StopAnswer estimate(WatchReport report) {
     return answer(
         report, (cluster, found) -> StopJudge.judge(report.time(), cluster, found, purpose));
   }
 
-  /** Returns the answer by the readings since a time of the report's clock, and by the hold. */
+  /**
+   * Returns the answer based on the hold and on readings taken after {@code since}, measured on the report's clock.
+   */
   StopAnswer confirm(WatchReport report, Instant since) {
     return answer(
         report,
@@ -52,9 +56,9 @@ record Question(String member, StopPurpose purpose) {
   }
 
   /**
-   * Checks that the cluster has exactly one such member, as far as the report shows.
+   * Checks that exactly one member in the report matches the given name, ID or URL.
    *
-   * @throws UsageException if it has none or several
+   * @throws UsageException if no member or several members match
    */
   void check(WatchReport report) throws UsageException {
     ClusterAvailability cluster = report.availability();

@@ -10,29 +10,39 @@ import io.etcdprobe.watch.live.loop.Watch;
 import java.net.URI;
 import java.time.Duration;
 
-/** The reports that {@code can-stop} answers from: those of its own watch, or a sidecar's. */
+/**
+ * A source of cluster reports for {@code can-stop}, either its own watch or a running sidecar.
+ */
 interface Reports {
 
   /**
-   * Returns the latest report, and has new readings taken for the next ones.
+   * Returns the latest report, and triggers new readings for later reports.
    *
-   * @throws ProbeException if there is none
+   * @throws ProbeException if no report is available
    */
   WatchReport next() throws UsageException, ProbeException, InterruptedException;
 
-  /** Returns the member that the user means by default; empty if it is not known yet. */
+  /**
+   * Returns the member to check when the user names none, or an empty string if it is not known yet.
+   */
   String defaultMember();
 
-  /** Returns whether each member has been asked once, and has responded or failed. */
+  /**
+   * Returns whether the first request to every member has succeeded or failed.
+   */
   boolean ready();
 
   /** Returns whether the readings cover enough time to show a problem. */
   boolean mature();
 
-  /** The reports of a watch that has just started. */
+  /**
+   * Provides reports from a watch that has just started.
+   */
   final class OfWatch implements Reports {
 
-    /** A watch needs this long if anything is unusual. */
+    /**
+     * The time that a new watch must observe the cluster if anything looks unusual.
+     */
     private static final Duration LOOK = Duration.ofSeconds(10);
 
     private final Watch watch;
@@ -41,7 +51,9 @@ interface Reports {
     private final long began = System.nanoTime();
 
     /**
-     * @param endpoint of the default member
+     * Creates a report source for a watch.
+     *
+     * @param endpoint the endpoint of the default member
      */
     OfWatch(Watch watch, URI endpoint) {
       this.watch = watch;
@@ -70,10 +82,14 @@ interface Reports {
     }
   }
 
-  /** The reports of a running sidecar. */
+  /**
+   * Provides reports from a running sidecar.
+   */
   final class OfSidecar implements Reports {
 
-    /** A sidecar makes a report every second or two. */
+    /**
+     * The maximum age of a usable report. A sidecar produces a report every one or two seconds.
+     */
     private static final Duration OLDEST = Duration.ofSeconds(5);
 
     private final String address;
@@ -81,6 +97,8 @@ interface Reports {
     private String member = "";
 
     /**
+     * Creates a report source for the sidecar at an address.
+     *
      * @param access the certificates and user for the sidecar
      */
     OfSidecar(String address, AccessOptions access) {

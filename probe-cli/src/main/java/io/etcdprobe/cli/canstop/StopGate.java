@@ -18,20 +18,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads reports until the answer is certain. A yes must hold for three seconds, and readings from
- * after the question must prove it.
+ * Polls reports until it is certain whether a member can be stopped. A yes must be stable for three seconds, and must be confirmed by readings taken after polling started.
  */
 final class StopGate {
 
   private static final long SECOND = 1_000_000_000L;
   private static final long POLL_MILLIS = 500;
 
-  /** The member list and the alarms are polled every four seconds. */
+  /**
+   * The minimum observation time before a yes. The member list and alarms are polled only every four seconds.
+   */
   private static final long SHORTEST_NANOS = 5 * SECOND;
 
   private static final long STEADY_NANOS = 3 * SECOND;
 
-  /** Proof that has not arrived by then is not coming. The links of seven members take 11s. */
+  /**
+   * The maximum time to wait for confirming readings. Checking the links of seven members takes 11s.
+   */
   private static final Duration LONGEST = Duration.ofSeconds(15);
 
   private final Reports reports;
@@ -43,19 +46,25 @@ final class StopGate {
   private final Consumer<StopAnswer> progress;
   private final long began;
 
-  /** The verdict by the latest readings, and since when it has been the same. */
+  /**
+   * The verdict based on the latest readings. {@code steadySince} is the time when it last changed.
+   */
   private @Nullable StopVerdict estimate;
 
   private long steadySince;
 
-  /** The report behind the latest answer. */
+  /**
+   * The report that the latest answer is based on.
+   */
   private WatchReport report = WatchReport.unknown(Instant.EPOCH);
 
   /**
-   * @param member null for the default member of the reports
-   * @param handover null to leave the leadership where it is
-   * @param interrupt ends the wait with an unknown answer
-   * @param progress receives each certain answer while the gate waits for a yes
+   * Creates a gate for one member.
+   *
+   * @param member the member to check, or null for the default member of the reports
+   * @param handover moves the leadership, or null to leave it unchanged
+   * @param interrupt ends the wait with an unknown answer when counted down
+   * @param progress receives each confirmed answer while the gate waits for a yes
    */
   StopGate(
       Reports reports,
@@ -76,7 +85,7 @@ final class StopGate {
   }
 
   /**
-   * Returns the first yes, or the answer when the wait is over.
+   * Returns the first yes, or the current answer when the wait times out.
    *
    * @param wait how long to wait for a yes, counted from the creation of the gate
    */
@@ -84,12 +93,15 @@ final class StopGate {
     return repeat(wait, this::handOver);
   }
 
-  /** Polls until the answer is certain, and is either a yes or the last one within the wait. */
+  /**
+   * Polls until the answer is certain and either it is a yes or the wait is over.
+   */
   private StopAnswer poll(Duration wait)
       throws UsageException, ProbeException, InterruptedException {
     long asked = clock.nanoTime();
     Instant before = reports.next().time();
-    // The reports' clock may be another machine's. Their next time is after the question.
+    // Reports may use another machine's clock, so the first new report timestamp marks the start of
+    // polling.
     Instant since = null;
     while (!interrupt.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
       report = reports.next();
@@ -115,10 +127,7 @@ final class StopGate {
   }
 
   /**
-   * Returns a yes only together with a hold. The hold is taken after a first yes, so that a caller
-   * that waits blocks nobody. Then the yes is confirmed, because another caller may have stopped a
-   * member and released its hold since the readings were taken. The leadership is moved only under
-   * the hold.
+   * Waits for a yes and acquires the hold before returning it. The hold is acquired only after a first yes, so that a waiting caller does not block others. The yes is then confirmed, because another caller may have stopped a member and released its hold since the readings were taken. The leadership is moved only while this caller has the hold.
    *
    * @param time how long the hold lasts after the answer
    */
@@ -135,12 +144,16 @@ final class StopGate {
         });
   }
 
-  /** The work between a first yes and the final answer. */
+  /**
+   * An action that runs after a provisional yes and produces the final answer.
+   */
   private interface Step {
     StopAnswer after(StopAnswer yes) throws UsageException, ProbeException, InterruptedException;
   }
 
-  /** Waits for a yes and runs the step, until the yes survives it or the wait is over. */
+  /**
+   * Waits for a yes and runs the step. Repeats until the answer is still yes after the step, or the wait is over.
+   */
   private StopAnswer repeat(Duration wait, Step step)
       throws UsageException, ProbeException, InterruptedException {
     while (true) {
@@ -153,14 +166,16 @@ final class StopGate {
     }
   }
 
-  /** Moves the leadership after a yes for the leader, and confirms the yes with new readings. */
+  /**
+   * Moves the leadership if the member to stop is the leader, and then confirms the yes with new readings.
+   */
   private StopAnswer handOver(StopAnswer answer)
       throws UsageException, ProbeException, InterruptedException {
     if (handover == null || !handover.needed(answer, report)) {
       return answer;
     }
     StopAnswer moved = handover.move(answer, report);
-    // The three seconds start again under the new leader.
+    // Restarts the three-second stability period under the new leader.
     estimate = null;
     return moved.allowed() ? poll(Duration.ZERO) : moved;
   }
@@ -180,7 +195,9 @@ final class StopGate {
     }
   }
 
-  /** Returns the time from which readings count. A no, or a long wait, voids the earlier ones. */
+  /**
+   * Returns the earliest time at which readings are still valid. A no verdict invalidates all earlier readings, and readings older than 15s expire.
+   */
   private static Instant notBefore(@Nullable Instant since, Instant now, StopVerdict verdict) {
     if (since == null || verdict == StopVerdict.NO) {
       return now;

@@ -1,4 +1,6 @@
-/** {@code etcd-probe can-stop}: whether a member may be stopped now. */
+/**
+ * Implements {@code etcd-probe can-stop}, which checks whether a member can safely be stopped now.
+ */
 @NullMarked
 package io.etcdprobe.cli.canstop;
 

@@ -51,7 +51,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code etcd-probe check}: one verdict on a cluster, or on a machine that has no etcd yet. */
+/**
+ * Implements {@code etcd-probe check}, which gives one verdict for a cluster or for a machine that does not run etcd yet.
+ */
 @Command(
     name = "check",
     description = {
@@ -179,7 +181,9 @@ public final class CheckCommand extends ProbeCommand {
     return check.run(cluster, settings, longest);
   }
 
-  /** Checks the cluster of a stopped local member through the members that its database lists. */
+  /**
+   * Checks the cluster of a stopped local member by connecting to the members listed in its database.
+   */
   private CheckReport checkWithout(LocalEtcd stopped, ClusterCheck check, Settings settings)
       throws UsageException, InterruptedException {
     Path data = stopped.dataDirectory();
@@ -187,7 +191,8 @@ public final class CheckCommand extends ProbeCommand {
         data == null || localOnly()
             ? List.of()
             : StoredMembers.clientUrls(data).stream()
-                // A password or a key must not go to a URL without the local member's TLS.
+                // Uses only URLs with the local member's scheme, so that credentials are never sent
+                // without the TLS that it uses.
                 .filter(url -> url.getScheme().equals(stopped.endpoint().getScheme()))
                 .toList();
     if (members.size() < 2) {
@@ -203,7 +208,8 @@ public final class CheckCommand extends ProbeCommand {
   }
 
   private CheckReport checkMachine() throws UsageException, ProbeException {
-    // A monitor or a script that expects a member must not get an OK for an empty machine.
+    // A monitoring system or script that expects a member must not get OK for a machine without
+    // etcd.
     if (localOnly() || new OutputAudience(format.get()).monitors()) {
       throw new ProbeException("no etcd found on this machine. Pass --endpoints or --sidecar.");
     }
@@ -264,7 +270,9 @@ public final class CheckCommand extends ProbeCommand {
     }
   }
 
-  /** A node's condition in node-problem-detector is only about that node. */
+  /**
+   * Returns whether to report only the local member. A node-problem-detector condition always describes a single node.
+   */
   private boolean localOnly() {
     return local || format.get() == Format.npd;
   }

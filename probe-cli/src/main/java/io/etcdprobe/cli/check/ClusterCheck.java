@@ -28,7 +28,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Watches a cluster until one verdict is settled, or the time is over. */
+/**
+ * Watches a cluster until the verdict is stable or the time limit is reached.
+ */
 final class ClusterCheck {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -38,15 +40,19 @@ final class ClusterCheck {
   private volatile @Nullable WatchReport latest;
 
   /**
+   * Creates a check.
+   *
    * @param localOnly whether to report only the member at the first endpoint
-   * @param stop ends the check early
+   * @param stop ends the check early when counted down
    */
   ClusterCheck(boolean localOnly, CountDownLatch stop) {
     this.localOnly = localOnly;
     this.stop = stop;
   }
 
-  /** Returns the latest report, or null before the first one. Any thread may call it. */
+  /**
+   * Returns the latest report, or null before the first one. This method is thread-safe.
+   */
   @Nullable WatchReport latest() {
     return latest;
   }
@@ -54,7 +60,7 @@ final class ClusterCheck {
   /**
    * Checks the cluster for at most {@code duration}.
    *
-   * @throws ProbeException if it cannot be reached, or the time was too short for a verdict
+   * @throws ProbeException if the cluster is unreachable, or the time was too short for a verdict
    */
   ClusterChecklist run(ClusterArguments arguments, Settings settings, Duration duration)
       throws UsageException, ProbeException, InterruptedException {
@@ -131,8 +137,7 @@ final class ClusterCheck {
   }
 
   /**
-   * Refuses an OK that comes too early. A member whose first requests are still pending may hang,
-   * and a voter that has not started becomes a finding only after some seconds.
+   * Rejects a premature OK status. A member whose first requests are still pending may be hanging, and a voter that has not started is reported only after a few seconds.
    */
   static void requireComplete(WatchReport report) throws ProbeException {
     if (report.status() != WatchStatus.OK) {
@@ -156,7 +161,9 @@ final class ClusterCheck {
     }
   }
 
-  /** Refuses an OK while the first test writes are still pending, because they may hang. */
+  /**
+   * Rejects an OK status while the first test writes are still pending, because they may hang.
+   */
   static void requireWritten(WatchReport report, boolean written) throws ProbeException {
     if (written
         && report.status() == WatchStatus.OK

@@ -40,7 +40,7 @@ final class MachineCheck {
   /**
    * Runs a short disk test where etcd would keep its data, and reads the CPU and clock state.
    *
-   * @param duration of the disk test; null for the default
+   * @param duration the length of the disk test, or null for the default
    * @throws ProbeException if the directory cannot be measured
    */
   static CheckReport run(@Nullable Duration duration, ElectionTiming timing) throws ProbeException {
@@ -72,9 +72,9 @@ final class MachineCheck {
   }
 
   /**
-   * Returns the result for a member whose process has exited. It writes nothing.
+   * Returns the report for a member whose process has exited, without writing to its disk.
    *
-   * @param others says why there is no result for the other members
+   * @param others the reason why there is no result for the other members
    */
   static CheckReport stopped(LocalEtcd etcd, String others, Tool tool, Instant now) {
     List<CheckReport.Item> items = new ArrayList<>();

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The file of {@code check --output}, in the format that its extension names. */
+/**
+ * The output file of {@code check --output}. The file extension determines the format.
+ */
 final class ResultPage implements AutoCloseable {
 
   private final Path path;
@@ -24,7 +26,7 @@ final class ResultPage implements AutoCloseable {
   }
 
   /**
-   * Creates the file before the check, so that a wrong name costs no time.
+   * Creates the file before the check runs, so that an invalid name fails immediately.
    *
    * @throws UsageException if the extension is unknown, or the file exists or cannot be created
    */

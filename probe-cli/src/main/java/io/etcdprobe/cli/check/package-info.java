@@ -1,4 +1,6 @@
-/** The {@code check} command. */
+/**
+ * Implements the {@code etcd-probe check} command.
+ */
 @NullMarked
 package io.etcdprobe.cli.check;
 

@@ -6,31 +6,36 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
 /**
- * Ends a deadlock of the virtual threads by giving their scheduler more carriers for a moment.
+ * Breaks a deadlock of virtual threads by briefly giving their scheduler more carrier threads.
  *
- * <p>A virtual thread that loads or initializes a class keeps its carrier while it waits (JEP 491).
- * There are only as many carriers as processors. If all of them wait for something that needs
- * another virtual thread to run, no member is asked any more. In JDK 25 a monitor that a virtual
- * and a platform thread want at the same time is enough for that (JDK-8369019).
+ * <p>A virtual thread that loads or initializes a class stays pinned to its carrier while it waits (JEP 491), and there is only one carrier per CPU. If all carriers wait for something that needs another virtual thread to run, no member is polled anymore. In JDK 25, this can happen when a virtual thread and a platform thread contend for the same monitor (JDK-8369019).
  */
 public final class CarrierWatchdog {
 
   private static final Duration EVERY = Duration.ofSeconds(5);
 
-  /** How long a new virtual thread may wait for a carrier. */
+  /**
+   * How long a new virtual thread may wait for a carrier before the watchdog assumes a deadlock.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** The JDK's own limit. Carriers are made only for threads that can run, and end when idle. */
+  /**
+   * The JDK's own limit on carrier threads. Carriers are created only for runnable threads and exit when idle.
+   */
   private static final int MOST_CARRIERS = 256;
 
-  /** More than the scheduler's queues have room for. */
+  /**
+   * The maximum number of no-op tasks to submit, which exceeds the capacity of the scheduler's queues.
+   */
   private static final int MOST_TASKS = 10_000;
 
   private static final AtomicBoolean STARTED = new AtomicBoolean();
 
   private CarrierWatchdog() {}
 
-  /** Starts the checks, once for the process. A deadlock then lasts about eight seconds at most. */
+  /**
+   * Starts the watchdog thread unless it is already running. A deadlock then lasts at most about eight seconds.
+   */
   public static void start() {
     if (!STARTED.getAndSet(true)) {
       Thread.ofPlatform().daemon().name("carrier-watchdog").start(CarrierWatchdog::run);
@@ -49,8 +54,7 @@ public final class CarrierWatchdog {
   }
 
   /**
-   * Adds carriers if a new virtual thread does not run in time. It loads no class from a jar, as
-   * that could block.
+   * Adds carrier threads if a new virtual thread does not run in time. This method loads no class from a jar, because that could block.
    */
   static synchronized void check(Duration patience) throws InterruptedException {
     if (Thread.startVirtualThread(() -> {}).join(patience)) {
@@ -61,7 +65,7 @@ public final class CarrierWatchdog {
     int usual = scheduler.getParallelism();
     scheduler.setParallelism(Math.max(MOST_CARRIERS, 2 * usual));
     try {
-      // The scheduler makes a carrier only for a task that finds its queue empty or full.
+      // The scheduler creates a carrier only when a task is submitted to an empty or full queue.
       for (int i = 0; i < MOST_TASKS && scheduler.getQueuedVirtualThreadCount() > 0; i++) {
         Thread.startVirtualThread(() -> {});
         Thread.sleep(1);

@@ -3,7 +3,9 @@ package io.etcdprobe.cli.common;
 import io.etcdprobe.export.text.SpellingSuggestion;
 import java.util.List;
 
-/** Writes messages about a value that must come from a fixed list. */
+/**
+ * Builds messages about a value that must come from a fixed list.
+ */
 public final class Choices {
 
   private Choices() {}
@@ -16,7 +18,9 @@ public final class Choices {
         : String.join(", ", choices.subList(0, last)) + " or " + choices.get(last);
   }
 
-  /** Returns the error for an invalid value, with the closest choice or else all of them. */
+  /**
+   * Returns the error message for an invalid value. It suggests the closest choice, or lists all choices if none is close.
+   */
   public static String invalid(String value, List<String> choices) {
     String suggestion = SpellingSuggestion.suggestion(value, choices);
     return "invalid value '"

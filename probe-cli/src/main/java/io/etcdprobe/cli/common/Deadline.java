@@ -8,29 +8,38 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /**
- * The time that node-problem-detector gives. After 5 s it kills a check, and the condition then
- * contains nothing of what the check knew. So the command is asked to stop before, and if it does
- * not, the process ends with what is known. Other formats have no deadline, and nor has a command
- * that runs within another program's process.
+ * Enforces the time limit of node-problem-detector, which kills a check after 5s and discards its findings. The command is asked to stop before that limit. If it does not stop, the process prints the partial result and exits. There is no deadline for other formats, or for a command that runs inside another program's process.
  */
 public final class Deadline implements AutoCloseable {
 
-  /** When the command is asked to stop, in milliseconds from the start of the process. */
+  /**
+   * The time at which the command is asked to stop, in milliseconds since process start.
+   */
   private static final long STOP = 3900;
 
-  /** When the process ends. The rest is for its end on a busy node. */
+  /**
+   * The time at which the process exits, in milliseconds since process start. The rest of the 5s allows for a slow exit on a busy node.
+   */
   private static final long LIMIT = 4600;
 
-  /** What is longer is no start of a JVM: then the two files do not count from the same time. */
+  /**
+   * The longest plausible JVM startup, in milliseconds. A larger value means that /proc/self/stat and /proc/uptime use different time origins.
+   */
   private static final long LONGEST_START = 60_000;
 
-  /** The unit of times in {@code /proc/PID/stat}. */
+  /**
+   * The length of one clock tick, the unit of times in {@code /proc/PID/stat}.
+   */
   private static final long TICK_MILLIS = 10;
 
-  /** Where the start of a process is in that file, counted from what follows its name. */
+  /**
+   * The index of the start time in {@code /proc/PID/stat}, counted from the first field after the process name.
+   */
   private static final int START = 19;
 
-  /** How long a result may take to be printed, and the command to end after it. */
+  /**
+   * The extra time allowed for printing a result and exiting.
+   */
   private static final long REST_MILLIS = 300;
 
   private static volatile boolean ownProcess;
@@ -48,17 +57,18 @@ public final class Deadline implements AutoCloseable {
     thread = Thread.ofPlatform().daemon().name("deadline").unstarted(this::expire);
   }
 
-  /** Records that the process exists for the command alone, so that a deadline may end it. */
+  /**
+   * Records that this process runs only the command, so that a deadline may terminate the process.
+   */
   public static void mayEndProcess() {
     ownProcess = true;
   }
 
   /**
-   * Lets the time run, if the format has one.
+   * Starts the deadline timer if the format has a time limit.
    *
-   * @param stop asks the command to end soon with what it knows; called on another thread, must not
-   *     block
-   * @param lastWord what is known if it does not end; the same holds for it
+   * @param stop asks the command to finish soon with a partial result. It runs on another thread and must not block
+   * @param lastWord supplies the result if the command does not finish. It runs on another thread and must not block
    */
   public static Deadline start(Format format, Runnable stop, Supplier<CheckResult> lastWord) {
     Deadline deadline = new Deadline(new OutputAudience(format), stop, lastWord);
@@ -68,16 +78,17 @@ public final class Deadline implements AutoCloseable {
     return deadline;
   }
 
-  /** What is known if nothing is. */
+  /**
+   * Returns the UNKNOWN result for a command that has no findings at its deadline.
+   */
   public static CheckResult nothing(String advice) {
     return CheckResult.unknown("no result in time: " + advice);
   }
 
   /**
-   * Records that the result is about to be printed. If the time is up while the rest of the command
-   * ends, the process ends with this status. Does not return if the time is up already.
+   * Records that the result is about to be printed. If the deadline passes while the command is finishing, the process exits with this status. Never returns if the deadline has already passed.
    *
-   * @param result exit status of the command
+   * @param result the exit status of the command
    */
   public synchronized void answer(int result) {
     status = result;
@@ -90,15 +101,17 @@ public final class Deadline implements AutoCloseable {
       stop.run();
       Thread.sleep(Math.max(0, LIMIT - Math.max(STOP, age)));
       giveUp();
-      // The result is being printed.
+      // The command has a result, so give it time to finish printing.
       Thread.sleep(REST_MILLIS);
       end();
     } catch (InterruptedException inTime) {
-      // The command has ended.
+      // The command finished before the deadline.
     }
   }
 
-  /** Ends the process if there is no result. Whoever has one after this waits for the monitor. */
+  /**
+   * Prints the partial result and exits if the command has no result yet. The lock blocks the command from printing a late result too.
+   */
   private synchronized void giveUp() {
     if (status < 0) {
       CheckResult result = lastWord.get();
@@ -114,9 +127,9 @@ public final class Deadline implements AutoCloseable {
   }
 
   /**
-   * How long the process has existed. On a busy node the start of a JVM takes a part of the time.
+   * Returns the age of this process. On a busy node, JVM startup uses a significant share of the time limit.
    *
-   * @return milliseconds; 0 if the kernel reports no value, or an impossible one
+   * @return the age in milliseconds, or 0 if the kernel reports no value or an implausible one
    */
   private static long ageMillis() {
     try {
@@ -131,7 +144,9 @@ public final class Deadline implements AutoCloseable {
     }
   }
 
-  /** The command has ended in time. */
+  /**
+   * Cancels the deadline, because the command finished in time.
+   */
   @Override
   public synchronized void close() {
     thread.interrupt();

@@ -7,8 +7,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Reads durations as people type them: {@code 250ms}, {@code 8s}, {@code 1.5h}, {@code 1m40s}. A
- * unit is required; nothing is guessed.
+ * Parses durations such as {@code 250ms}, {@code 8s}, {@code 1.5h} and {@code 1m40s}. The unit is required.
  */
 public final class DurationText implements ITypeConverter<Duration> {
 

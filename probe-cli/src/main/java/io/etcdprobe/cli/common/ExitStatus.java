@@ -13,8 +13,7 @@ public final class ExitStatus {
   public static final int UNKNOWN = 3;
 
   /**
-   * A service cannot run now, and nobody has to mend anything: whoever supervises it is to start it
-   * again. The number is EX_TEMPFAIL of sysexits.h.
+   * The exit status for a temporary failure that needs no manual fix, so the supervisor should restart the service. The value is EX_TEMPFAIL from sysexits.h.
    */
   public static final int TRY_AGAIN = 75;
 
@@ -33,7 +32,9 @@ public final class ExitStatus {
     };
   }
 
-  /** Never returns 1, which is also the status of a JVM that failed to start. */
+  /**
+   * Returns the exit status for a can-stop verdict. It is never 1, because a JVM that fails to start also exits with 1.
+   */
   public static int of(StopVerdict verdict) {
     return switch (verdict) {
       case YES -> OK;

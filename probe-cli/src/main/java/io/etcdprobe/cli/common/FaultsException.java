@@ -3,7 +3,7 @@ package io.etcdprobe.cli.common;
 import java.util.List;
 
 /**
- * A configuration that cannot be used; each fault is one line: where it is and how to correct it.
+ * Signals an invalid configuration. Each error is one line that gives its location and how to fix it.
  */
 public final class FaultsException extends Exception {
 

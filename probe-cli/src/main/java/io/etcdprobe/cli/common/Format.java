@@ -20,24 +20,30 @@ import java.time.ZoneId;
 import java.util.function.Supplier;
 
 /**
- * The form of a command's output. Each format prints the reports of every command that has {@code
- * --format}, so a new format does not compile until it prints all of them.
+ * The output format of a command. Each format must print the reports of every command that has {@code --format}, so a new format does not compile until it handles all of them.
  *
- * <p>With {@link #text} a command also prints lines before its report and between two reports. With
- * any other format only reports go to standard output.
+ * <p>With {@link #text}, a command also prints lines before and between its reports. With any other format, only reports go to standard output.
  */
-// The names are what the user types.
+// The constants are lowercase because users type them as option values.
 public enum Format {
-  /** For people. */
+  /**
+   * Human-readable text.
+   */
   text,
 
-  /** For programs: one object for each report. */
+  /**
+   * One JSON object per report, for programs.
+   */
   json,
 
-  /** For Nagios, Icinga and others that run their plugins: one line. */
+  /**
+   * One line in the plugin format of Nagios, Icinga and compatible systems.
+   */
   nagios,
 
-  /** For node-problem-detector: one short line. */
+  /**
+   * One short line for node-problem-detector.
+   */
   npd;
 
   private interface Printing {
@@ -69,9 +75,9 @@ public enum Format {
   }
 
   /**
-   * Prints the report of {@code disk}, once.
+   * Prints the final report of {@code disk}.
    *
-   * @param style how text may look in the output
+   * @param style the colors, character set and width for text output
    * @throws IOException if the report cannot be written
    */
   public void print(DiskReport report, Style style, PrintStream out) throws IOException {
@@ -83,9 +89,9 @@ public enum Format {
   }
 
   /**
-   * Prints the latest report of {@code watch}, once a second or only at the end.
+   * Prints the latest report of {@code watch}. It is called once per second, or only at the end.
    *
-   * @param style how text may look in the output
+   * @param style the colors, character set and width for text output
    * @throws IOException if the report cannot be written
    */
   public void print(WatchReport report, Style style, PrintStream out) throws IOException {
@@ -97,9 +103,9 @@ public enum Format {
   }
 
   /**
-   * Prints the report of {@code preflight run}, once.
+   * Prints the final report of {@code preflight run}.
    *
-   * @param style how text may look in the output
+   * @param style the colors, character set and width for text output
    * @throws IOException if the report cannot be written
    */
   public void print(PreflightReport report, Style style, PrintStream out) throws IOException {
@@ -111,11 +117,11 @@ public enum Format {
   }
 
   /**
-   * Prints what {@code explain} found, once.
+   * Prints the findings of {@code explain}.
    *
-   * @param style how text may look in the output
-   * @param zone of times for people
-   * @throws IOException if it cannot be written
+   * @param style the colors, character set and width for text output
+   * @param zone the time zone for timestamps in text output
+   * @throws IOException if the findings cannot be written
    */
   public void print(Explanation explanation, Style style, ZoneId zone, PrintStream out)
       throws IOException {

@@ -2,13 +2,15 @@ package io.etcdprobe.cli.common;
 
 import java.util.logging.LogManager;
 
-/** The logs of the libraries. */
+/**
+ * Controls the logging of third-party libraries.
+ */
 public final class LibraryLogs {
 
   private LibraryLogs() {}
 
   /**
-   * Switches them off: the outcome of each question already contains what gRPC and Netty would log.
+   * Turns off library logging, because the result of each request already contains the errors that gRPC and Netty would log.
    */
   public static void silence() {
     LogManager.getLogManager().reset();

@@ -6,18 +6,19 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads the limits of a bound, {@code SOFT} or {@code SOFT,HARD}. */
+/**
+ * Parses a threshold option of the form {@code WARNING} or {@code WARNING,CRITICAL} (the soft and hard limits).
+ */
 public final class LimitsOption {
 
   private LimitsOption() {}
 
   /**
-   * Reads an option's value.
+   * Parses an option's value into a soft and a hard limit.
    *
    * @param text the value, or null if the option was not given
-   * @param defaults used without the option. If only a soft limit is given, the default hard limit
-   *     holds, unless the soft limit is worse than that: then it is the hard limit, too
-   * @param value reads one limit
+   * @param defaults the limits to use without the option. If only a soft limit is given, the hard limit is the worse of that value and the default hard limit
+   * @param value parses one limit
    * @param largerIsWorse whether the hard limit is the larger of the two
    */
   public static Limits read(

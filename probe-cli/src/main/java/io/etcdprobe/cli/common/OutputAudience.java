@@ -8,25 +8,21 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The reader of a command's output. A person or a script reads standard error as well. A monitoring
- * system takes the first line for the result, whatever it contains, and Icinga reads both streams
- * as one. So a monitoring system gets one line on standard output, even of a failure.
+ * Adapts errors and exit statuses to the consumer of a command's output. People and scripts also read standard error. A monitoring system treats the first line as the result, and Icinga merges both streams. A monitoring system therefore gets exactly one line on standard output, even for a failure.
  *
- * @param format what it wants to read
+ * @param format the output format that the consumer requested
  */
 public record OutputAudience(Format format) {
 
   /**
-   * How long a command may measure for node-problem-detector. That ends it after 5 s; the rest is
-   * for the start and the end on a busy node.
+   * The longest measurement allowed for node-problem-detector, which kills a check after 5s. The remaining time is for startup and exit on a busy node.
    */
   public static final Duration HURRY = Duration.ofSeconds(3);
 
   private static final String OPTION = "--format";
 
   /**
-   * Whoever reads the format that the arguments ask for. They may be what is wrong, so they are not
-   * parsed.
+   * Returns the audience for the {@code --format} value in the arguments. The arguments are only scanned, not parsed, because they may be invalid.
    */
   public static OutputAudience of(List<String> arguments) {
     String wanted = "";
@@ -46,7 +42,9 @@ public record OutputAudience(Format format) {
     return new OutputAudience(Format.text);
   }
 
-  /** Whether it is a monitoring system. */
+  /**
+   * Returns whether the output is for a monitoring system.
+   */
   public boolean monitors() {
     return switch (format) {
       case text, json -> false;
@@ -54,7 +52,9 @@ public record OutputAudience(Format format) {
     };
   }
 
-  /** Prints in one line why there is no result. */
+  /**
+   * Prints a one-line error that explains why there is no result.
+   */
   public void fail(String message, PrintStream out, PrintStream err) {
     String line = OneLine.of(message);
     switch (format) {
@@ -67,12 +67,14 @@ public record OutputAudience(Format format) {
     }
   }
 
-  /** The exit status as it is understood. */
+  /**
+   * Converts an exit status to the convention that the consumer expects.
+   */
   public int status(int status) {
     if (format != Format.npd) {
       return status;
     }
-    // Node-problem-detector calls 1 a problem, and everything above unknown.
+    // node-problem-detector treats 1 as a problem and any higher status as unknown.
     return switch (status) {
       case ExitStatus.OK -> 0;
       case ExitStatus.WARNING, ExitStatus.CRITICAL -> 1;
@@ -81,12 +83,11 @@ public record OutputAudience(Format format) {
   }
 
   /**
-   * Refuses a run for which nobody would wait.
+   * Rejects a run that would exceed the time limit of node-problem-detector.
    *
-   * @param planned how long it measures
-   * @param instead what to give instead
-   * @throws UsageException if node-problem-detector reads it, and it takes longer than {@link
-   *     #HURRY}
+   * @param planned the planned measurement time
+   * @param instead advice on which options to use instead
+   * @throws UsageException if the format is npd and the run takes longer than {@link #HURRY}
    */
   public void checkTime(Duration planned, String instead) throws UsageException {
     if (format == Format.npd && planned.compareTo(HURRY) > 0) {

@@ -11,8 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file that the user asked for. It is always a new file, created before the measurement begins,
- * and removed again if there is no result.
+ * An output file that the user requested. It must not exist yet, is created before the measurement starts, and is removed if there is no result.
  */
 public final class OutputFile implements AutoCloseable {
 
@@ -63,7 +62,9 @@ public final class OutputFile implements AutoCloseable {
     return stream;
   }
 
-  /** Keeps the file, because its content is worth keeping. */
+  /**
+   * Marks the file as complete, so that closing does not delete it.
+   */
   public void keep() {
     kept = true;
   }

@@ -7,9 +7,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 
 /**
- * Writes text to a stream, through a buffer as large as a C program's. ASCII is encoded without
- * allocation. Between two requests that take a microsecond each, new memory would push what the
- * next request needs out of the processor's caches.
+ * Writes text to a stream through a buffer of the same size as C's stdio buffer. ASCII is encoded without allocation, because allocating between microsecond-long requests would evict data that the next request needs from the CPU caches.
  */
 public final class PlainWriter extends Writer {
 
@@ -22,7 +20,7 @@ public final class PlainWriter extends Writer {
   private int length;
 
   /**
-   * @param charset one that contains ASCII
+   * Creates a writer for a charset, which must be a superset of ASCII.
    */
   public PlainWriter(OutputStream out, Charset charset) {
     this.out = out;
@@ -35,7 +33,8 @@ public final class PlainWriter extends Writer {
     for (int i = 0; i < end; i++) {
       char character = text.charAt(i);
       if (character >= 0x80) {
-        // The whole rest, because the next characters may belong to this one.
+        // Encodes all remaining text at once, because this character may be half of a surrogate
+        // pair.
         for (byte one : text.subSequence(i, end).toString().getBytes(charset)) {
           add(one);
         }
@@ -72,7 +71,9 @@ public final class PlainWriter extends Writer {
     out.flush();
   }
 
-  /** Writes what is buffered; the stream stays open. */
+  /**
+   * Flushes the buffer but leaves the underlying stream open.
+   */
   @Override
   public void close() throws IOException {
     flush();

@@ -4,17 +4,20 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Reads operations per second: {@code 150}, {@code 0.5}, or {@code max} (0 here), where each
- * operation begins when the last one is done.
+ * Parses a rate in operations per second, such as {@code 150}, {@code 0.5} or {@code max}. The value {@code max} is returned as 0 and means that each operation starts as soon as the previous one finishes.
  */
 public final class RateText implements ITypeConverter<Double> {
 
   public static final double MAX = 0;
 
-  /** The largest rate, per second. */
+  /**
+   * The highest allowed rate, in operations per second.
+   */
   public static final double MOST = 1_000_000;
 
-  /** The smallest rate, per second. */
+  /**
+   * The lowest allowed rate, in operations per second.
+   */
   public static final double LEAST = 0.001;
 
   @Override

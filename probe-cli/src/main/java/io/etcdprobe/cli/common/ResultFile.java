@@ -9,32 +9,36 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** A file that the user gives as a result of etcd-probe, such as {@code disk --output} writes. */
+/**
+ * Reads a saved etcd-probe result, such as a file written by {@code disk --output}.
+ */
 public final class ResultFile {
 
-  /** A disk's result has less than 200 kB, and a preflight of seven members less than 1 MB. */
+  /**
+   * The maximum file size. A disk result is under 200 kB, and a preflight result for seven members is under 1 MB.
+   */
   private static final int LARGEST_BYTES = 16 << 20;
 
   private ResultFile() {}
 
   /**
-   * What makes something of a result, for example {@code DocumentType.DISK::read}.
+   * Converts a parsed result to a typed object, for example {@code DocumentType.DISK::read}.
    *
-   * @param <T> what it makes
+   * @param <T> the type of the converted result
    */
   public interface Reader<T> {
     /**
-     * Reads the document.
+     * Converts the parsed document.
      *
-     * @throws ResultException if it is not what the reader expects
+     * @throws ResultException if the document is not of the expected type
      */
     T read(ResultObject result) throws ResultException;
   }
 
   /**
-   * Reads a file.
+   * Reads a result file and converts it with the given reader.
    *
-   * @throws UsageException if it cannot be read, or is no result, or not one for this reader
+   * @throws UsageException if the file is unreadable, is not a result, or is a result of another type
    */
   public static <T> T read(Path file, Reader<T> reader) throws UsageException {
     try {

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What standard output can show. */
+/**
+ * Detects the display capabilities of standard output.
+ */
 public final class Screen {
 
   private static final int DEFAULT_WIDTH = 80;
@@ -16,9 +18,9 @@ public final class Screen {
   private Screen() {}
 
   /**
-   * How text may look on standard output.
+   * Returns the colors, character set and width to use on standard output.
    *
-   * @param noColor whether the user wants no colours
+   * @param noColor whether the user turned colors off
    */
   public static Style style(boolean noColor) {
     boolean interactive = Terminal.STDOUT.interactive();
@@ -29,8 +31,7 @@ public final class Screen {
   }
 
   /**
-   * Returns whether a live screen can be shown. That needs a terminal with cursor movement for
-   * input and output, and a process in the foreground.
+   * Returns whether a live screen can be shown. This requires a foreground process whose input and output are a terminal that supports cursor movement.
    */
   public static boolean live() {
     String type = System.getenv("TERM");
@@ -43,12 +44,13 @@ public final class Screen {
   }
 
   /**
-   * The kernel stops a background process that changes the terminal's mode, as under timeout(1).
+   * Returns whether this process runs in the background, as it does under timeout(1). The kernel stops a background process that changes the terminal mode.
    */
   private static boolean inBackground() {
     try {
       String stat = Files.readString(Path.of("/proc/self/stat"));
-      // After the name: state, ppid, pgrp, session, tty_nr, tpgid. See proc_pid_stat(5).
+      // The fields after the process name are state, ppid, pgrp, session, tty_nr and tpgid. See
+      // proc_pid_stat(5).
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
       return !fields[5].equals("-1") && !fields[5].equals(fields[2]);
     } catch (IOException noProc) {

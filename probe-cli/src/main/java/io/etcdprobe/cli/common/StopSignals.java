@@ -10,21 +10,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 
 /**
- * Handles SIGINT, SIGTERM and SIGHUP. The first signal asks the command to stop, so that it still
- * reports what it measured. The second one cleans up and ends the process at once, with the status
- * that a shell expects (128 + signal).
+ * Handles SIGINT, SIGTERM and SIGHUP. The first signal asks the command to stop, so that it still reports its measurements. The second signal cleans up and exits immediately, with the status that a shell expects (128 + signal).
  *
- * <p>{@code sun.misc.Signal} is the only way to receive a signal in Java. It is called by
- * reflection, because its use gives a compiler warning that cannot be suppressed.
+ * <p>{@code sun.misc.Signal} is the only way to receive a signal in Java. It is called through reflection, because direct use causes a compiler warning that cannot be suppressed.
  */
 public final class StopSignals {
 
   private static final Map<String, Integer> NUMBERS = Map.of("INT", 2, "TERM", 15, "HUP", 1);
 
-  /** How long cleaning up may take. A disk that hangs does not keep the process. */
+  /**
+   * The cleanup timeout, so that a hanging disk cannot keep the process from exiting.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(7);
 
-  /** Whether a SIGHUP came before anybody could handle it. */
+  /**
+   * Whether a SIGHUP arrived before the reload handler was installed.
+   */
   private static final AtomicBoolean EARLY = new AtomicBoolean();
 
   private final Runnable stop;
@@ -37,11 +38,10 @@ public final class StopSignals {
   }
 
   /**
-   * Handles signals from now on.
+   * Installs handlers for SIGINT, SIGTERM and SIGHUP.
    *
-   * @param stop called at the first signal; must not block
-   * @param cleanUp called at the second, just before the process ends; the process does not wait
-   *     for it for more than seven seconds
+   * @param stop runs on the first signal and must not block
+   * @param cleanUp runs on the second signal, just before the process exits. The process waits for it for at most seven seconds
    */
   public static void handle(Runnable stop, Runnable cleanUp) {
     StopSignals signals = new StopSignals(stop, number -> end(cleanUp, 128 + number));
@@ -49,25 +49,25 @@ public final class StopSignals {
   }
 
   /**
-   * Keeps SIGHUP from ending a service that is still starting. {@link #handleService} then reloads.
+   * Prevents SIGHUP from terminating a service that is still starting. {@link #handleService} later reloads the configuration if a SIGHUP arrived.
    */
   public static void handleStart() {
     try {
-      // The launcher ignores SIGHUP. No reload is lost, as the configuration has not been read yet.
+      // The launcher ignores SIGHUP until now. No reload is lost, because the configuration has not
+      // been read yet.
       Posix.catchHangup();
     } catch (LinkageError noNativeAccess) {
-      // The command reports this at its first system call.
+      // The command reports the missing native access at its first system call.
     }
     listen("HUP", () -> EARLY.set(true));
   }
 
   /**
-   * Handles signals as a service does: SIGHUP means that the configuration must be read again.
+   * Installs the signal handlers of a service, for which SIGHUP reloads the configuration.
    *
-   * @param stop called at the first SIGINT or SIGTERM; must not block
-   * @param reload called at each SIGHUP; must not block
-   * @param cleanUp called at the second SIGINT or SIGTERM, just before the process ends; the same
-   *     holds for it
+   * @param stop runs on the first SIGINT or SIGTERM and must not block
+   * @param reload runs on each SIGHUP and must not block
+   * @param cleanUp runs on the second SIGINT or SIGTERM, just before the process exits, for at most seven seconds
    */
   public static void handleService(Runnable stop, Runnable reload, Runnable cleanUp) {
     StopSignals signals = new StopSignals(stop, number -> end(cleanUp, 128 + number));
@@ -80,17 +80,19 @@ public final class StopSignals {
   }
 
   /**
-   * Handles SIGINT alone; the other signals end the process as usual.
+   * Installs a handler for SIGINT only. Other signals terminate the process as usual.
    *
-   * @param stop called at the first; must not block
-   * @param cleanUp called at the second, just before the process ends; the same holds for it
-   * @param status exit status at the second
+   * @param stop runs on the first SIGINT and must not block
+   * @param cleanUp runs on the second SIGINT, just before the process exits, for at most seven seconds
+   * @param status the exit status after the second SIGINT
    */
   public static void handleInterrupt(Runnable stop, Runnable cleanUp, int status) {
     new StopSignals(stop, number -> end(cleanUp, status)).listen("INT");
   }
 
-  /** Cleans up and ends the process, even if the cleaning hangs. */
+  /**
+   * Runs the cleanup and exits the process, even if the cleanup hangs.
+   */
   public static void end(Runnable cleanUp, int status) {
     Thread cleaner = Thread.ofPlatform().daemon().name("clean-up").start(cleanUp);
     try {
@@ -129,7 +131,8 @@ public final class StopSignals {
           .getMethod("handle", signal, handler)
           .invoke(null, signal.getConstructor(String.class).newInstance(name), ours);
     } catch (InvocationTargetException notOurs) {
-      // The parent process ignores the signal (nohup) or the JVM uses it (-Xrs). It stays so.
+      // The signal is ignored by the parent process (nohup) or reserved by the JVM (-Xrs), so its
+      // handling stays unchanged.
     } catch (ReflectiveOperationException missing) {
       throw new IllegalStateException("this Java has no sun.misc.Signal", missing);
     }

@@ -1,8 +1,7 @@
 package io.etcdprobe.cli.common;
 
 /**
- * The user asked for something that makes no sense. The message is one line: what is wrong and how
- * to correct it.
+ * Signals invalid user input. The message is one line that says what is wrong and how to fix it.
  */
 public final class UsageException extends Exception {
 

@@ -7,10 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Properties;
 import picocli.CommandLine.IVersionProvider;
 
-/** The version of this build. */
+/**
+ * Provides the version of this build.
+ */
 public final class Version implements IVersionProvider {
 
-  /** The version number: {@code 0.1.0}. */
+  /**
+   * Returns the version number, such as {@code 0.1.0}.
+   */
   public static String number() {
     try (InputStream in = Version.class.getResourceAsStream("build.properties")) {
       Properties properties = new Properties();
@@ -23,7 +27,9 @@ public final class Version implements IVersionProvider {
     }
   }
 
-  /** The commit of this build: {@code 0123456789ab}, with {@code -dirty} if files were changed. */
+  /**
+   * Returns the commit of this build, such as {@code 0123456789ab}, with {@code -dirty} appended if there were uncommitted changes.
+   */
   public static String revision() {
     try (InputStream in = Version.class.getResourceAsStream("revision.txt")) {
       return in == null ? "unknown" : new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
@@ -32,7 +38,9 @@ public final class Version implements IVersionProvider {
     }
   }
 
-  /** The line that {@code --version} prints. */
+  /**
+   * Returns the line that {@code --version} prints.
+   */
   public static String text() {
     return "etcd-probe " + number() + " (revision " + revision() + ")";
   }

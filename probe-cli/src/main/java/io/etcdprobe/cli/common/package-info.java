@@ -1,6 +1,5 @@
 /**
- * What all commands share: how values are read and messages written, results and output files,
- * signals, memory, the version and the exit statuses.
+ * Contains code shared by all commands: value parsing, messages, result and output files, signal handling, the version and exit statuses.
  */
 @NullMarked
 package io.etcdprobe.cli.common;

@@ -23,7 +23,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code etcd-probe compare}: compares disks by the results of {@code disk}. */
+/**
+ * Implements {@code etcd-probe compare}, which compares disks using saved results of {@code disk}.
+ */
 @Command(
     name = "compare",
     description = {"Compare saved disk results and tell which disk is better."},
@@ -45,8 +47,10 @@ public final class CompareCommand extends ProbeCommand {
 
   private static final int MOST = 20;
 
-  /** What may end the command with status 2. */
-  // The name is what the user types.
+  /**
+   * The {@code --fail-if} conditions, which make the command exit with status 2.
+   */
+  // The constant is lowercase because users type it as an option value.
   enum Failure {
     worse
   }

@@ -1,4 +1,6 @@
-/** {@code etcd-probe compare}: which of these disks is better, and is the difference real? */
+/**
+ * Implements {@code etcd-probe compare}, which reports which disk is better and whether the difference is significant.
+ */
 @NullMarked
 package io.etcdprobe.cli.compare;
 

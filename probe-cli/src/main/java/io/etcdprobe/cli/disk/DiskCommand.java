@@ -39,7 +39,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** {@code etcd-probe disk}: may etcd live on this disk? */
+/**
+ * Implements {@code etcd-probe disk}, which tests whether a disk is suitable for etcd.
+ */
 @Command(
     name = "disk",
     description = {
@@ -69,10 +71,14 @@ public final class DiskCommand extends ProbeCommand {
 
   private static final int MEMBERS = 3;
 
-  /** Decides also where one or two commits were slow. */
+  /**
+   * The default maximum duration, long enough for a verdict even if one or two commits were slow.
+   */
   private static final Duration DURATION = Duration.ofSeconds(100);
 
-  /** With the warm-up and the burst it makes a minute. */
+  /**
+   * The usual duration. Together with the warm-up and the burst, the run takes about one minute.
+   */
   private static final Duration ENOUGH = Duration.ofSeconds(50);
 
   @Spec private CommandSpec command;
@@ -183,7 +189,9 @@ public final class DiskCommand extends ProbeCommand {
     }
   }
 
-  /** Lets a signal stop the run, even a signal that comes before the run is open. */
+  /**
+   * Lets a signal stop the run, even if the signal arrives before the run has been opened.
+   */
   private static final class Stop {
     private @Nullable DiskRun run;
     private boolean requested;
@@ -203,7 +211,9 @@ public final class DiskCommand extends ProbeCommand {
       }
     }
 
-    /** What is known of a disk that has not let the run end. */
+    /**
+     * Returns the result for a run that missed its deadline. It is CRITICAL if a write has hung beyond the hard stall limit, and UNKNOWN otherwise.
+     */
     synchronized CheckResult known(DiskOptions options) {
       DiskRun opened = run;
       long hangs = opened == null ? 0 : opened.underWayNanos();
@@ -221,8 +231,7 @@ public final class DiskCommand extends ProbeCommand {
   }
 
   /**
-   * Fits into the time that node-problem-detector gives, where the user does not choose otherwise.
-   * It is too short for enough of bbolt's commits, so only writes are judged.
+   * Applies defaults that fit the time limit of node-problem-detector, unless the user set those options. The run is too short to collect enough bbolt commits, so only writes are evaluated.
    */
   private void hurry() throws UsageException {
     ParseResult given = command.commandLine().getParseResult();
@@ -300,14 +309,18 @@ public final class DiskCommand extends ProbeCommand {
         !noBurst && !live && ratePerSecond() != RateText.MAX);
   }
 
-  /** fio's file is written only once, so a warm-up would leave little of it to measure. */
+  /**
+   * Returns the warm-up time. The fio pattern has none by default, because it writes its file only once and a warm-up would leave little to measure.
+   */
   private Duration warmup() {
     return warmup != null
         ? warmup
         : pattern == WritePattern.FIO ? Duration.ZERO : Duration.ofSeconds(2);
   }
 
-  /** The longest burst after a run of {@link #duration}. */
+  /**
+   * Returns the longest possible burst phase after a run of {@link #duration}.
+   */
   private Duration burst() {
     return noBurst || duration == null || ratePerSecond() == RateText.MAX
         ? Duration.ZERO
@@ -321,8 +334,10 @@ public final class DiskCommand extends ProbeCommand {
   }
 
   /**
-   * @param unit of the number, with a space before it, or empty
-   * @param meaning of the largest one
+   * Checks that an option's value is between 1 and the maximum, and returns the value.
+   *
+   * @param unit the unit of the value with a leading space, or empty
+   * @param meaning an explanation of the maximum, for the error message
    */
   private static int upTo(int most, String option, long given, String unit, String meaning)
       throws UsageException {
@@ -333,7 +348,9 @@ public final class DiskCommand extends ProbeCommand {
     return (int) given;
   }
 
-  /** Whoever gives a duration gets it, unless the verdict is certain earlier. */
+  /**
+   * Returns the usual measurement time. An explicit {@code --duration} is used in full unless the verdict is certain earlier.
+   */
   private long enoughNanos(long durationNanos) {
     return duration == null ? Math.min(durationNanos, ENOUGH.toNanos()) : durationNanos;
   }

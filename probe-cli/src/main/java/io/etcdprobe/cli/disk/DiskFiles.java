@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * The files that a run writes in addition to its output: their options and their contents. Each is
- * a new file, created before the measurement begins.
+ * Defines the options for a disk run's additional output files and writes those files. Each file must be new and is created before the measurement starts.
  */
 final class DiskFiles implements AutoCloseable {
 
@@ -39,9 +38,9 @@ final class DiskFiles implements AutoCloseable {
   private @Nullable HistogramLog histograms;
 
   /**
-   * Creates the files that the user asked for.
+   * Creates the files that the user requested.
    *
-   * @throws UsageException if a file cannot be created; then no file is left
+   * @throws UsageException if a file cannot be created, in which case no file is left behind
    */
   void create() throws UsageException, IOException {
     try {
@@ -54,9 +53,9 @@ final class DiskFiles implements AutoCloseable {
   }
 
   /**
-   * Called when a run begins.
+   * Starts the histogram log when a run starts.
    *
-   * @param target what the run measures
+   * @param target the path being measured
    */
   void begin(String target) {
     if (log != null) {
@@ -65,7 +64,9 @@ final class DiskFiles implements AutoCloseable {
     }
   }
 
-  /** Takes the latencies of one second. */
+  /**
+   * Adds the latencies of a one-second interval to the histogram log.
+   */
   void interval(Phase phase, Instant start, Instant end, Histogram histogram) {
     if (histograms != null) {
       histograms.interval(phase, start, end, histogram);
@@ -73,9 +74,9 @@ final class DiskFiles implements AutoCloseable {
   }
 
   /**
-   * Takes the result of the run, and closes the files.
+   * Writes the result of the run and closes the files.
    *
-   * @return a line for the user about each file that could not be written
+   * @return one error message for each file that could not be written
    */
   List<String> end(DiskReport report) {
     List<String> lost = new ArrayList<>();
@@ -103,7 +104,9 @@ final class DiskFiles implements AutoCloseable {
     }
   }
 
-  /** Closes the files that are still open, and removes those without a result. */
+  /**
+   * Closes the files that are still open and deletes any that contain no result.
+   */
   @Override
   public void close() throws IOException {
     try {

@@ -10,7 +10,9 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The limits of a disk that the user gives. */
+/**
+ * The command-line options that override the disk thresholds.
+ */
 final class DiskLimitOptions {
 
   @Option(
@@ -41,9 +43,9 @@ final class DiskLimitOptions {
   private @Nullable String stallLimits;
 
   /**
-   * The limits, with defaults for what is not given.
+   * Returns the thresholds, using defaults for options that are not set.
    *
-   * @throws UsageException if a limit makes no sense
+   * @throws UsageException if a threshold is invalid
    */
   DiskBounds bounds(ElectionTiming timing) throws UsageException {
     DiskBounds defaults = DiskBounds.defaults(timing);

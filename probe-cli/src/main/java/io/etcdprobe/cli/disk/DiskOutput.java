@@ -22,7 +22,9 @@ import java.time.Instant;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** Where the results of a run go: standard output, the live line, the files. */
+/**
+ * Sends the results of a disk run to standard output, the progress line and the output files.
+ */
 final class DiskOutput implements AutoCloseable {
 
   private final PrintStream out = System.out;
@@ -39,10 +41,10 @@ final class DiskOutput implements AutoCloseable {
   }
 
   /**
-   * Creates the files that the user asked for.
+   * Creates the files that the user requested.
    *
-   * @param files closed together with this object
-   * @throws UsageException if a file cannot be created; then no file is left
+   * @param files the output files, which are closed together with this object
+   * @throws UsageException if a file cannot be created, in which case no file is left behind
    */
   static DiskOutput open(Format format, DiskFiles files, Style style)
       throws UsageException, IOException {
@@ -68,7 +70,7 @@ final class DiskOutput implements AutoCloseable {
       DiskHeader.render(run.target().path(), plan, style, err);
     }
     if (!new OutputAudience(format).monitors()) {
-      // A monitoring system would take the notice for the result.
+      // Omit notices for a monitoring system, which would mistake them for the result.
       run.notices().forEach(notice -> err.println("etcd-probe: " + notice));
     }
     files.begin(run.target().path());
@@ -78,7 +80,9 @@ final class DiskOutput implements AutoCloseable {
     }
   }
 
-  /** The observer that follows the run. */
+  /**
+   * Returns an observer that updates the progress line and the histogram log.
+   */
   DiskObserver observer() {
     return new DiskObserver() {
       @Override
@@ -96,10 +100,9 @@ final class DiskOutput implements AutoCloseable {
   }
 
   /**
-   * Prints the report, then writes it to the files. A file that cannot be written is no reason to
-   * lose the verdict.
+   * Prints the report and then writes it to the files. Printing comes first so that a file error does not lose the verdict.
    *
-   * @param left a line about files that could not be removed, or null
+   * @param left a message about files that could not be removed, or null
    * @throws ProbeException if standard output cannot be written
    */
   void after(DiskReport report, @Nullable String left) throws IOException, ProbeException {
@@ -116,14 +119,16 @@ final class DiskOutput implements AutoCloseable {
     }
   }
 
-  /** The process is about to end; half-written files are removed. */
+  /**
+   * Reports the interruption and removes partially written files before the process exits.
+   */
   void interrupted(@Nullable String left) {
     clearLive();
     err.println("etcd-probe: stopped" + (left == null ? "" : "; " + left));
     try {
       files.close();
     } catch (IOException ignored) {
-      // There is no way left to report it.
+      // The process is exiting, so the error cannot be reported.
     }
   }
 

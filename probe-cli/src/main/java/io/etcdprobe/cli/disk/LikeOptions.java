@@ -25,7 +25,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The live member whose load is copied, and how to reach it. */
+/**
+ * The options of {@code --like}, which select the live member to copy the load from and how to connect to it.
+ */
 final class LikeOptions {
 
   private static final int MOST_SCALE = 1000;
@@ -56,15 +58,17 @@ final class LikeOptions {
 
   @Mixin private final AccessOptions access = new AccessOptions();
 
-  /** How long the member is read; 0 without one. */
+  /**
+   * Returns how long to sample the member's load, or zero without {@code --like}.
+   */
   Duration readingTime() {
     return endpoint == null ? Duration.ZERO : length == null ? READ : length;
   }
 
   /**
-   * Checks what can be checked before the member is read.
+   * Validates the options before connecting to the member.
    *
-   * @param rated whether the user gives a rate
+   * @param rated whether the user passed {@code --rate}
    */
   void check(boolean rated, WritePattern pattern) throws UsageException {
     if (endpoint == null) {
@@ -100,9 +104,9 @@ final class LikeOptions {
   }
 
   /**
-   * Reads the member for {@code --like-duration}. Returns null without {@code --like}.
+   * Samples the member's load for {@code --like-duration}. Returns null without {@code --like}.
    *
-   * @throws ProbeException if it cannot be read, or has no load
+   * @throws ProbeException if the member cannot be read or has no load
    */
   @Nullable CopiedLoad read() throws UsageException, ProbeException, InterruptedException {
     if (endpoint == null) {

@@ -7,7 +7,9 @@ import java.util.List;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** The patterns by their names. */
+/**
+ * Converts a pattern name on the command line to a write pattern.
+ */
 final class PatternText implements ITypeConverter<WritePattern> {
 
   @Override

@@ -1,4 +1,6 @@
-/** {@code etcd-probe disk}: its options, and where a measurement is shown and written. */
+/**
+ * The options and output handling of {@code etcd-probe disk}.
+ */
 @NullMarked
 package io.etcdprobe.cli.disk;
 

@@ -34,7 +34,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code etcd-probe explain}: who took the control plane down last night? */
+/**
+ * Implements {@code etcd-probe explain}, which finds the cause of a past incident in logs and metrics.
+ */
 @Command(
     name = "explain",
     description = {
@@ -149,7 +151,8 @@ public final class ExplainCommand extends ProbeCommand {
 
   private void read(HistoryReader reader) throws UsageException {
     try {
-      // Sorted like the files of a directory, so that the order of the arguments changes nothing.
+      // Sort the files like those of a directory, so that the argument order does not affect the
+      // result.
       reader.read(
           sources.stream()
               .filter(source -> !source.equals(STANDARD_INPUT))

@@ -24,7 +24,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How to reach a Prometheus. */
+/**
+ * The options for connecting to a Prometheus server.
+ */
 final class PrometheusOptions {
 
   private static final Pattern HEADER =
@@ -115,7 +117,9 @@ final class PrometheusOptions {
         ProxyVariables.of(uri, System::getenv));
   }
 
-  /** Returns whether a URL without a scheme means https. Any header may hold a credential. */
+  /**
+   * Returns whether a URL without a scheme defaults to https. A custom header implies https, because it may contain a credential.
+   */
   private boolean impliesTls() {
     return insecure
         || trustedCa != null
@@ -139,7 +143,7 @@ final class PrometheusOptions {
         return uri;
       }
     } catch (URISyntaxException impossible) {
-      // Refused below.
+      // The error is thrown below.
     }
     throw new UsageException(
         "--prometheus: '"
@@ -154,7 +158,7 @@ final class PrometheusOptions {
       if (!parts.matches()) {
         throw new UsageException(
             "--header: '"
-                // Its value may be secret.
+                // Hide the header's value, because it may be a secret.
                 + header.replaceFirst("(?s)^([^:=\\s]{0,20}+).+", "$1...")
                 + "' is not a header. Use a value such as 'X-Scope-OrgID: prod'.");
       }

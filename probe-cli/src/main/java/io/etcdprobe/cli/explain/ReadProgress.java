@@ -23,7 +23,9 @@ final class ReadProgress implements LongConsumer, AutoCloseable {
   private static final long DELAY_NANOS = 1_000_000_000L;
   private static final long REFRESH_NANOS = 200_000_000L;
 
-  /** Less than this is slow only because somebody is still pasting it into the terminal. */
+  /**
+   * No progress is shown below this size, because such a small input is slow only when it is being pasted into the terminal.
+   */
   private static final long MIN_BYTES = 1_000_000;
 
   private final List<String> sources;

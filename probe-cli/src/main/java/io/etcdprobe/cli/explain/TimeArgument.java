@@ -13,17 +13,18 @@ import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads moments as people type them. */
+/**
+ * Parses the time arguments of the command line.
+ */
 final class TimeArgument {
 
   private TimeArgument() {}
 
   /**
-   * Reads a moment: {@code 2026-12-01T06:30:00Z}, {@code 2026-12-01 06:30}, {@code 2026-12-01},
-   * {@code 06:30} for the last time it was that late, or {@code 3h} for so long ago.
+   * Parses a time such as {@code 2026-12-01T06:30:00Z}, {@code 2026-12-01 06:30} or {@code 2026-12-01}. {@code 06:30} means the most recent 06:30, and {@code 3h} means three hours ago.
    *
-   * @param option for the message
-   * @param zone of moments that name none
+   * @param option the option name, for the error message
+   * @param zone the time zone for times that do not specify one
    */
   static Instant of(String option, String text, ZoneId zone, Instant now) throws UsageException {
     String moment = text.strip().replace(' ', 'T');
@@ -38,7 +39,7 @@ final class TimeArgument {
       try {
         return form.apply(moment);
       } catch (DateTimeException | TypeConversionException another) {
-        // It has another form, or none.
+        // Try the next format.
       }
     }
     throw new UsageException(

@@ -1,4 +1,6 @@
-/** {@code etcd-probe explain}: its options, and where the past is read from. */
+/**
+ * The options and input sources of {@code etcd-probe explain}.
+ */
 @NullMarked
 package io.etcdprobe.cli.explain;
 

@@ -7,25 +7,33 @@ import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Prints what changes in many clusters, a line for each change. Use from one thread. */
+/**
+ * Prints one line for each change in the clusters of a fleet. Not thread-safe.
+ */
 final class FleetChanges {
 
   private final PrintStream out;
   private final PrintStream err;
 
-  /** The last state with a report of each cluster. */
+  /**
+   * The latest state that included a report, by cluster name.
+   */
   private final Map<String, ClusterState> reported = new HashMap<>();
 
   /**
-   * @param out for the clusters' reports
-   * @param err for the reasons why a cluster cannot be watched properly
+   * Creates a printer.
+   *
+   * @param out receives the changes in the clusters' reports
+   * @param err receives the errors that prevent watching a cluster properly
    */
   FleetChanges(PrintStream out, PrintStream err) {
     this.out = out;
     this.err = err;
   }
 
-  /** Prints what is new in a cluster. */
+  /**
+   * Prints the changes since the cluster's previous state.
+   */
   void print(ClusterState cluster) {
     ClusterState before = reported.get(cluster.name());
     String trouble = cluster.newTrouble(before);

@@ -31,13 +31,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one file of a fleet, and notes everything that is wrong with it. The file lists clusters
- * and modules, or is one cluster itself. A cluster has the keys that a sidecar's configuration has
- * for its cluster, and {@code name} and {@code labels}. Files that it names begin beside it.
+ * Reads one fleet file and collects all of its errors. The file either lists clusters and modules or describes a single cluster. A cluster has the same keys as in a sidecar's configuration, plus {@code name} and {@code labels}. Relative paths are resolved against the file's directory.
  */
 final class FleetFile {
 
-  /** A thousand clusters take about 300 KB. */
+  /**
+   * The maximum file size. A thousand clusters take about 300 KB.
+   */
   private static final int LARGEST_BYTES = 4 << 20;
 
   private static final int LONGEST_NAME = 100;
@@ -51,12 +51,16 @@ final class FleetFile {
   private final List<String> faults = new ArrayList<>();
   private final List<Path> exposed = new ArrayList<>();
 
-  /** Clusters that are there and cannot be understood, each with its first fault. */
+  /**
+   * The first error of each invalid cluster, by cluster name.
+   */
   private final Map<String, String> faulty = new TreeMap<>();
 
   private final Set<String> faultyModules = new HashSet<>();
 
-  /** Whether nothing of the file can be understood. */
+  /**
+   * Whether the whole file is unusable.
+   */
   private boolean lost;
 
   private FleetFile(Path path) {
@@ -67,8 +71,7 @@ final class FleetFile {
   /**
    * Reads a file.
    *
-   * @param before what was read from it last; null if nothing was. Clusters that cannot be
-   *     understood now are taken from there
+   * @param before the previous result for this file, or null on the first read. Clusters that are now invalid keep their previous configuration
    */
   static FleetPlan read(Path path, @Nullable FleetPlan before) {
     FleetFile file = new FleetFile(path);
@@ -92,7 +95,9 @@ final class FleetFile {
     return new FleetPlan(file.clusters, file.modules, file.refused(), file.faults, file.exposed);
   }
 
-  /** The clusters that cannot be understood, each with its first fault without the file's path. */
+  /**
+   * Returns the invalid clusters, each with its first error. The file's path is shortened to its name.
+   */
   private List<ClusterState> refused() {
     List<ClusterState> refused = new ArrayList<>();
     faulty.forEach((name, fault) -> {
@@ -167,7 +172,9 @@ final class FleetFile {
     return found;
   }
 
-  /** {@code prod-eu.yaml} is prod-eu, and {@code prod-eu/cluster.yaml}, too. */
+  /**
+   * Returns the default cluster name, which is prod-eu for both {@code prod-eu.yaml} and {@code prod-eu/cluster.yaml}.
+   */
   private String nameOfFile() {
     String name = String.valueOf(path.getFileName()).replaceFirst("[.]ya?ml$", "");
     Path folder = path.toAbsolutePath().getParent();
@@ -258,7 +265,9 @@ final class FleetFile {
     return labels;
   }
 
-  /** The plan that the keys of a cluster make; null if they cannot be understood. */
+  /**
+   * Builds a plan from the keys of a cluster, or returns null if they are invalid.
+   */
   private @Nullable ClusterPlan plan(
       Mapping mapping, String name, Map<String, String> labels, Set<String> others) {
     List<SettingValue> values = new ArrayList<>();
@@ -275,14 +284,15 @@ final class FleetFile {
       return null;
     }
     if (!module && !has(values, ClusterOptions.ENDPOINTS)) {
-      // A misspelt key was named already.
+      // Skip this error if another one, such as a misspelled key, was already reported.
       if (faults.size() == before) {
         yaml.add(mapping.line(), name, "needs endpoints. List its members' client URLs.");
       }
       return null;
     }
     if (module && !has(values, ClusterOptions.NO_WRITES)) {
-      // A GET must not write into a cluster that nobody here has listed.
+      // By default, a GET request must not cause writes to a cluster that is not listed in the
+      // configuration.
       values.add(new SettingValue(ClusterOptions.NO_WRITES, "true", yaml.place(mapping.line())));
     }
     try {
@@ -308,7 +318,9 @@ final class FleetFile {
     }
   }
 
-  /** Where the sidecars of a cluster's members listen, in the form of the metrics endpoints. */
+  /**
+   * Returns the addresses of the members' sidecars, which use the same format as metrics endpoints.
+   */
   private MetricsEndpoints sidecars(Mapping mapping, String cluster, List<URI> endpoints) {
     YamlNode given = mapping.get(SIDECARS);
     if (given != null) {

@@ -16,12 +16,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A file that lists clusters, or a folder with such files. Folders in the folder count too, so that
- * each Kubernetes Secret can be mounted in one of its own. Names that begin with a dot do not
- * count: Kubernetes keeps the content of its mounts there.
+ * Reads a fleet from one file or from a directory of files. Direct subdirectories are included, so that each Kubernetes Secret can be mounted in its own directory. Names that start with a dot are skipped, because Kubernetes stores the content of its mounts there.
  *
- * <p>A file that can no longer be read, or a cluster in it, is watched as before until it is right
- * again. Use from one thread.
+ * <p>If a file or one of its clusters becomes invalid, the previous configuration stays in use until it is fixed. Not thread-safe.
  */
 public final class FleetFiles {
 
@@ -30,13 +27,17 @@ public final class FleetFiles {
   private String seen = "";
 
   /**
-   * @param place a file or a folder
+   * Creates a reader.
+   *
+   * @param place a fleet file or a directory of fleet files
    */
   public FleetFiles(Path place) {
     this.place = place;
   }
 
-  /** Whether a file came, went or changed since the last {@link #read}. */
+  /**
+   * Returns whether a file was added, removed or modified since the last {@link #read}.
+   */
   public boolean changed() {
     try {
       return !seen.equals(stamp(listed()));
@@ -48,7 +49,7 @@ public final class FleetFiles {
   /**
    * Reads all files.
    *
-   * @throws UsageException if the place cannot be read, or has no file that could list clusters
+   * @throws UsageException if the path cannot be read or contains no YAML file
    */
   public FleetPlan read() throws UsageException {
     Set<Path> found = listed();
@@ -129,7 +130,9 @@ public final class FleetFiles {
     }
   }
 
-  /** Changes when a file does. */
+  /**
+   * Returns a fingerprint that changes whenever one of the files changes.
+   */
   private static String stamp(Set<Path> found) {
     StringBuilder stamp = new StringBuilder();
     for (Path file : found) {

@@ -9,14 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one file of a fleet lists, or all of them together.
+ * The content of one fleet file, or of all fleet files combined.
  *
- * @param clusters to watch, each name once
- * @param modules ways to reach clusters that a scraper names
- * @param refused clusters that cannot be understood and are not watched, each with the reason
- * @param faults what is wrong with the files, one line each; the clusters that they concern are
- *     watched as before, or not at all
- * @param exposed files with secrets that everybody on the machine may read
+ * @param clusters the clusters to watch, with unique names
+ * @param modules the connection settings for clusters that a scraper requests
+ * @param refused the invalid clusters that are not watched, each with the reason
+ * @param faults the errors in the files, one line each. An affected cluster keeps its previous configuration or is not watched
+ * @param exposed the files with secrets that all users of the machine can read
  */
 public record FleetPlan(
     List<ClusterPlan> clusters,
@@ -25,7 +24,9 @@ public record FleetPlan(
     List<String> faults,
     List<Path> exposed) {
 
-  /** Takes copies of the lists. */
+  /**
+   * Copies the lists.
+   */
   public FleetPlan {
     clusters = List.copyOf(clusters);
     modules = List.copyOf(modules);
@@ -34,14 +35,18 @@ public record FleetPlan(
     exposed = List.copyOf(exposed);
   }
 
-  /** The report on the clusters that are watched, with those that are not. */
+  /**
+   * Returns the given report with the rejected clusters added.
+   */
   public FleetReport with(FleetReport watched) {
     List<ClusterState> all = new ArrayList<>(watched.clusters());
     all.addAll(refused);
     return FleetReport.of(watched.time(), all);
   }
 
-  /** One line about the secrets that everybody on the machine may read, if there are any. */
+  /**
+   * Returns a one-line warning about world-readable secrets, or empty if there are none.
+   */
   public Optional<String> exposure() {
     return exposed.isEmpty()
         ? Optional.empty()

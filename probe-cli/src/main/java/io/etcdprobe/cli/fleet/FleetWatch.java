@@ -24,8 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code watch --fleet}: a table of many clusters on a terminal, lines with the changes in a pipe,
- * or a JSON object for each judgement.
+ * Implements {@code watch --fleet}. Prints a table of clusters on a terminal, one line per change in a pipe, or one JSON object per evaluation.
  */
 public final class FleetWatch {
 
@@ -42,11 +41,13 @@ public final class FleetWatch {
   private List<String> faults = List.of();
 
   /**
-   * @param place a file or a folder that lists clusters
-   * @param round between two rounds of questions to each
+   * Creates a fleet watch.
+   *
+   * @param place a file or directory that lists clusters
+   * @param round the polling interval of each cluster
    * @param json whether to print JSON
-   * @param once whether to print one report, at the end
-   * @param style of text output
+   * @param once whether to print only one report, at the end
+   * @param style the style of text output
    */
   public FleetWatch(Path place, Duration round, boolean json, boolean once, Style style) {
     this.files = new FleetFiles(place);
@@ -59,9 +60,9 @@ public final class FleetWatch {
   }
 
   /**
-   * Watches until the time is over or the latch is open.
+   * Watches until the duration has elapsed or the latch is released.
    *
-   * @param length null for no end
+   * @param length the duration, or null to watch indefinitely
    * @return the last report
    */
   public FleetReport run(@Nullable Duration length, CountDownLatch stop)
@@ -86,7 +87,9 @@ public final class FleetWatch {
     }
   }
 
-  /** The same without any output but of faults. */
+  /**
+   * Watches the fleet without printing anything except configuration errors, and returns the last report.
+   */
   public FleetReport look(@Nullable Duration length, CountDownLatch stop)
       throws FaultsException, UsageException, InterruptedException {
     FleetPlan first = plan();
@@ -140,7 +143,9 @@ public final class FleetWatch {
     printNewFaults(now.faults());
   }
 
-  /** Prints the faults that are new. */
+  /**
+   * Prints the configuration errors that are new since the previous call.
+   */
   private void printNewFaults(List<String> now) {
     now.stream()
         .filter(fault -> !faults.contains(fault))
@@ -159,7 +164,9 @@ public final class FleetWatch {
     out.flush();
   }
 
-  /** Prints what has changed since the judgement before. */
+  /**
+   * Prints a cluster's new state as JSON, or its changes since the previous evaluation as text.
+   */
   private void judged(ClusterState cluster) {
     if (json) {
       try {

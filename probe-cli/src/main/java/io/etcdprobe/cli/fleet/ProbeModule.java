@@ -11,38 +11,38 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A way to reach clusters that a scraper names ({@code /probe?target=...&module=...}). It has a
- * certificate or a password of ours, so it defines which targets may get them.
+ * The connection settings for clusters that a scraper requests ({@code /probe?target=...&module=...}). A module can hold a certificate or password, so it restricts the targets that may receive them.
  *
- * @param plan how to reach them; its endpoints are only an example
- * @param targets {@code HOST:PORT} with {@code *} for any characters
+ * @param plan the connection settings, whose endpoints are only a placeholder
+ * @param targets the allowed {@code HOST:PORT} patterns, where {@code *} matches any characters
  */
 public record ProbeModule(ClusterPlan plan, List<String> targets) {
 
   /**
-   * Members of one target. etcd's FAQ recommends at most seven for a cluster; each may be named by
-   * an address of IPv4 and one of IPv6.
+   * The maximum number of endpoints in one target. etcd's FAQ recommends at most seven members per cluster, and each may have an IPv4 and an IPv6 address.
    */
   private static final int MOST_MEMBERS = 14;
 
-  /** Takes a copy of the list. */
+  /**
+   * Copies the list.
+   */
   public ProbeModule {
     targets = List.copyOf(targets);
   }
 
-  /** The name that a scraper gives. */
+  /**
+   * Returns the name that a scraper passes in the {@code module} parameter.
+   */
   public String name() {
     return plan.name();
   }
 
   /**
-   * The plan for a target. Members that the target itself lists are not asked: it could list others
-   * than the module is for.
+   * Returns the plan for a target. Member discovery is disabled, because the target could list addresses that the module does not allow.
    *
-   * @param target addresses of members, with commas
-   * @param name of the cluster in the fleet
-   * @throws UsageException if it is no address, it names too many members, or the module is not for
-   *     it; the message is for the scraper
+   * @param target the comma-separated addresses of the members
+   * @param name the name of the cluster in the fleet
+   * @throws UsageException if the target is not a valid address, has too many members, or is not allowed by the module; the message is meant for the scraper
    */
   ClusterPlan planFor(String target, String name) throws UsageException {
     boolean httpsByDefault = plan.endpoints().getFirst().getScheme().equals("https");
@@ -84,7 +84,8 @@ public record ProbeModule(ClusterPlan plan, List<String> targets) {
     ClientUrl url = ClientUrl.of(endpoint);
     String address = url.authority();
     return targets.stream()
-        // 10.0.* means addresses, and not the name 10.0.somebody.example.
+        // A pattern like 10.0.* must match only IP addresses, not a host name like
+        // 10.0.somebody.example.
         .filter(target -> url.numeric() || !Character.isDigit(target.charAt(0)))
         .anyMatch(target -> pattern(target).matcher(address).matches());
   }

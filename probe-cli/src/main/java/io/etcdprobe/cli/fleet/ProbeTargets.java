@@ -16,17 +16,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clusters that scrapers name. A judgement needs a while of watching, so a target is watched
- * from the first scrape on, and until nobody has asked for it for some minutes. Any thread may use
- * it.
+ * Watches the clusters that scrapers request. A verdict needs some observation time, so a target is watched from its first scrape until it has not been scraped for five minutes. Thread-safe.
  */
 public final class ProbeTargets implements TargetJudge, AutoCloseable {
 
   private static final int MOST = 2000;
 
   /**
-   * What a watched member takes of the heap: a thousand have some 150 MB of live data. All members
-   * of all targets get at most a third of the heap.
+   * The heap used by one watched member (1,000 members take about 150 MB of live data). The members of all targets together may use at most a third of the heap.
    */
   private static final long MEMBER_BYTES = 150_000;
 
@@ -40,23 +37,27 @@ public final class ProbeTargets implements TargetJudge, AutoCloseable {
   private @Nullable Fleet fleet;
 
   /**
-   * A target that is watched.
+   * A watched target.
    *
-   * @param at when somebody asked for it last, a nanoTime tick
-   * @param members that it names
+   * @param at the nanoTime of the last scrape
+   * @param members the number of members in the target
    */
   private record Asked(long at, int members) {}
 
   /**
-   * @param round between two rounds of questions to a target
-   * @param judged receives each target after each judgement; it must not wait
+   * Creates an instance whose member limit depends on the heap size.
+   *
+   * @param round the polling interval of each target
+   * @param judged receives a target's state after each evaluation, and must not block
    */
   public ProbeTargets(Duration round, Consumer<ClusterState> judged) {
     this(round, judged, (int) (Runtime.getRuntime().maxMemory() / 3 / MEMBER_BYTES));
   }
 
   /**
-   * @param mostMembers of all targets together
+   * Creates an instance with an explicit member limit.
+   *
+   * @param mostMembers the maximum number of members across all targets
    */
   ProbeTargets(Duration round, Consumer<ClusterState> judged, int mostMembers) {
     this.round = round;
@@ -64,7 +65,9 @@ public final class ProbeTargets implements TargetJudge, AutoCloseable {
     this.mostMembers = mostMembers;
   }
 
-  /** Takes the modules that are configured now. */
+  /**
+   * Replaces the configured modules.
+   */
   public synchronized void use(List<ProbeModule> now) {
     modules = now;
   }
@@ -130,7 +133,9 @@ public final class ProbeTargets implements TargetJudge, AutoCloseable {
                     + modules.stream().map(ProbeModule::name).collect(Collectors.joining(", "))));
   }
 
-  /** Ends the watch of targets that nobody has asked for lately. Call it now and then. */
+  /**
+   * Stops watching targets that have not been scraped recently. Call it periodically.
+   */
   public synchronized void forget() {
     Fleet watching = fleet;
     if (watching == null) {
@@ -148,12 +153,16 @@ public final class ProbeTargets implements TargetJudge, AutoCloseable {
         });
   }
 
-  /** The targets that are watched now. Each is called by its module and its address. */
+  /**
+   * Returns the watched targets. Each name consists of the module and the address.
+   */
   public synchronized List<ClusterState> clusters() {
     return fleet == null ? List.of() : fleet.report().clusters();
   }
 
-  /** The fdatasyncs of a target's members in the last day; null if it is not watched. */
+  /**
+   * Returns the fdatasync heatmap of a target's members for the last day, or null if the target is not watched.
+   */
   public synchronized @Nullable Heatmap heatmap(String name) {
     return fleet == null ? null : fleet.heatmap(name);
   }

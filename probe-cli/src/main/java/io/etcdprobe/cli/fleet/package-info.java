@@ -1,6 +1,5 @@
 /**
- * The clusters of a fleet as the user writes them down, and their watch on a terminal. {@link
- * io.etcdprobe.cli.fleet.FleetFiles} reads a file or a folder and notices when it changes.
+ * Reads fleet configuration files and watches a fleet on a terminal. {@link io.etcdprobe.cli.fleet.FleetFiles} reads a file or directory and detects changes to it.
  */
 @NullMarked
 package io.etcdprobe.cli.fleet;

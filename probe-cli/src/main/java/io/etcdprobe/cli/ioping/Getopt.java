@@ -8,14 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits arguments as getopt_long_only(3) does: {@code -c 10}, {@code -c10}, {@code -count 10},
- * {@code --count=10}, {@code -DW} for two options, long names shortened as long as they stay
- * unique, options after the target, {@code --} before a target that begins with a dash.
+ * Parses arguments like getopt_long_only(3). Accepts {@code -c 10}, {@code -c10}, {@code -count 10}, {@code --count=10}, {@code -DW} for two options, unique abbreviations of long names, options after the target, and {@code --} before a target that starts with a dash.
  *
- * <p>Strict options are ours; ioping does not have them. Only their full name after two dashes is
- * accepted, so that no shortened name of ioping becomes ambiguous.
+ * <p>Strict options exist only in etcd-probe, not in ioping. They require two dashes and the full name, so that no abbreviation of an ioping option becomes ambiguous.
  *
- * @param <T> the options
+ * @param <T> the option type
  */
 final class Getopt<T extends Getopt.Option> {
 
@@ -23,26 +20,36 @@ final class Getopt<T extends Getopt.Option> {
   enum Argument {
     NONE,
     REQUIRED,
-    /** Only if it is attached: {@code -I%T}, {@code --time=%T}. */
+    /**
+     * The argument is optional and must be attached, as in {@code -I%T} or {@code --time=%T}.
+     */
     OPTIONAL
   }
 
-  /** An option. */
+  /**
+   * A command-line option.
+   */
   interface Option {
-    /** The short name, 0 if there is none. */
+    /**
+     * Returns the short name, or 0 if there is none.
+     */
     char letter();
 
     String longName();
 
     Argument argument();
 
-    /** Whether the long name must be complete and follow two dashes. */
+    /**
+     * Returns whether the long name must be written in full after two dashes.
+     */
     boolean strict();
   }
 
   /** Receives the options one by one. */
   interface Found<T> {
-    /** Returns false if the rest of the arguments must be ignored, even if it is wrong. */
+    /**
+     * Handles one option. Returns false to ignore the remaining arguments, even if they are invalid.
+     */
     boolean take(T option, @Nullable String argument) throws UsageException;
   }
 
@@ -53,8 +60,10 @@ final class Getopt<T extends Getopt.Option> {
   private boolean ended;
 
   /**
-   * @param options in the order in which a message about an ambiguous name lists them
-   * @param found receives each option with its argument, in their order
+   * Creates a parser.
+   *
+   * @param options the options, in the order in which an error about an ambiguous name lists them
+   * @param found receives each option with its argument, in command-line order
    */
   Getopt(List<T> options, Found<T> found) {
     this.options = List.copyOf(options);
@@ -62,10 +71,10 @@ final class Getopt<T extends Getopt.Option> {
   }
 
   /**
-   * Splits the arguments.
+   * Parses the arguments.
    *
    * @return the arguments that are not options
-   * @throws UsageException if an option is unknown or its argument is wrong
+   * @throws UsageException if an option is unknown or its argument is invalid
    */
   List<String> parse(List<String> arguments) throws UsageException {
     rest = new ArrayDeque<>(arguments);
@@ -90,7 +99,9 @@ final class Getopt<T extends Getopt.Option> {
     return word.length() == 2 && letter(word.charAt(1)) != null;
   }
 
-  /** Returns false if the word may be a cluster of letters instead. */
+  /**
+   * Parses a long option. Returns false if the word may be a group of short options instead.
+   */
   private boolean parseLong(String word, String dashes, boolean orLetters) throws UsageException {
     String text = word.substring(dashes.length());
     int equals = text.indexOf('=');

@@ -15,10 +15,14 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** ioping's arguments, with its defaults and with the effects that options have on each other. */
+/**
+ * Parses ioping's arguments, including its defaults and the interactions between options.
+ */
 final class IopingArguments {
 
-  /** The value that a flag takes. */
+  /**
+   * The type of value that a flag takes.
+   */
   enum Value {
     NOTHING(""),
     COUNT("<count>"),
@@ -27,7 +31,9 @@ final class IopingArguments {
     TIME("<time>"),
     SEED("<seed>"),
     FILE("FILE"),
-    /** The format of a time. */
+    /**
+     * A strftime format for timestamps.
+     */
     FORMAT("[format]");
 
     private final String label;
@@ -38,7 +44,7 @@ final class IopingArguments {
   }
 
   /**
-   * All flags, in the order of the help. Those with a letter are ioping's, the others are our own.
+   * All flags, in the order of the help text. Flags with a letter come from ioping, and the others are specific to etcd-probe.
    */
   enum Flag implements Getopt.Option {
     ASYNC('A', "async", "by the kernel's asynchronous interface (io_submit)"),
@@ -148,24 +154,32 @@ final class IopingArguments {
       };
     }
 
-    /** Our options cannot be shortened, so they make no name of ioping ambiguous. */
+    /**
+     * Returns true for etcd-probe's own options. They cannot be abbreviated, so they never make an ioping option ambiguous.
+     */
     @Override
     public boolean strict() {
       return letter == 0;
     }
 
-    /** The name of its value; empty if it takes none. */
+    /**
+     * Returns the placeholder for the flag's value, or an empty string if it takes none.
+     */
     String label() {
       return value.label;
     }
 
-    /** {@code -a, -warmup <count>}, {@code --hdr FILE}. */
+    /**
+     * Returns the flag as shown in the help, such as {@code -a, -warmup <count>} or {@code --hdr FILE}.
+     */
     String spelling() {
       String names = strict() ? "--" + longName : "-" + letter + ", -" + longName;
       return value == Value.NOTHING ? names : names + " " + value.label;
     }
 
-    /** The text of the help, one line or several. */
+    /**
+     * Returns the help text, which may have several lines.
+     */
     String help() {
       return help;
     }
@@ -185,9 +199,9 @@ final class IopingArguments {
   private IopingArguments() {}
 
   /**
-   * Reads arguments.
+   * Parses the arguments.
    *
-   * @throws UsageException if ioping refuses them, or should refuse them
+   * @throws UsageException if ioping would reject the arguments, or if they are otherwise invalid
    */
   static IopingArguments parse(List<String> words) throws UsageException {
     IopingArguments arguments = new IopingArguments();
@@ -206,7 +220,9 @@ final class IopingArguments {
     return arguments;
   }
 
-  /** Takes a flag; false for help and version, after which everything is ignored. */
+  /**
+   * Records a flag. Returns false for help and version, after which all arguments are ignored.
+   */
   private boolean found(Flag flag, @Nullable String argument) throws UsageException {
     given.add(flag);
     if (argument != null) {
@@ -292,7 +308,9 @@ final class IopingArguments {
             given(Flag.VERDICT) ? threshold() : 0));
   }
 
-  /** The number given with a flag, or the fallback without the flag. */
+  /**
+   * Returns the flag's numeric value, or the fallback if the flag was not passed.
+   */
   private long number(Flag flag, long fallback) {
     return numbers.getOrDefault(flag, fallback).longValue();
   }
@@ -340,12 +358,16 @@ final class IopingArguments {
     return given.contains(flag);
   }
 
-  /** Whether single requests are left out. */
+  /**
+   * Returns whether to omit the lines for individual requests.
+   */
   boolean quiet() {
     return given(Flag.QUIET) || given(Flag.BATCH) || given(Flag.RAPID);
   }
 
-  /** The format, as for strftime(3). */
+  /**
+   * Returns the timestamp format, in strftime(3) syntax.
+   */
   String timeFormat() {
     return timeFormat;
   }

@@ -16,18 +16,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code etcd-probe ioping}: ioping, flag for flag. picocli does not read its arguments, because
- * picocli does not know {@code -count 10} and {@code -WWW}.
+ * Implements {@code etcd-probe ioping}, which supports all of ioping's flags. It does not use picocli for parsing, because picocli does not support {@code -count 10} and {@code -WWW}.
  */
 public final class IopingCommand {
 
-  /** A shell's status for a program that wrote to a closed pipe: 128 + SIGPIPE. */
+  /**
+   * The exit status that a shell reports after a write to a closed pipe (128 + SIGPIPE).
+   */
   private static final int BROKEN_PIPE = 141;
 
-  /** A shell's status for a program that an interrupt ended before it handled any: 128 + SIGINT. */
+  /**
+   * The exit status that a shell reports after an unhandled interrupt (128 + SIGINT).
+   */
   private static final int INTERRUPTED = 130;
 
-  /** ioping's own status after a second interrupt. */
+  /**
+   * The exit status that ioping uses after a second interrupt.
+   */
   private static final int INTERRUPTED_TWICE = 4;
 
   private final OutputStream out;
@@ -93,7 +98,9 @@ public final class IopingCommand {
     }
   }
 
-  /** What an interrupt finds: the run, if there is one yet, and the output. */
+  /**
+   * Handles interrupts by stopping the run, if it has started, and closing the output.
+   */
   private static final class Interrupts {
     private volatile @Nullable IopingRun run;
     private @Nullable IopingOutput output;
@@ -114,13 +121,15 @@ public final class IopingCommand {
       }
     }
 
-    /** Removes a log that nothing was written into. */
+    /**
+     * Closes the output, which removes the histogram log if it is empty.
+     */
     synchronized void close() {
       if (output != null) {
         try {
           output.close();
         } catch (IOException ignored) {
-          // The process is about to end, so this is not reported.
+          // The process is about to exit, so do not report the error.
         }
       }
     }

@@ -7,9 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads numbers as ioping does: what strtod(3) accepts, optionally a fraction ({@code 1/3}), and a
- * suffix in upper or lower case. Text that ioping would read as 0 or as nonsense ({@code -i s},
- * {@code -i nan}) is refused.
+ * Parses numbers as ioping does. A number is anything that strtod(3) accepts, with an optional fraction ({@code 1/3}) and a case-insensitive suffix. Text that ioping would read as 0 or as an invalid value ({@code -i s}, {@code -i nan}) is rejected.
  */
 final class IopingNumber {
 
@@ -64,27 +62,37 @@ final class IopingNumber {
 
   private IopingNumber() {}
 
-  /** A count, 0 to 2147483647, rounded down. */
+  /**
+   * Parses a count from 0 to 2147483647, rounding down.
+   */
   static long count(String text) throws UsageException {
     return (long) parse(text, COUNT, Integer.MAX_VALUE);
   }
 
-  /** A rate per second, 0 to 1e9. */
+  /**
+   * Parses a rate per second from 0 to 1e9.
+   */
   static double rate(String text) throws UsageException {
     return parse(text, COUNT, 1e9);
   }
 
-  /** A size in bytes. */
+  /**
+   * Parses a size and returns it in bytes.
+   */
   static long size(String text) throws UsageException {
     return (long) parse(text, SIZE, largestLong());
   }
 
-  /** A time in nanoseconds. */
+  /**
+   * Parses a duration and returns it in nanoseconds.
+   */
   static long time(String text) throws UsageException {
     return (long) parse(text, TIME, largestLong());
   }
 
-  /** A seed: decimal, hexadecimal after 0x, octal after 0, as strtoull(3) reads it. */
+  /**
+   * Parses a seed like strtoull(3). It is hexadecimal with the prefix 0x, octal with the prefix 0, and otherwise decimal.
+   */
   static long seed(String text) throws UsageException {
     String digits = text.strip();
     try {
@@ -98,7 +106,9 @@ final class IopingNumber {
     }
   }
 
-  /** The largest double that fits into a long. */
+  /**
+   * Returns the largest double that fits into a long.
+   */
   private static double largestLong() {
     return Math.nextDown(0x1p63);
   }

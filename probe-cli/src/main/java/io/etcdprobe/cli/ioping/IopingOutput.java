@@ -33,7 +33,9 @@ import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** Where requests and statistics go: standard output in one of three forms, and the log. */
+/**
+ * Writes requests and statistics to standard output (as text, raw numbers or JSON) and to the histogram log.
+ */
 final class IopingOutput implements RequestObserver, AutoCloseable {
 
   private final IopingArguments arguments;
@@ -62,7 +64,9 @@ final class IopingOutput implements RequestObserver, AutoCloseable {
     printer = json != null ? json : text;
   }
 
-  /** Formats times to the second. Most requests are in the same second as the one before. */
+  /**
+   * Formats times with one-second resolution. Caches the last result, because most requests fall in the same second as the previous one.
+   */
   private static final class Seconds {
     private final TimeFormat format;
     private long second = Long.MIN_VALUE;
@@ -115,15 +119,17 @@ final class IopingOutput implements RequestObserver, AutoCloseable {
   }
 
   /**
-   * The same output, but to nowhere, for the JIT warm-up.
+   * Returns an observer with the same settings whose output is discarded, for the JIT warm-up.
    *
-   * @param nowhere receives the output
+   * @param nowhere the stream that discards the output
    */
   RequestObserver jitWarmup(OutputStream nowhere) {
     return new IopingOutput(arguments, new PlainWriter(nowhere, err.charset()), err, null);
   }
 
-  /** Where the JIT warm-up prints to. If possible, it uses the same system calls as real output. */
+  /**
+   * Returns a stream that discards the output of the JIT warm-up. It writes to /dev/null if possible, so that it makes the same system calls as real output.
+   */
   static OutputStream nowhere() {
     try {
       return new FileOutputStream("/dev/null");
@@ -133,7 +139,7 @@ final class IopingOutput implements RequestObserver, AutoCloseable {
   }
 
   /**
-   * Creates the log if the user asked for one.
+   * Opens the output and creates the histogram log if the user requested one.
    *
    * @throws UsageException if the log cannot be created
    */
@@ -194,14 +200,17 @@ final class IopingOutput implements RequestObserver, AutoCloseable {
       text.end(report);
     }
     if (verdict != null) {
-      // A program that reads ten numbers does not expect words.
+      // In batch mode, print the verdict to standard error, because scripts expect only the ten
+      // numbers.
       IopingVerdict.render(
           verdict, ZoneId.systemDefault(), style, arguments.given(Flag.BATCH) ? err : out);
     }
     out.flush();
   }
 
-  /** Writes out what was printed so far, so that it is not lost. */
+  /**
+   * Flushes buffered output so that it is not lost.
+   */
   void flush() throws IOException {
     out.flush();
   }

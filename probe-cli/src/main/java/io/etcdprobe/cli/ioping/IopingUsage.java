@@ -4,13 +4,19 @@ import io.etcdprobe.cli.ioping.IopingArguments.Flag;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What {@code ioping -h} prints. */
+/**
+ * Builds the help text of {@code ioping -h}.
+ */
 final class IopingUsage {
 
-  /** The version whose flags and output these are. */
+  /**
+   * The ioping version whose flags and output this command reproduces.
+   */
   static final String IOPING_VERSION = "1.3";
 
-  /** The column where the explanation of a flag begins. */
+  /**
+   * The column where a flag's description starts.
+   */
   private static final int HELP_COLUMN = 29;
 
   private IopingUsage() {}

@@ -1,5 +1,5 @@
 /**
- * {@code etcd-probe ioping}: ioping's own arguments, read as getopt reads them, and its outputs.
+ * The getopt-style argument parsing and the output of {@code etcd-probe ioping}.
  */
 @NullMarked
 package io.etcdprobe.cli.ioping;

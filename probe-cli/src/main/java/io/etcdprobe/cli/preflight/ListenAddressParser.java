@@ -8,7 +8,9 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads where to listen: {@code :2380}, {@code 10.0.0.1:2380}, {@code [fd00::1]:2380}. */
+/**
+ * Parses a listen address such as {@code :2380}, {@code 10.0.0.1:2380} or {@code [fd00::1]:2380}.
+ */
 final class ListenAddressParser implements ITypeConverter<InetSocketAddress> {
 
   private static final Pattern FORM = Pattern.compile("(?:\\[(.+)]|([^:\\[\\]]*)):([0-9]{1,5})");

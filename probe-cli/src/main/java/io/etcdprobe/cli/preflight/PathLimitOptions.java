@@ -11,7 +11,9 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The limits of a path that the user gives. */
+/**
+ * The command-line options that override the thresholds for a network link.
+ */
 final class PathLimitOptions {
 
   @Option(
@@ -59,7 +61,9 @@ final class PathLimitOptions {
       description = "time for a DNS lookup (default: 1s,5s)")
   private @Nullable String lookup;
 
-  /** {@code any} stands for a soft limit of 0. */
+  /**
+   * Parses {@code --max-loss}, where {@code any} means a warning threshold of 0.
+   */
   private Limits loss(Limits defaults) throws UsageException {
     if (loss == null || loss.equals("any")) {
       return defaults;
@@ -73,9 +77,9 @@ final class PathLimitOptions {
   }
 
   /**
-   * The limits, with defaults for what is not given.
+   * Returns the thresholds, using defaults for options that are not set.
    *
-   * @throws UsageException if a limit makes no sense
+   * @throws UsageException if a threshold is invalid
    */
   PathLimits limits(ElectionTiming timing) throws UsageException {
     PathLimits defaults = PathLimits.defaults(timing);

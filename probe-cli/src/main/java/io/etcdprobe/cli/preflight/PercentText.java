@@ -2,7 +2,9 @@ package io.etcdprobe.cli.preflight;
 
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads a share: {@code 1%} or {@code 0.5%}. */
+/**
+ * Parses a percentage such as {@code 1%} or {@code 0.5%} into a fraction.
+ */
 final class PercentText {
 
   private PercentText() {}

@@ -3,7 +3,9 @@ package io.etcdprobe.cli.preflight;
 import io.etcdprobe.cli.common.CommandHelp;
 import picocli.CommandLine.Command;
 
-/** {@code etcd-probe preflight}: it always needs a subcommand. */
+/**
+ * The {@code etcd-probe preflight} command, which always needs a subcommand.
+ */
 @Command(
     name = "preflight",
     description = {

@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code etcd-probe preflight listen}: answers on a future member, and probes when asked to. */
+/**
+ * Implements {@code etcd-probe preflight listen}, which runs on a future member, responds to probes, and probes other nodes on request.
+ */
 @Command(
     name = "listen",
     description = {
@@ -113,7 +115,9 @@ final class PreflightListen extends ProbeCommand {
     }
   }
 
-  /** Names what is wrong with the file system that etcd's data will be on. */
+  /**
+   * Prints warnings about the file system that will hold etcd's data.
+   */
   private void printFileSystem() {
     Path future = dataDirectory == null ? LocalEtcd.futureDataDirectory() : dataDirectory;
     Path directory = future.toAbsolutePath();

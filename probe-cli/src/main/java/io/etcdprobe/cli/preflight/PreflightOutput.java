@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Judges pair after pair, and shows how far the preflight is. */
+/**
+ * Evaluates each pair of nodes as its results arrive, and shows the progress of the preflight.
+ */
 final class PreflightOutput implements Mesh.Observer, AutoCloseable {
 
   private static final String CLEAR_LINE = "\r\u001b[K";
@@ -42,7 +44,9 @@ final class PreflightOutput implements Mesh.Observer, AutoCloseable {
     this.planned = planned;
   }
 
-  /** Ends the preflight after what was probed so far. */
+  /**
+   * Stops the preflight and keeps the results so far.
+   */
   void stop() {
     stopped = true;
   }
@@ -70,7 +74,8 @@ final class PreflightOutput implements Mesh.Observer, AutoCloseable {
     List<PairReport> judged = preflight.judge(from.name(), to.name(), paths);
     pairs.addAll(judged);
     clear();
-    // A terminal has the live line, so that the verdict is the first line that stays.
+    // A terminal already has the progress line. Skip these lines there, so that the verdict is the
+    // first permanent line.
     if (format == Format.text && (!live || style.verbose())) {
       for (PairReport pair : judged) {
         err.println(
@@ -91,7 +96,9 @@ final class PreflightOutput implements Mesh.Observer, AutoCloseable {
     return pair.status().name() + (names.isEmpty() ? "" : " (" + names + ")");
   }
 
-  /** What was judged so far. */
+  /**
+   * Returns the pairs that have been evaluated so far.
+   */
   List<PairReport> pairs() {
     return List.copyOf(pairs);
   }

@@ -40,7 +40,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code etcd-probe preflight run}: has each future member probe each other one. */
+/**
+ * Implements {@code etcd-probe preflight run}, which makes each future member probe every other one.
+ */
 @Command(
     name = "run",
     description = {
@@ -208,7 +210,9 @@ final class PreflightRun extends ProbeCommand {
     return members;
   }
 
-  /** A member that is asked to probe a loopback address probes itself, and that passes. */
+  /**
+   * Rejects a mix of loopback and other addresses, because a member that probes a loopback address probes itself and falsely passes.
+   */
   private static void refuseOwn(List<String> hosts) throws UsageException {
     List<String> own = hosts.stream().filter(PreflightRun::isOwn).toList();
     if (!own.isEmpty() && own.size() < hosts.size()) {

@@ -1,4 +1,6 @@
-/** {@code etcd-probe preflight}: may etcd's members live on these paths? */
+/**
+ * Implements {@code etcd-probe preflight}, which tests whether the network between nodes is good enough for etcd.
+ */
 @NullMarked
 package io.etcdprobe.cli.preflight;
 

@@ -7,7 +7,9 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** A script that completes the words of etcd-probe in a shell. */
+/**
+ * Generates the etcd-probe completion script for each supported shell.
+ */
 enum Completion {
   bash {
     @Override
@@ -211,11 +213,11 @@ enum Completion {
   };
 
   /**
-   * One command with what may follow it.
+   * A command and the arguments that may follow it.
    *
-   * @param path the words after etcd-probe, with blanks; empty for etcd-probe itself
-   * @param words to choose from in place of an operand, such as the commands below it
-   * @param above whether there are commands below it
+   * @param path the space-separated words after etcd-probe, or empty for etcd-probe itself
+   * @param words the fixed choices for an operand, such as subcommand names
+   * @param above whether the command has subcommands
    */
   record Command(
       String path,
@@ -229,7 +231,9 @@ enum Completion {
       return path.substring(path.lastIndexOf(' ') + 1);
     }
 
-    /** The path of the command above it. */
+    /**
+     * Returns the path of the parent command.
+     */
     String before() {
       return path.contains(" ") ? path.substring(0, path.lastIndexOf(' ')) : "";
     }
@@ -241,7 +245,9 @@ enum Completion {
 
   abstract String script(List<Command> commands);
 
-  /** The script for a command and all below it. */
+  /**
+   * Returns the script for a command and all of its subcommands.
+   */
   String of(CommandSpec root) {
     List<Command> commands = new ArrayList<>();
     collect(root, "", commands);

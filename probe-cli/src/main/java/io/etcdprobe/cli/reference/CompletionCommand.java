@@ -8,7 +8,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code etcd-probe completion}: prints a script for a shell. */
+/**
+ * Implements {@code etcd-probe completion}, which prints a shell completion script.
+ */
 @Command(
     name = "completion",
     description = {"Print a completion script for bash, zsh or fish."})

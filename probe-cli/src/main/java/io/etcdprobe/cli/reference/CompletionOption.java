@@ -9,26 +9,32 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * An option as a shell offers it.
+ * Describes an option for shell completion.
  *
- * @param names with their dashes, short ones first
- * @param description one line
- * @param value what may follow it
- * @param values the values to choose from, if {@code value} is a choice
+ * @param names the names with their dashes, short ones first
+ * @param description a one-line description
+ * @param value the kind of value that follows the option
+ * @param values the allowed values, if {@code value} is a choice
  */
 record CompletionOption(List<String> names, String description, Value value, List<String> values) {
 
-  /** What follows an option. */
+  /**
+   * The kind of value that follows an option.
+   */
   enum Value {
     NOTHING,
     FILE,
     DIRECTORY,
     CHOICE,
-    /** Something that no shell can guess. */
+    /**
+     * Free text, which a shell cannot complete.
+     */
     TEXT
   }
 
-  /** {@code text|json}, {@code stdout|FILE|off}: what is in small letters can be written so. */
+  /**
+   * Matches a list of choices such as {@code text|json} or {@code stdout|FILE|off}. Lowercase words are literal values.
+   */
   private static final Pattern CHOICE = Pattern.compile("[a-zA-Z0-9-]+(\\|[a-zA-Z0-9-]+)+");
 
   private static final Pattern WORD = Pattern.compile("[a-z0-9-]+");
@@ -49,14 +55,18 @@ record CompletionOption(List<String> names, String description, Value value, Lis
     return command.options().stream().map(CompletionOption::of).toList();
   }
 
-  /** What a command does, in one sentence without its full stop. */
+  /**
+   * Returns the first sentence of a command's description, without its period.
+   */
   static String purpose(CommandSpec command) {
     String[] header = command.usageMessage().header();
     String[] lines = header.length > 0 ? header : command.usageMessage().description();
     return lines.length == 0 ? "" : lines[0].replaceFirst("[.] .*|[.]$", "");
   }
 
-  /** What the arguments of a command are that belong to no option. */
+  /**
+   * Returns the kind of value that a command's positional arguments take.
+   */
   static Value operands(CommandSpec command) {
     if (command.name().equals("ioping")) {
       return Value.FILE;
@@ -66,7 +76,9 @@ record CompletionOption(List<String> names, String description, Value value, Lis
         : value(command.positionalParameters().getFirst());
   }
 
-  /** The words to choose from in place of an operand. */
+  /**
+   * Returns the fixed choices for a command's operand, or else its subcommand names.
+   */
   static List<String> words(CommandSpec command) {
     return operands(command) == Value.CHOICE
         ? choices(command.positionalParameters().getFirst())
@@ -89,7 +101,7 @@ record CompletionOption(List<String> names, String description, Value value, Lis
   private static List<String> choices(ArgSpec argument) {
     Iterable<String> candidates = argument.completionCandidates();
     if (candidates != null) {
-      // Any case will do.
+      // Offer lowercase values, because parsing is case-insensitive.
       return StreamSupport.stream(candidates.spliterator(), false)
           .map(value -> value.toLowerCase(Locale.ROOT))
           .toList();

@@ -9,7 +9,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** The manual page of a command, in the language of man(7). */
+/**
+ * Renders the man page of a command in man(7) format.
+ */
 final class Manual {
 
   private final CommandSpec command;
@@ -21,7 +23,9 @@ final class Manual {
     this.version = version;
   }
 
-  /** The name of a command's page: {@code etcd-probe-disk}. */
+  /**
+   * Returns the name of a command's man page, such as {@code etcd-probe-disk}.
+   */
   static String name(CommandSpec command) {
     return command.qualifiedName("-");
   }
@@ -133,7 +137,9 @@ final class Manual {
     }
   }
 
-  /** An empty string begins a new paragraph. */
+  /**
+   * Writes lines as paragraphs. An empty string starts a new paragraph.
+   */
   private void paragraphs(String... lines) {
     boolean begun = false;
     for (String each : lines) {
@@ -148,7 +154,7 @@ final class Manual {
   }
 
   private void text(String text) {
-    // A dot or a quote at the start of a line would be a command.
+    // Escape a leading dot or quote, because roff would read the line as a command.
     line(text.startsWith(".") || text.startsWith("'") ? "\\&" + text : text);
   }
 

@@ -13,7 +13,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code etcd-probe manual}: writes the manual pages. The build makes those of the archive so. */
+/**
+ * Implements {@code etcd-probe manual}, which writes the man pages. The build uses it to generate the pages in the release archive.
+ */
 @Command(
     name = "manual",
     description = {"Write the man pages into a directory."})

@@ -1,6 +1,5 @@
 /**
- * What the commands and their options are, for shells and for readers of manuals. Everything is
- * made from the same descriptions as {@code --help}.
+ * Generates shell completion scripts and man pages from the same descriptions as {@code --help}.
  */
 @NullMarked
 package io.etcdprobe.cli.reference;

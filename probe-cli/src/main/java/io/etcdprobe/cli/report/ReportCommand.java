@@ -21,7 +21,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code etcd-probe report}: results as a file that can be handed on. */
+/**
+ * Implements {@code etcd-probe report}, which turns saved results into a file for sharing.
+ */
 @Command(
     name = "report",
     description = {
@@ -45,7 +47,9 @@ import picocli.CommandLine.Parameters;
     options = {"--output", "--format"})
 public final class ReportCommand extends ProbeCommand {
 
-  /** So many reports of one day get a number before the user must name the file. */
+  /**
+   * The maximum number of automatically numbered reports per day. Beyond that, the user must choose a file name.
+   */
   private static final int MOST_OF_A_DAY = 1000;
 
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "a result saved with --output")
@@ -94,7 +98,9 @@ public final class ReportCommand extends ProbeCommand {
     return ExitStatus.OK;
   }
 
-  /** A name with the day of the latest result that no file has yet. */
+  /**
+   * Returns an unused file name that contains the date of the latest result.
+   */
   private Path newName(Report report, ReportFormat form) throws UsageException {
     String name = "etcd-probe-report-" + report.latest().atOffset(ZoneOffset.UTC).toLocalDate();
     for (int number = 1; number <= MOST_OF_A_DAY; number++) {

@@ -6,14 +6,22 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The format of a report. The names are what the user types. */
+/**
+ * The format of a report. The constant names are the values that the user types.
+ */
 public enum ReportFormat {
-  /** A page for a browser. */
+  /**
+   * An HTML page for a browser.
+   */
   html,
-  /** A text for a ticket. */
+  /**
+   * Markdown text for a ticket.
+   */
   markdown;
 
-  /** Returns the format that a file's extension names, in any case. */
+  /**
+   * Returns the format that matches a file's extension, ignoring case.
+   */
   public static Optional<ReportFormat> of(Path file) {
     String name = file.toString().toLowerCase(Locale.ROOT);
     if (name.endsWith(".html") || name.endsWith(".htm")) {

@@ -1,4 +1,6 @@
-/** {@code etcd-probe report}: results as one page or a text that can be handed on. */
+/**
+ * Implements {@code etcd-probe report}, which turns results into an HTML page or Markdown text for sharing.
+ */
 @NullMarked
 package io.etcdprobe.cli.report;
 

@@ -7,7 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Holds back the latest lines for standard error, which would otherwise garble the live screen. */
+/**
+ * Buffers the latest lines written to standard error, which would otherwise garble the live screen.
+ */
 final class HeldErrors extends OutputStream {
 
   private static final int LINES = 100;
@@ -39,7 +41,9 @@ final class HeldErrors extends OutputStream {
     return lines.isEmpty() ? "" : lines.getLast();
   }
 
-  /** Restores standard error, and prints the lines there. */
+  /**
+   * Restores standard error and prints the buffered lines to it.
+   */
   synchronized void release() {
     System.setErr(original);
     lines.forEach(original::println);

@@ -3,7 +3,9 @@ package io.etcdprobe.cli.screen;
 import java.io.IOException;
 import org.jline.utils.NonBlockingReader;
 
-/** What a key press means on the live screen. */
+/**
+ * The actions that key presses trigger on the live screen.
+ */
 enum Key {
   NONE,
   QUIT,

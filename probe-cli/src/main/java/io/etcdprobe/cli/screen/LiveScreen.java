@@ -69,7 +69,8 @@ public final class LiveScreen implements AutoCloseable {
             .encoding(System.out.charset())
             // The commands handle signals themselves.
             .nativeSignals(false)
-            // Detecting it would send a query to the terminal and wait for the response.
+            // Detecting grapheme cluster support would send a query to the terminal and wait for
+            // the response.
             .graphemeCluster(false)
             .build();
     LiveScreen screen = new LiveScreen(terminal, style);
@@ -94,7 +95,9 @@ public final class LiveScreen implements AutoCloseable {
     draw();
   }
 
-  /** Replaces what the screen shows. Does nothing after closing. */
+  /**
+   * Replaces the displayed view. Does nothing after the screen is closed.
+   */
   public synchronized void show(View next) {
     view = next;
     draw();
@@ -113,7 +116,9 @@ public final class LiveScreen implements AutoCloseable {
     }
   }
 
-  /** Returns false once the screen is closed. */
+  /**
+   * Handles a key press. Returns false if the screen is already closed.
+   */
   private synchronized boolean handle(Key key) {
     if (closed) {
       return false;
@@ -161,7 +166,7 @@ public final class LiveScreen implements AutoCloseable {
         view == null
             ? new Frame(List.of("Collecting data..."), List.of(), Instant.now())
             : view.frame(current);
-    // Display changes the list that it gets.
+    // Use a mutable list, because Display.update modifies it.
     List<AttributedString> lines = new ArrayList<>();
     for (String line : viewport.lines(frame, errors.latest(), current, size.getRows())) {
       lines.add(AttributedString.fromAnsi(line).columnSubSequence(0, size.getColumns()));

@@ -23,9 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The connection options of every command that talks to members. A command calls {@link #settings},
- * {@link #sources} and {@link #checkConnection}, in that order. Each fails with one line for the
- * user. {@link #announce} says which local member was found.
+ * The connection options of every command that connects to members. A command calls {@link #settings}, {@link #sources} and {@link #checkConnection}, in that order. Each of them fails with a one-line message for the user. {@link #announce} prints which local member was found.
  */
 public final class AccessOptions {
 
@@ -71,7 +69,9 @@ public final class AccessOptions {
   @Option(names = INSECURE, description = "accept any server certificate (not safe)")
   private boolean insecure;
 
-  /** {@link SettingOptions} reads this, for all settings of the command. */
+  /**
+   * The loaded configuration file, which {@link SettingOptions} reads for all settings of the command.
+   */
   @Option(
       names = ClusterConfig.OPTION,
       paramLabel = "FILE",
@@ -102,7 +102,9 @@ public final class AccessOptions {
     return warnings;
   }
 
-  /** How long to wait for an answer. */
+  /**
+   * Returns the timeout of each request.
+   */
   public Duration timeout() {
     try {
       return Objects.requireNonNull(options.get(ClusterOptions.TIMEOUT));
@@ -112,11 +114,10 @@ public final class AccessOptions {
   }
 
   /**
-   * Returns the settings: the options, then etcdctl's variables, then the endpoint and certificates
-   * of the member on this machine ({@link Settings#local()}).
+   * Returns the settings. Options take precedence, followed by etcdctl's variables and then the endpoint and certificates of the local member ({@link Settings#local()}).
    *
-   * @param endpoints as the user gives them, with commas; null for those of the variable
-   * @param option that gives the endpoints, for messages
+   * @param endpoints the comma-separated endpoints from the user, or null to use etcdctl's variable
+   * @param option the name of the endpoints option, for error messages
    * @throws ProbeException if no endpoints are given and {@link LocalEtcd#find()} would throw
    */
   public Settings settings(@Nullable String endpoints, String option)
@@ -150,7 +151,9 @@ public final class AccessOptions {
     return settings;
   }
 
-  /** The endpoints of the members. */
+  /**
+   * Returns the endpoints of the members.
+   */
   public static List<URI> uris(Settings settings) throws UsageException {
     SettingValue given = Objects.requireNonNull(settings.get(ClusterOptions.ENDPOINTS));
     try {
@@ -175,14 +178,15 @@ public final class AccessOptions {
   }
 
   /**
-   * Our certificate and the trusted authorities for a server that is not etcd. What etcdctl's
-   * variables set is not for it.
+   * Returns the client certificate and trusted CAs for a server that is not etcd. Ignores etcdctl's variables.
    */
   public Credentials credentials() throws ProbeException, UsageException {
     return credentials(settings(null, "", Map.of()));
   }
 
-  /** Makes the sources of the members. */
+  /**
+   * Creates the data sources for reading from members.
+   */
   public MemberSources sources(Settings settings) throws ProbeException, UsageException {
     return new MemberSources(credentials(settings), timeout(), metricsAddresses(settings));
   }
@@ -199,7 +203,9 @@ public final class AccessOptions {
     new ConnectionCheck(settings, sources, uris(settings)).run();
   }
 
-  /** Prints one line on standard error if the endpoint or certificates are the local member's. */
+  /**
+   * Prints one line on standard error if the endpoint or certificates were taken from the local member.
+   */
   public static void announce(Settings settings) {
     if (!settings.discovery().isEmpty()) {
       System.err.println(settings.discovery());

@@ -11,8 +11,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * The settings that a command other than the sidecar takes from the sidecar's configuration file:
- * how to reach the cluster, and what may be read and written there.
+ * The settings that other commands take from the sidecar's configuration file. They define how to reach the cluster and which reads and writes are allowed.
  */
 record ClusterConfig(Map<Setting<?>, String> values) {
 

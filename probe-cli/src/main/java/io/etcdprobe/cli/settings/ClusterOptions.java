@@ -15,19 +15,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a cluster is reached and how often its members are asked.
+ * The options for connecting to a cluster and polling its members.
  *
- * @param endpoints client URLs, the local member's first
- * @param metricsEndpoints where members serve HTTP that do not serve it with gRPC
- * @param access certificates and user
- * @param ofEtcdctl the settings from etcdctl's variables
- * @param canary key that is read in etcd, and written if that is allowed
- * @param discover whether members that the cluster lists are watched as well
- * @param keys whether findings may name the keys that are written most
- * @param interval between two questions to a source of the first endpoint
- * @param peerInterval between two questions to a source of another member
- * @param timeout of an answer
- * @param timing of a member that does not report its own
+ * @param endpoints the client URLs, with the local member first
+ * @param metricsEndpoints the HTTP addresses of members that do not serve HTTP on their gRPC port
+ * @param access the certificates and user
+ * @param ofEtcdctl the settings that came from etcdctl's variables
+ * @param canary the key for test reads, and for test writes if they are allowed
+ * @param discover whether to also watch the other members in the cluster's member list
+ * @param keys whether findings may name the most written keys
+ * @param interval the polling interval of each data source of the first endpoint
+ * @param peerInterval the polling interval of each data source of the other members
+ * @param timeout the timeout of each request
+ * @param timing the timing to use for a member that does not report its own
  */
 public record ClusterOptions(
     List<URI> endpoints,
@@ -153,12 +153,16 @@ public record ClusterOptions(
           HEARTBEAT_INTERVAL,
           ELECTION_TIMEOUT);
 
-  /** Whether each cluster of a list of clusters can have this setting. */
+  /**
+   * Returns whether a setting can be set separately for each cluster of a fleet.
+   */
   public static boolean isOfCluster(Setting<?> setting) {
     return SETTINGS.contains(setting) && !setting.local();
   }
 
-  /** Takes copies of the lists. */
+  /**
+   * Copies the lists.
+   */
   public ClusterOptions {
     endpoints = List.copyOf(endpoints);
     ofEtcdctl = List.copyOf(ofEtcdctl);
@@ -170,7 +174,7 @@ public record ClusterOptions(
   /**
    * Reads the options from the settings.
    *
-   * @throws FaultsException with a line for each value that makes no sense
+   * @throws FaultsException with one line for each invalid value
    */
   public static ClusterOptions of(Settings settings) throws FaultsException {
     SettingReader reader = new SettingReader(settings);
@@ -257,7 +261,9 @@ public record ClusterOptions(
     }
   }
 
-  /** The files that hold secrets. */
+  /**
+   * Returns the files that contain secrets.
+   */
   public List<Secret> secrets() {
     List<Secret> secrets = new ArrayList<>();
     if (access.key() != null) {

@@ -16,10 +16,14 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the settings of a configuration file, each with its line. */
+/**
+ * Reads the settings of a configuration file, with their line numbers.
+ */
 final class ConfigFile {
 
-  /** About fifty times the size of a file with all keys. */
+  /**
+   * The maximum file size, which is about 50 times the size of a file with all keys.
+   */
   private static final int LARGEST_BYTES = 64 * 1024;
 
   /** The keys of a fleet file, which the configuration file may contain too. */
@@ -41,7 +45,7 @@ final class ConfigFile {
   /**
    * Reads the settings of a file.
    *
-   * @param faults receives a line for everything that is wrong
+   * @param faults receives one line for each error
    */
   static List<SettingValue> read(Path path, List<String> faults) {
     ConfigFile config = new ConfigFile(path, faults);
@@ -66,7 +70,9 @@ final class ConfigFile {
   }
 
   /**
-   * @param key with the groups above it: {@code probe.interval}
+   * Reads one entry.
+   *
+   * @param key the full key including its groups, such as {@code probe.interval}
    */
   private void read(Entry entry, String key) {
     if (entry.value() instanceof Mapping group && Settings.isGroup(key)) {
@@ -74,7 +80,8 @@ final class ConfigFile {
       return;
     }
     Setting<?> setting = Settings.ofKey(key);
-    // probe.interval can also be written as one key.
+    // Detect duplicates, because probe.interval can be written both as a nested key and as a dotted
+    // key.
     Integer before = lines.putIfAbsent(key, entry.line());
     if (before != null) {
       file.add(entry.line(), key, "already set in line " + before + ". Remove one.");
@@ -97,8 +104,7 @@ final class ConfigFile {
   }
 
   /**
-   * If this file lists clusters or modules, the value of {@link FleetOptions#FLEET} is its name,
-   * and FleetFile reads the lists.
+   * If this file lists clusters or modules, sets {@link FleetOptions#FLEET} to this file's path, so that FleetFile reads the lists.
    */
   private void manyClusters() {
     Entry list = listed;

@@ -21,19 +21,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a wrong endpoint or a missing certificate from a member that is down. */
+/**
+ * Distinguishes a wrong endpoint or a missing certificate from a member that is down.
+ */
 final class ConnectionCheck {
 
-  /** How long to wait for an unlisted endpoint after another one has responded. */
+  /**
+   * How long to wait for an endpoint that is not in the member list after another endpoint has responded.
+   */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
   private static final int PEER_PORT = 2380;
 
-  /** How a gRPC request fails at a port that serves only HTTP. */
+  /**
+   * The errors that a gRPC request gets from a port that serves only HTTP.
+   */
   private static final Set<ReadError.Kind> HTTP_ONLY =
       Set.of(ReadError.Kind.OTHER, ReadError.Kind.NOT_ETCD);
 
-  /** What an endpoint responded; {@code members} is empty if it did not list them. */
+  /**
+   * The response of one endpoint. {@code members} is empty if the endpoint did not return a member list.
+   */
   private record Reply(URI endpoint, ReadResult<StatusReading> status, List<MemberInfo> members) {
 
     ClientUrl url() {
@@ -61,7 +69,9 @@ final class ConnectionCheck {
       return answer != null && answer.memberId().equals(member.id());
     }
 
-    /** Returns the error without the endpoint and the method that it starts with. */
+    /**
+     * Returns the error message without its leading endpoint and method name.
+     */
     String reason() {
       return Objects.requireNonNull(status.error()).text().replaceFirst("^\\S+ Status: ", "");
     }
@@ -77,17 +87,19 @@ final class ConnectionCheck {
     this.sources = sources;
   }
 
-  /** See {@link AccessOptions#checkConnection}. */
+  /**
+   * Runs the check described in {@link AccessOptions#checkConnection}.
+   */
   void run() throws ProbeException, InterruptedException {
     List<Reply> replies = ask(given);
     if (replies.stream().noneMatch(Reply::reached)
         && replies.stream().anyMatch(reply -> reply.failedWith(ReadError.Kind.NO_CONNECTION))) {
       LocalEtcd local = settings.local();
       if (local != null && local.running()) {
-        // The address is right, so the member hangs.
+        // The local etcd is running at this address, so the member must be hanging.
         return;
       }
-      // The first connection of a process is slow on a busy machine.
+      // Retry, because a process's first connection is slow on a busy machine.
       replies = ask(given);
     }
     if (replies.stream().noneMatch(Reply::reached)) {
@@ -96,7 +108,7 @@ final class ConnectionCheck {
               + (replies.size() > 1 ? " The other endpoints failed too." : ""));
     }
     if (!replies.stream().allMatch(Reply::reached) && members(replies).isEmpty()) {
-      // The request for the member list may have timed out for the same reason.
+      // Retry, because a slow first connection may also have made the member list request time out.
       replies = ask(given);
     }
     checkAgainstMembers(replies);
@@ -135,12 +147,11 @@ final class ConnectionCheck {
   }
 
   /**
-   * Returns whether each member has an endpoint of its own or responds at its advertised URL. If
-   * not, an unlisted endpoint may be another address of a member that is down.
+   * Returns whether every member either matches a given endpoint or responds at its advertised URL. If not, an unlisted endpoint may be another address of a member that is down.
    */
   private boolean accountedFor(List<MemberInfo> members, List<Reply> replies)
       throws InterruptedException {
-    // A password must not go in clear text to an address from the list.
+    // Never send a password in clear text to an address from the member list.
     boolean secure = given.stream().allMatch(endpoint -> ClientUrl.of(endpoint).secure());
     for (MemberInfo member : members) {
       if (replies.stream().noneMatch(reply -> reply.isFrom(member))
@@ -172,8 +183,7 @@ final class ConnectionCheck {
   }
 
   /**
-   * Asks all endpoints at once, and returns their replies in the same order. It does not wait for
-   * an endpoint that another one lists as a member, because that one can't be mistyped.
+   * Queries all endpoints in parallel and returns their replies in the same order. Does not wait for an endpoint that appears in another endpoint's member list, because it cannot be mistyped.
    */
   private List<Reply> ask(List<URI> endpoints) throws InterruptedException {
     BlockingQueue<Reply> queue = new LinkedBlockingQueue<>();
@@ -204,7 +214,7 @@ final class ConnectionCheck {
       ReadResult<StatusReading> status = source.status();
       ReadError error = status.error();
       if (error != null && HTTP_ONLY.contains(error.kind()) && source.metrics().ok()) {
-        // The source now knows that the port serves only HTTP, and says so.
+        // Retry for a clearer error, because the source now knows that the port serves only HTTP.
         status = source.status();
       }
       List<MemberInfo> members = status.ok() ? source.members().answer() : null;
@@ -245,7 +255,9 @@ final class ConnectionCheck {
                 : "");
   }
 
-  /** Explains a refused connection by what we know about this machine; null if that is nothing. */
+  /**
+   * Explains a refused connection using the state of the local etcd, or returns null if there is no explanation.
+   */
   private @Nullable String refused(ClientUrl url, @Nullable LocalEtcd local) {
     if (local != null && EtcdFinder.same(ClientUrl.of(local.endpoint()), url)) {
       return local.running()

@@ -8,12 +8,11 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory to measure when the user names none: where etcd lives or would live, or else the
- * current directory.
+ * The directory to measure when the user does not pass one. It is etcd's current or future data location, or else the current directory.
  *
  * @param path an existing directory
  * @param live whether a running member uses that disk
- * @param timing of the local member; null if unknown
+ * @param timing the timing of the local member, or null if unknown
  * @param reason one line that tells the user which directory is measured, and why
  */
 public record DefaultDirectory(

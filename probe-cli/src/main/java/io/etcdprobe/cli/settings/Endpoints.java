@@ -8,17 +8,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Client URLs of members, in the form that etcdctl takes. */
+/**
+ * Parses the client URLs of members, in the format that etcdctl accepts.
+ */
 public final class Endpoints {
 
   private Endpoints() {}
 
   /**
-   * Returns the URLs, each once.
+   * Parses a list of endpoints into unique URLs.
    *
    * @param tls whether an endpoint without a scheme means https
-   * @throws UsageException if there is none or one makes no sense; the message does not name the
-   *     source of the value
+   * @throws UsageException if the list is empty or an endpoint is invalid or repeated; the message does not name the source of the value
    */
   public static List<URI> parse(List<String> endpoints, boolean tls) throws UsageException {
     refuseUsers(endpoints, "Use --user and --password-file.");
@@ -42,8 +43,7 @@ public final class Endpoints {
   }
 
   /**
-   * Refuses a list with a user in any URL, without quoting it. Call this before parsing any of
-   * them, because a comma or an equals sign in a password splits the URL.
+   * Rejects the list if any URL contains a user name, without repeating the URL in the error. Call this before parsing, because a comma or an equals sign in a password would split the URL.
    */
   static void refuseUsers(List<String> urls, String advice) throws UsageException {
     if (urls.stream().anyMatch(url -> url.contains("@"))) {
@@ -52,7 +52,7 @@ public final class Endpoints {
   }
 
   private static String url(String text, boolean tls) {
-    // etcdctl accepts a socket with and without slashes.
+    // etcdctl accepts a Unix socket URL with or without slashes.
     boolean whole = text.contains("://") || text.startsWith("unix:") || text.startsWith("unixs:");
     String url = whole ? text : (tls ? "https://" : "http://") + text;
     return url.replaceFirst("/$", "");

@@ -38,7 +38,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the etcd member on this machine: by its process, or else by the files of a layout. */
+/**
+ * Finds the etcd member on this machine from its process, or else from the files of a known distribution layout.
+ */
 final class EtcdFinder {
 
   static final EtcdFinder SYSTEM = new EtcdFinder(Path.of("/"));
@@ -47,7 +49,9 @@ final class EtcdFinder {
   private static final int MAX_FILE_BYTES = 256 << 10;
   private static final int MAX_LISTED = 5;
 
-  /** A flag in a pod manifest, or a variable in an environment file. */
+  /**
+   * Matches a flag in a pod manifest or a variable in an environment file.
+   */
   private static final Pattern SETTING =
       Pattern.compile("(?m)^ *(?:- [\"']?--|ETCD_)([A-Za-z_-]+)=[\"']?([^\\s\"']*)");
 
@@ -58,12 +62,14 @@ final class EtcdFinder {
   /**
    * A member that was found.
    *
-   * @param trusted whether root, a system account or our own user runs it
-   * @param obstacle why we can't connect to it without further options; null if we can
+   * @param trusted whether it runs as root, a system account or our own user
+   * @param obstacle the reason why connecting needs more options, or null if it does not
    */
   record Found(LocalEtcd etcd, boolean trusted, @Nullable String obstacle) {}
 
-  /** Opens the files that a process named with the permissions of its owner. */
+  /**
+   * Opens the files named in a process's options with the permissions of the process's owner.
+   */
   private record OwnerFiles(ProcessOwner owner, Path processRoot, Set<Path> files)
       implements FileOpener {
     @Override
@@ -80,13 +86,17 @@ final class EtcdFinder {
   private final Path root;
 
   /**
+   * Creates a finder.
+   *
    * @param root the root directory, with the proc file system in {@code proc}
    */
   EtcdFinder(Path root) {
     this.root = root;
   }
 
-  /** See {@link LocalEtcd#find()}. */
+  /**
+   * Finds the local member as described in {@link LocalEtcd#find()}.
+   */
   Optional<LocalEtcd> find() throws ProbeException {
     Found found = only();
     if (found != null && found.obstacle != null) {
@@ -96,10 +106,9 @@ final class EtcdFinder {
   }
 
   /**
-   * Returns the machine's member, or null. A member in the host's network hides those in pods and
-   * containers, and a system service hides those of regular users.
+   * Returns this machine's member, or null if there is none. A member in the host network takes precedence over members in pods and containers. A system service takes precedence over processes of regular users.
    *
-   * @throws ProbeException if several remain
+   * @throws ProbeException if several candidates remain
    */
   @Nullable Found only() throws ProbeException {
     List<EtcdProcess> processes =
@@ -158,7 +167,9 @@ final class EtcdFinder {
     return found.size() == 1 ? found.getFirst() : null;
   }
 
-  /** Returns "peer" or "metrics" if a member on this machine listens at a URL for that, or null. */
+  /**
+   * Returns "peer" or "metrics" if the URL is a local member's peer or metrics URL, or else null.
+   */
   @Nullable String otherPort(ClientUrl endpoint) {
     for (EtcdProcess process : members()) {
       StartSettings settings = process.inOurNetwork() ? LocalMembers.settings(process) : null;
@@ -173,7 +184,9 @@ final class EtcdFinder {
     return null;
   }
 
-  /** See {@link LocalEtcd#futureDataDirectory()}. */
+  /**
+   * Returns the directory described in {@link LocalEtcd#futureDataDirectory()}.
+   */
   Path futureDataDirectory() {
     Layout layout = Layout.ALL.stream().filter(this::isInstalled).findFirst().orElse(Layout.OTHER);
     return dataDirectory(settings(layout));
@@ -183,7 +196,9 @@ final class EtcdFinder {
     return EtcdProcess.all(root.resolve("proc")).stream().filter(EtcdFinder::isMember).toList();
   }
 
-  /** Excludes k3s without etcd, and the proxies that OpenShift runs next to a member. */
+  /**
+   * Returns whether a process is an etcd member. Excludes k3s without etcd, and the proxies that OpenShift runs next to a member.
+   */
   private static boolean isMember(EtcdProcess process) {
     List<String> line = process.commandLine();
     return process.isK3s()
@@ -200,10 +215,10 @@ final class EtcdFinder {
   }
 
   /**
-   * Reads a running member.
+   * Reads the configuration of a running member.
    *
-   * @param wanted the endpoint that it must listen at; null for any
-   * @return null if it does not, or if its options are not usable
+   * @param wanted the endpoint that the member must listen at, or null for any
+   * @return null if the member does not listen there or its options are unusable
    */
   private @Nullable Found read(EtcdProcess process, @Nullable ClientUrl wanted) {
     try {
@@ -269,8 +284,7 @@ final class EtcdFinder {
   }
 
   /**
-   * Reads a member that we may not inspect. Only its command line is visible, and anyone could have
-   * written that, so the files come from its layout.
+   * Describes a member whose process we have no permission to inspect. Only its command line is visible, and anyone could have forged that, so the file paths come from the distribution layout.
    */
   private @Nullable Found guess(
       EtcdProcess process, StartSettings flags, @Nullable ClientUrl wanted) {
@@ -290,7 +304,9 @@ final class EtcdFinder {
     return fromFiles(layout, files, urls, true, directory, isService(process));
   }
 
-  /** Returns the member that an installed layout has data for, or null. */
+  /**
+   * Returns the member whose data directory exists in an installed layout, or null.
+   */
   private @Nullable Found installed() {
     for (Layout layout : Layout.ALL) {
       if (!isInstalled(layout)) {
@@ -300,7 +316,8 @@ final class EtcdFinder {
       Path data = dataDirectory(settings);
       if (mayHoldMember(data)) {
         List<ClientUrl> urls = settings.clientUrls(List.of(DEFAULT_URL.host()));
-        // A process can be hidden from us, as from a container without the host's PIDs.
+        // Check the port, because the process may be invisible, for example from a container
+        // without the host's PID namespace.
         boolean running = urls.stream().anyMatch(this::isListening);
         Found found = fromFiles(layout, settings, urls, running, data, true);
         return running || Files.isDirectory(data.resolve("member"))
@@ -349,7 +366,9 @@ final class EtcdFinder {
             : null);
   }
 
-  /** Falls back to the kubelet's log if etcd's pod has none, as when the pod was removed. */
+  /**
+   * Returns the command that prints etcd's log. Falls back to the kubelet's log if the etcd pod has none, for example because the pod was removed.
+   */
   private String logCommand(Layout layout) {
     if (!layout.logCommand().contains(Layout.POD_LOGS)) {
       return layout.logCommand();
@@ -381,8 +400,7 @@ final class EtcdFinder {
   }
 
   /**
-   * Returns a member's client URLs at addresses of this machine or of its container. Any other URL
-   * is dropped, because a process can claim any.
+   * Returns a member's client URLs that point to this machine or to the member's container. Other URLs are dropped, because a process can claim any URL.
    */
   private static List<ClientUrl> reachable(
       EtcdProcess process, StartSettings settings, @Nullable ClientUrl wanted) {
@@ -407,7 +425,9 @@ final class EtcdFinder {
         .equals(other.authority().replaceFirst("^localhost:", "127.0.0.1:"));
   }
 
-  /** Prefers a URL that the certificate is valid for, and then the loopback address. */
+  /**
+   * Chooses the URL to connect to. Prefers a URL that the certificate is valid for, and then the loopback address.
+   */
   private static ClientUrl best(List<ClientUrl> urls, MemberCertificates certificates) {
     return urls.stream()
         .min(
@@ -483,7 +503,9 @@ final class EtcdFinder {
     }
   }
 
-  /** On ext4 and XFS, a directory has two links plus one for each subdirectory. */
+  /**
+   * Returns whether a directory has no subdirectories. On ext4 and XFS, its link count is two plus one for each subdirectory.
+   */
   private static boolean hasNoSubdirectory(Path directory) {
     try {
       return Integer.valueOf(2).equals(Files.getAttribute(directory, "unix:nlink"));
@@ -496,7 +518,8 @@ final class EtcdFinder {
   private boolean isListening(ClientUrl url) {
     String address = "\\w+";
     if (url.numeric() && InetAddress.ofLiteral(url.host()) instanceof Inet4Address ip) {
-      // Both supported architectures are little-endian. tcp6 lists it after a prefix.
+      // Reverse the bytes, because both supported architectures are little-endian. The tcp6 table
+      // lists the address after a prefix.
       address =
           "(0+|\\w*%08X)"
               .formatted(Integer.reverseBytes(ByteBuffer.wrap(ip.getAddress()).getInt()));

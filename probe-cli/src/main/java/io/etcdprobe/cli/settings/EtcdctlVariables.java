@@ -8,8 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The environment variables of etcdctl that we read as well. As in etcdctl, an empty variable
- * counts as unset, and the text after the first colon of the user is the password.
+ * Reads etcdctl's environment variables. As in etcdctl, an empty variable counts as unset, and any text after the first colon in the user variable is the password.
  */
 public final class EtcdctlVariables {
 
@@ -28,33 +27,38 @@ public final class EtcdctlVariables {
   /**
    * The user to log in as.
    *
-   * @param user the name alone
-   * @param password null if no variable contains one
-   * @param origin of the password, empty without one
+   * @param user the user name without the password
+   * @param password the password, or null if no variable contains one
+   * @param origin the variable that contained the password, or empty if there is none
    */
   record Login(SettingValue user, @Nullable Password password, String origin) {}
 
-  /** The name of the variable for a setting: {@code ETCDCTL_CACERT}. */
+  /**
+   * Returns the variable name for a setting, such as {@code ETCDCTL_CACERT}.
+   */
   static String name(Setting<?> setting) {
     return PREFIX + setting.key().replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
   }
 
-  /** Whether a value comes from one of these variables. */
+  /**
+   * Returns whether an origin is one of etcdctl's variables.
+   */
   public static boolean isOrigin(String origin) {
     return origin.startsWith(PREFIX);
   }
 
-  /** The value of a setting by its variable, or null if the variable is not set. */
+  /**
+   * Returns a setting's value from its variable, or null if the variable is not set.
+   */
   @Nullable SettingValue value(Setting<?> setting) {
     String text = environment.getOrDefault(name(setting), "");
     return text.isEmpty() ? null : new SettingValue(setting, text, name(setting));
   }
 
   /**
-   * The user and the password; null without a user.
+   * Returns the user and password, or null if no user is set.
    *
-   * @throws UsageException if they make no sense; the message names the variable but not the
-   *     password
+   * @throws UsageException if they are invalid; the message names the variable but not the password
    */
   @Nullable Login login() throws UsageException {
     SettingValue both = value(ClusterOptions.USER);
@@ -80,7 +84,7 @@ public final class EtcdctlVariables {
   }
 
   /**
-   * A message about a file. If one of these variables names the file, the message begins with it.
+   * Prefixes an error message about a file with the etcdctl variable that named the file, if there is one.
    */
   public static String blamed(List<SettingValue> values, String message) {
     for (SettingValue value : values) {

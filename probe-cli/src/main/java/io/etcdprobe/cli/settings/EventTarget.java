@@ -3,19 +3,29 @@ package io.etcdprobe.cli.settings;
 import io.etcdprobe.cli.common.UsageException;
 import java.nio.file.Path;
 
-/** Where findings go. */
+/**
+ * The destination of finding events.
+ */
 public sealed interface EventTarget {
 
-  /** One line for each event, on standard output. */
+  /**
+   * Writes one line per event to standard output.
+   */
   record StandardOutput() implements EventTarget {}
 
-  /** One line for each event, at the end of a file. */
+  /**
+   * Appends one line per event to a file.
+   */
   record ToFile(Path path) implements EventTarget {}
 
-  /** Nowhere. */
+  /**
+   * Discards events.
+   */
   record Nowhere() implements EventTarget {}
 
-  /** Reads {@code stdout}, {@code off} or the name of a file. */
+  /**
+   * Parses {@code stdout}, {@code off} or a file name.
+   */
   static EventTarget parse(String text) throws UsageException {
     return switch (text) {
       case "stdout" -> new StandardOutput();

@@ -6,11 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The many clusters that a sidecar watches.
+ * The options of a sidecar that watches a fleet of clusters.
  *
- * @param clusters file or folder that lists them; null to watch only the cluster of the local
- *     member
- * @param interval between two rounds of requests to each of them
+ * @param clusters the file or directory that lists the clusters, or null to watch only the local member's cluster
+ * @param interval the polling interval of each cluster
  */
 public record FleetOptions(@Nullable Path clusters, Duration interval) {
 

@@ -5,16 +5,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Where a distribution puts etcd. A running member is read from its process, and its layout only
- * gives it a name. The paths are for a member that is stopped, or that we may not inspect.
+ * Describes where a distribution installs etcd. A running member is read from its process, and the layout only supplies its name. The paths are used for a member that is stopped or that we have no permission to inspect.
  *
- * @param name for the user
+ * @param name the name shown to the user
  * @param signature matches the program, the data directory or the server certificate of a process
  * @param marker a path that exists if the distribution is installed
- * @param settingsFile etcd's flags (a pod manifest), environment file or configuration file; empty
- *     if there is none that we can parse
- * @param defaults the options that apply unless that file sets them; always with {@code data-dir}
- * @param logCommand prints etcd's recent log, also after etcd has exited
+ * @param settingsFile the pod manifest, environment file or configuration file with etcd's options, or empty if there is none that we can parse
+ * @param defaults the options that apply unless that file sets them, always including {@code data-dir}
+ * @param logCommand a command that prints etcd's recent log, even after etcd has exited
  */
 record Layout(
     String name,
@@ -32,7 +30,9 @@ record Layout(
 
   private static final String UNIT_LOG = "journalctl -u etcd -n 50";
 
-  /** Any other installation. It matches every process, so it comes last. */
+  /**
+   * The fallback layout for any other installation. It matches every process, so it comes last.
+   */
   static final Layout OTHER =
       new Layout(
           "",

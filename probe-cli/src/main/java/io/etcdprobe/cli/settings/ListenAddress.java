@@ -6,10 +6,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where to listen.
+ * An address to listen on.
  *
- * @param host name or address, empty for every address of the machine
- * @param port 0 for any free port
+ * @param host a host name or IP address, or empty for all addresses of the machine
+ * @param port the port, or 0 for any free port
  */
 public record ListenAddress(String host, int port) {
 
@@ -18,9 +18,9 @@ public record ListenAddress(String host, int port) {
   private static final int LAST_PORT = 65_535;
 
   /**
-   * Reads {@code 127.0.0.1:9579}, {@code [::1]:9579} or {@code :9579}.
+   * Parses an address such as {@code 127.0.0.1:9579}, {@code [::1]:9579} or {@code :9579}.
    *
-   * @throws UsageException if the text has another form; the message does not name its source
+   * @throws UsageException if the text has another format; the message does not name its source
    */
   public static ListenAddress parse(String text) throws UsageException {
     if (text.contains("%")) {
@@ -39,7 +39,9 @@ public record ListenAddress(String host, int port) {
     return new ListenAddress(host, Integer.parseInt(matcher.group(2)));
   }
 
-  /** The same, and null for {@code off} and an empty text. */
+  /**
+   * Parses an address, or returns null for {@code off} or an empty string.
+   */
   static @Nullable ListenAddress parseOrOff(String text) throws UsageException {
     return text.isEmpty() || text.equals("off") ? null : parse(text);
   }

@@ -18,9 +18,7 @@ public final class LocalEndpoint {
   private LocalEndpoint() {}
 
   /**
-   * Moves the first endpoint at an address of this machine to the front; without such an endpoint
-   * the order stays. Apart from {@code localhost}, names are not resolved, because that may take
-   * long.
+   * Moves the first endpoint with a local address to the front. The order is unchanged if there is none. Host names other than {@code localhost} are not resolved, because that can be slow.
    */
   public static List<URI> first(List<URI> endpoints) {
     for (URI endpoint : endpoints) {
@@ -35,7 +33,7 @@ public final class LocalEndpoint {
   }
 
   /**
-   * Whether an endpoint is at an address of this machine; false for every name except localhost.
+   * Returns whether an endpoint has an address of this machine. Returns false for every host name except localhost.
    */
   public static boolean here(ClientUrl endpoint) {
     return endpoint.host().equals("localhost")

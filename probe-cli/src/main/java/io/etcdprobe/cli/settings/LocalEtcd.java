@@ -34,11 +34,10 @@ public record LocalEtcd(
     @Nullable ElectionTiming timing) {
 
   /**
-   * Finds the member on this machine. It makes no request to it.
+   * Finds the member on this machine without sending any request to it.
    *
    * @return empty if this machine has no etcd
-   * @throws ProbeException with one line for the user if we lack a permission, or if there are
-   *     several members
+   * @throws ProbeException with a one-line message if a permission is missing or there are several members
    */
   public static Optional<LocalEtcd> find() throws ProbeException {
     return EtcdFinder.SYSTEM.find();
@@ -57,7 +56,9 @@ public record LocalEtcd(
     return distribution.isEmpty() ? "etcd" : "etcd (" + distribution + ")";
   }
 
-  /** Returns the line that tells the user what was found. */
+  /**
+   * Returns a one-line description of the member for the user.
+   */
   public String summary() {
     return OneLine.of(
         (running ? "Found " + name() + " at " + endpoint : "Found " + name() + ", not running")

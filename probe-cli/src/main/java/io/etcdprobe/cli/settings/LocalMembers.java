@@ -16,13 +16,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the members on this machine, and how they were started. */
+/**
+ * Finds the members on this machine and their startup options.
+ */
 public final class LocalMembers {
 
-  /** A member's process, and how it was started. */
+  /**
+   * A member's process and its startup options.
+   */
   private record Member(EtcdProcess process, StartSettings settings) {}
 
-  /** Notes that there was a fault. What is wrong is for etcd to report. */
+  /**
+   * Records only whether an error occurred, because etcd itself reports the details.
+   */
   private static final class AnyFault implements YamlFaults {
     private boolean any;
 
@@ -37,15 +43,15 @@ public final class LocalMembers {
     }
   }
 
-  /** A member's settings last as long as its process, and a search reads all processes. */
+  /**
+   * Caches members by endpoint, because a search reads all processes and a running process's settings do not change.
+   */
   private final Map<URI, Member> known = new ConcurrentHashMap<>();
 
   LocalMembers() {}
 
   /**
-   * How the member at an endpoint was started; null if it is not on this machine, or if we may not
-   * see that. Of several members that take requests at such a port, the one in our network and at
-   * that very address is meant.
+   * Returns the startup options of the member at an endpoint, or null if it is not on this machine or we have no permission to read them. If several members listen on that port, prefers the one in our network namespace with exactly that address.
    */
   @Nullable StartSettings at(URI endpoint) {
     Member member = known.remove(endpoint);
@@ -58,7 +64,8 @@ public final class LocalMembers {
     if (member == null) {
       return null;
     }
-    // A process can claim any URL for its metrics, and we would send our certificate there.
+    // Accept only a local metrics URL, because a process can claim any URL and we would send our
+    // certificate there.
     URI http = member.settings().http();
     return http == null || LocalEndpoint.here(ClientUrl.of(http)) ? member.settings() : null;
   }
@@ -144,8 +151,7 @@ public final class LocalMembers {
   }
 
   /**
-   * Returns the single values in etcd's configuration file by the names of their flags, or null if
-   * the text is not valid YAML.
+   * Returns the scalar values of etcd's configuration file by flag name, or null if the text is not valid YAML.
    */
   static @Nullable Map<String, String> keys(String text) {
     AnyFault faults = new AnyFault();

@@ -11,15 +11,15 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds and reads the volumes of the member at an endpoint of this machine. It follows a member
- * that restarts, and keeps reading its volumes while it is down. Use from one thread, which may
- * block on a file system that hangs.
+ * Finds and reads the volumes of the local member at an endpoint. Follows the member across restarts and keeps reading its volumes while it is down. Use it from a single thread, which may block if a file system hangs.
  */
 public final class LocalVolumes {
 
   private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** A search reads all processes, and in a container it may never succeed. */
+  /**
+   * The maximum delay between searches. Searches back off because each one reads all processes, and in a container they may never succeed.
+   */
   private static final long LONGEST_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final URI endpoint;
@@ -35,9 +35,10 @@ public final class LocalVolumes {
   private long pauseNanos = FIRST_PAUSE_NANOS;
 
   /**
-   * @param probed the probe's directory; null if there is none
-   * @param data a directory on the database's volume, for when the member's process is not visible.
-   *     The probe's directory then stands for the WAL. Null if there is none
+   * Creates a reader for the member at an endpoint.
+   *
+   * @param probed the probe's directory, or null if there is none
+   * @param data a directory on the database's volume, or null. It is used when the member's process is not visible, and the probe's directory then represents the WAL volume
    */
   public LocalVolumes(URI endpoint, @Nullable Path probed, @Nullable Path data) {
     this.endpoint = endpoint;
@@ -69,7 +70,9 @@ public final class LocalVolumes {
     }
   }
 
-  /** Returns the member's directories, if possible by paths that outlast it; null if unknown. */
+  /**
+   * Returns the member's directories, or null if they are unknown. Prefers paths that stay valid after the process exits.
+   */
   public @Nullable Directories directories() {
     return lasting == null ? directories : lasting;
   }

@@ -36,7 +36,9 @@ final class MemberCertificates {
   private final List<X509Certificate> server;
 
   /**
-   * @param files returns the text of a file, or null if it must not or can't be read
+   * Reads the member's server certificate.
+   *
+   * @param files returns the content of a file, or null if it must not or cannot be read
    */
   MemberCertificates(StartSettings settings, Function<String, @Nullable String> files) {
     this.settings = settings;
@@ -57,14 +59,15 @@ final class MemberCertificates {
         .orElse(null);
   }
 
-  /** Returns whether the member asks clients for a certificate, which a trusted CA implies. */
+  /**
+   * Returns whether the member requires client certificates, which is the case if it has a trusted CA file.
+   */
   boolean requiresClient() {
     return settings.value("trusted-ca-file") != null;
   }
 
   /**
-   * Returns a client certificate that the member accepts, or null. Prefers those that kubeadm and
-   * k3s issue for clients to the member's own, and a valid one to an expired one.
+   * Returns a client certificate that the member accepts, or null. Prefers the client certificates that kubeadm and k3s issue over the member's own, and valid certificates over expired ones.
    */
   @Nullable Pair client() {
     String ca = settings.value("trusted-ca-file");
@@ -146,7 +149,7 @@ final class MemberCertificates {
     if (text == null) {
       return List.of();
     }
-    // The factory rejects a file that also holds a key.
+    // Strip any key, because CertificateFactory rejects a file that also contains one.
     String pem = text.replaceAll("-----BEGIN [A-Z ]*KEY-----[^-]*-----END [A-Z ]*KEY-----", "");
     try {
       return CertificateFactory.getInstance("X.509")

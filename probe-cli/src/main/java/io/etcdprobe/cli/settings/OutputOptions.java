@@ -6,13 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the results of a sidecar go.
+ * The destinations of a sidecar's results.
  *
- * @param listen where metrics are served, or null for nowhere
- * @param webConfig file with the listener's TLS and users, or null
- * @param events where findings go
- * @param record where the watch keeps what it saw, or null for nowhere
- * @param trace the file for a trace; null for none
+ * @param listen the address that serves metrics, or null for none
+ * @param webConfig the file with the listener's TLS settings and users, or null
+ * @param events the destination of finding events
+ * @param record the file in which the watch records its results, or null for none
+ * @param trace the file for a trace of all readings, or null for none
  */
 public record OutputOptions(
     @Nullable ListenAddress listen,
@@ -46,7 +46,9 @@ public record OutputOptions(
           null,
           "record the results for etcd-probe explain. FILE and FILE.1 use at most 16 MB");
 
-  /** The file for a trace. */
+  /**
+   * The file that records all readings for {@code watch --replay}.
+   */
   public static final Setting<Path> TRACE =
       Setting.ofFixed(
           "trace",

@@ -1,13 +1,15 @@
 package io.etcdprobe.cli.settings;
 
 /**
- * A password. No message, table or log shows it.
+ * Wraps a password so that it never appears in a message, table or log.
  *
  * @param text the password itself
  */
 public record Password(String text) {
 
-  /** Without the password. */
+  /**
+   * Returns a placeholder that hides the password.
+   */
   @Override
   public String toString() {
     return "Password[...]";

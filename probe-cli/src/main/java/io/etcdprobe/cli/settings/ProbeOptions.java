@@ -6,13 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a sidecar probes etcd's disk.
+ * The options of a sidecar's disk probe.
  *
- * @param directory where the probe writes, or null for no probe
+ * @param directory the directory for test writes, or null to disable the probe
  * @param data a directory on the volume of the member's database, or null
- * @param interval between two writes
- * @param size of one write, bytes
- * @param off whether the volume is watched but not written to
+ * @param interval the time between two writes
+ * @param size the size of one write, in bytes
+ * @param off whether the volume is monitored without writing to it
  */
 public record ProbeOptions(
     @Nullable Path directory, @Nullable Path data, Duration interval, int size, boolean off) {

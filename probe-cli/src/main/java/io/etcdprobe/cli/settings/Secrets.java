@@ -8,7 +8,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Secrets come from files only, because many can see flags, variables and configuration files. */
+/**
+ * Helps keep secrets in their own files, because flags, environment variables and configuration files are visible to many users.
+ */
 public final class Secrets {
 
   public static final String ADVICE =
@@ -19,14 +21,15 @@ public final class Secrets {
 
   private Secrets() {}
 
-  /** Whether a key, or the end of a variable's name, stands for the secret itself. */
+  /**
+   * Returns whether a key, or the suffix of a variable name, would hold a secret directly.
+   */
   public static boolean isSecret(String key) {
     return NAMES.contains(key.toLowerCase(Locale.ROOT));
   }
 
   /**
-   * A warning about a file that others may read. The file is not refused, because Kubernetes mounts
-   * secrets that way by default.
+   * Returns a warning if all users can read a secret file. The file is not rejected, because Kubernetes mounts secrets that way by default.
    */
   public static Optional<String> exposure(ClusterOptions.Secret secret) {
     return exposed(secret.file())
@@ -36,12 +39,14 @@ public final class Secrets {
         : Optional.empty();
   }
 
-  /** Whether everybody on this machine may read a file. False if the file cannot be looked at. */
+  /**
+   * Returns whether all users of this machine can read a file. Returns false if its permissions cannot be read.
+   */
   public static boolean exposed(Path file) {
     try {
       return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
     } catch (IOException | UnsupportedOperationException unknown) {
-      // The code that opens the file reports what is wrong with it.
+      // The code that opens the file reports the error later.
       return false;
     }
   }

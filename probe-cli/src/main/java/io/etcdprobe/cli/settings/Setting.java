@@ -4,17 +4,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that can be set for a sidecar. From this one declaration come the key of the
- * configuration file, the option, the environment variable, the help, {@code --check-config} and
- * the row in docs/reference/sidecar.md. Other commands make options of it as well ({@link
- * SettingOptions}).
+ * Declares one sidecar setting. The configuration key, command-line option, environment variable, help text, {@code --check-config} output and row in docs/reference/sidecar.md are all derived from it. Other commands also turn settings into options ({@link SettingOptions}).
  *
- * @param <T> what a value is read as
- * @param key in the file: {@code probe.interval} is {@code interval} under {@code probe}
+ * @param <T> the type of the parsed value
+ * @param key the key in the file, where {@code probe.interval} means {@code interval} under {@code probe}
  * @param fallback the default as a user would write it, or null for none
- * @param meaning for the help and the documentation, without the default
- * @param local whether only a sidecar beside a member uses it, not one that watches many clusters
- * @param fixed whether a change takes effect only when the process starts again
+ * @param meaning the description for the help and documentation, without the default
+ * @param local whether it applies only to a sidecar next to a member, and not to one that watches a fleet
+ * @param fixed whether a change takes effect only after a restart
  */
 public record Setting<T>(
     String key,
@@ -39,17 +36,20 @@ public record Setting<T>(
     return new Setting<>(key, type, fallback, meaning, false, true);
   }
 
-  /** The option: {@code --probe-interval}. */
+  /**
+   * Returns the option name, such as {@code --probe-interval}.
+   */
   public String option() {
     return "--" + key.replace('.', '-');
   }
 
-  /** The environment variable: {@code ETCD_PROBE_PROBE_INTERVAL}. */
+  /**
+   * Returns the environment variable name, such as {@code ETCD_PROBE_PROBE_INTERVAL}.
+   */
   public String variable() {
     return "ETCD_PROBE_" + key.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
   }
 
-  /** The key. */
   @Override
   public String toString() {
     return key;

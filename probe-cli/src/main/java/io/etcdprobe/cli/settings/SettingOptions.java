@@ -11,8 +11,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * Makes options of settings, as a mixin of a command. Their names, forms and meanings are those of
- * the settings.
+ * A picocli mixin that turns settings into command-line options with the same names, value formats and descriptions.
  */
 @Command
 public final class SettingOptions {
@@ -69,7 +68,9 @@ public final class SettingOptions {
     };
   }
 
-  /** Returns the first sentence with the default for the short help, and then the rest. */
+  /**
+   * Splits a setting's description into the first sentence with the default, for the short help, and the rest.
+   */
   private static String[] described(Setting<?> setting) {
     String[] lines = setting.meaning().split("\\. ", 2);
     if (setting.fallback() != null
@@ -83,12 +84,14 @@ public final class SettingOptions {
     return lines;
   }
 
-  /** Has picocli refuse a malformed duration or size, as it does for all other options. */
+  /**
+   * Parses a value early so that picocli rejects a malformed duration or size, as it does for all other options.
+   */
   private static String readable(ValueType<?> type, String text) {
     try {
       type.parser().parse(text);
     } catch (UsageException refused) {
-      // Whoever uses the value refuses it.
+      // The code that uses the value reports this error later.
     }
     return text;
   }
@@ -111,15 +114,17 @@ public final class SettingOptions {
     return texts;
   }
 
-  /** Whether a switch is given. */
+  /**
+   * Returns whether a boolean option is turned on.
+   */
   public boolean isOn(Setting<Boolean> setting) {
     return given().getOrDefault(setting, "").equals("true");
   }
 
   /**
-   * The value of an option, or else its default; null if there is none.
+   * Returns the value of an option, or else its default, or null if it has neither.
    *
-   * @throws UsageException if the text cannot be read
+   * @throws UsageException if the value cannot be parsed
    */
   public <T> @Nullable T get(Setting<T> setting) throws UsageException {
     String text = given().getOrDefault(setting, setting.fallback());

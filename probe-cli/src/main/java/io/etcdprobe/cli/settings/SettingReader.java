@@ -7,8 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the values of settings and collects what is wrong with them, so that all faults are
- * reported at once. A value that cannot be read is replaced by the default until then.
+ * Parses the values of settings and collects their errors, so that all errors are reported at once. Until then, an invalid value is replaced by its default.
  */
 final class SettingReader {
 
@@ -20,7 +19,9 @@ final class SettingReader {
     this.faults = new ArrayList<>(settings.faults());
   }
 
-  /** The value of a setting, or null if it has none. */
+  /**
+   * Returns the value of a setting, or null if it has none.
+   */
   <T> @Nullable T get(Setting<T> setting) {
     SettingValue value = settings.get(setting);
     if (value == null) {
@@ -43,7 +44,9 @@ final class SettingReader {
     }
   }
 
-  /** The value of a setting that always has one. */
+  /**
+   * Returns the value of a setting that has a default.
+   */
   <T> T require(Setting<T> setting) {
     T value = get(setting);
     if (value == null) {
@@ -52,7 +55,9 @@ final class SettingReader {
     return value;
   }
 
-  /** Adds a fault of a setting that has a value. */
+  /**
+   * Records an error for a setting that has a value.
+   */
   void add(Setting<?> setting, String fault) {
     SettingValue value = settings.get(setting);
     if (value == null) {
@@ -65,7 +70,9 @@ final class SettingReader {
     faults.add(value.where() + fault);
   }
 
-  /** Requires that both settings have a value or none has. */
+  /**
+   * Records an error if only one of the two settings has a value.
+   */
   void requireBoth(Setting<?> one, Setting<?> other) {
     SettingValue first = settings.get(one);
     SettingValue second = settings.get(other);
@@ -76,7 +83,9 @@ final class SettingReader {
     }
   }
 
-  /** The name of the other setting of a pair, in the words of the source that set the first one. */
+  /**
+   * Returns the name of the missing setting of a pair. Uses etcdctl's variable name if the first setting came from such a variable.
+   */
   private static String inWordsOf(SettingValue set, Setting<?> other) {
     if (!EtcdctlVariables.isOrigin(set.origin())) {
       return other.key();
@@ -91,9 +100,9 @@ final class SettingReader {
   }
 
   /**
-   * Ends the reading.
+   * Throws if any error was recorded.
    *
-   * @throws FaultsException with a line for each fault, if there is one
+   * @throws FaultsException with one line for each error
    */
   void check() throws FaultsException {
     if (!faults.isEmpty()) {

@@ -19,17 +19,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of all settings and their sources. An option has precedence over an environment
- * variable, then come the file, etcdctl's variables and the default.
+ * Holds the values of all settings and their sources. The order of precedence is option, environment variable, configuration file, etcdctl's variables, and default.
  */
 public final class Settings {
 
-  /** Names the configuration file itself. */
+  /**
+   * The environment variable that names the configuration file.
+   */
   static final String FILE_VARIABLE = "ETCD_PROBE_CONFIG";
 
   private static final String PREFIX = "ETCD_PROBE_";
 
-  /** Variables of ours that are not settings; the last two are for this program's own tests. */
+  /**
+   * The ETCD_PROBE_ variables that are not settings. The last three are for this program's own tests.
+   */
   private static final Set<String> OTHERS =
       Set.of(
           FILE_VARIABLE,
@@ -39,7 +42,7 @@ public final class Settings {
           "ETCD_PROBE_PROMETHEUS_DIRS");
 
   /**
-   * Variables that Kubernetes puts into every container if a service's name begins with etcd-probe.
+   * Matches the variables that Kubernetes adds to every container if a Service name starts with etcd-probe.
    */
   private static final Pattern OF_KUBERNETES =
       Pattern.compile(
@@ -67,10 +70,10 @@ public final class Settings {
   }
 
   /**
-   * Reads all settings, defaults included.
+   * Reads all settings, including defaults.
    *
-   * @param file or null for the one that the environment names, if any
-   * @param options as given
+   * @param file the configuration file, or null to use the one named in the environment, if any
+   * @param options the values from the command line
    */
   public static Settings of(
       @Nullable Path file, Map<String, String> environment, Map<Setting<?>, String> options) {
@@ -88,13 +91,17 @@ public final class Settings {
     return settings;
   }
 
-  /** The configuration file: the given one, or else the one that the environment names, if any. */
+  /**
+   * Returns the given configuration file, or else the one named in the environment, or null.
+   */
   public static @Nullable Path file(@Nullable Path given, Map<String, String> environment) {
     String named = environment.getOrDefault(FILE_VARIABLE, "");
     return given != null || named.isEmpty() ? given : Path.of(named);
   }
 
-  /** As {@link #of}, for what has neither a configuration file nor variables of ours. */
+  /**
+   * Works like {@link #of}, but ignores the configuration file and the ETCD_PROBE_ variables.
+   */
   public static Settings of(Map<String, String> environment, Iterable<SettingValue> given) {
     Settings settings = new Settings();
     given.forEach(settings::set);
@@ -103,9 +110,7 @@ public final class Settings {
   }
 
   /**
-   * Takes from etcdctl's variables what no other source sets. A certificate and its key are taken
-   * only if neither is set elsewhere. The password is taken only together with the user, and only
-   * if no password file is set.
+   * Fills unset settings from etcdctl's variables. A certificate and its key are used only if neither is set elsewhere. The password is used only together with the user, and only if no password file is set.
    */
   private void fillFrom(EtcdctlVariables etcdctl) {
     fillFrom(etcdctl, ClusterOptions.ENDPOINTS);
@@ -192,7 +197,9 @@ public final class Settings {
     values.put(value.setting(), value);
   }
 
-  /** The value of a setting, or null if it is not set and has no default. */
+  /**
+   * Returns the value of a setting, or null if it is not set and has no default.
+   */
   public @Nullable SettingValue get(Setting<?> setting) {
     return values.get(setting);
   }
@@ -210,7 +217,9 @@ public final class Settings {
         || given(ClusterOptions.USER);
   }
 
-  /** Returns the certificate and key files in use, by the names of etcdctl's variables. */
+  /**
+   * Returns the certificate and key files in use, keyed by etcdctl's variable names.
+   */
   public Map<String, String> etcdctlCertificates() {
     Map<String, String> variables = new HashMap<>();
     for (Setting<?> setting :
@@ -236,7 +245,9 @@ public final class Settings {
     return local;
   }
 
-  /** Returns whether an endpoint is on this machine, or is that of the member in its container. */
+  /**
+   * Returns whether an endpoint is on this machine or belongs to the local member's container.
+   */
   public boolean isLocal(URI endpoint) {
     ClientUrl url = ClientUrl.of(endpoint);
     return LocalEndpoint.here(url)
@@ -244,8 +255,7 @@ public final class Settings {
   }
 
   /**
-   * Returns one line on the search for the local member: what was found, or what is in the way.
-   * Returns an empty string if no setting depends on it.
+   * Returns one line that describes the local member that was found, or why the search failed. Returns an empty string if no setting depends on the search.
    */
   public String discovery() {
     return local != null && usesFoundValues() ? local.summary() : obstacle;
@@ -260,13 +270,17 @@ public final class Settings {
     return values.values().stream().anyMatch(value -> value.origin().equals(SettingValue.FOUND));
   }
 
-  /** Records the member on this machine, and takes its endpoint unless the user named any. */
+  /**
+   * Records the local member and uses its endpoint, unless the user passed endpoints.
+   */
   void connectTo(LocalEtcd etcd) {
     local = etcd;
     fill(ClusterOptions.ENDPOINTS, etcd.endpoint());
   }
 
-  /** Replaces the endpoint of a stopped local member by those of all members of its cluster. */
+  /**
+   * Replaces the endpoint of a stopped local member with the endpoints of all members of its cluster.
+   */
   public void connectToCluster(List<URI> members) {
     set(
         new SettingValue(
@@ -275,7 +289,9 @@ public final class Settings {
             SettingValue.FOUND));
   }
 
-  /** Takes the certificates of the member on this machine that the user did not name. */
+  /**
+   * Uses the local member's certificates wherever the user did not pass any.
+   */
   void useCertificates(LocalEtcd etcd) {
     Access access = etcd.access();
     foundTls = etcd.endpoint().getScheme().equals("https");
@@ -290,7 +306,9 @@ public final class Settings {
     }
   }
 
-  /** Sets a value that was found, unless the user set one. */
+  /**
+   * Sets a discovered value, unless the user already set one.
+   */
   void fill(Setting<?> setting, @Nullable Object value) {
     if (value != null && !given(setting)) {
       set(new SettingValue(setting, value.toString(), SettingValue.FOUND));
@@ -310,7 +328,9 @@ public final class Settings {
         && !value.origin().equals(SettingValue.FOUND);
   }
 
-  /** The values that are not defaults. */
+  /**
+   * Returns the values that the user set.
+   */
   List<SettingValue> given() {
     return SidecarOptions.SETTINGS.stream()
         .filter(this::given)
@@ -319,22 +339,30 @@ public final class Settings {
         .toList();
   }
 
-  /** The password from etcdctl's variables; null if they have none or a password file is set. */
+  /**
+   * Returns the password from the command line or etcdctl's variables, or null if there is none. The variables are ignored if a password file is set.
+   */
   public @Nullable Password password() {
     return password;
   }
 
-  /** The values that come from etcdctl's variables. */
+  /**
+   * Returns the values that came from etcdctl's variables.
+   */
   public List<SettingValue> ofEtcdctl() {
     return given().stream().filter(value -> EtcdctlVariables.isOrigin(value.origin())).toList();
   }
 
-  /** A line for each text that cannot be a setting. */
+  /**
+   * Returns one error line for each key, variable or value that could not be read as a setting.
+   */
   public List<String> faults() {
     return faults;
   }
 
-  /** The setting with a key of the file, or null. */
+  /**
+   * Returns the setting with the given configuration key, or null.
+   */
   public static @Nullable Setting<?> ofKey(String key) {
     for (Setting<?> setting : SidecarOptions.SETTINGS) {
       if (setting.key().equals(key)) {
@@ -344,13 +372,17 @@ public final class Settings {
     return null;
   }
 
-  /** Whether a name is a group in the file, like {@code probe}. */
+  /**
+   * Returns whether a name is a group of keys in the configuration file, such as {@code probe}.
+   */
   public static boolean isGroup(String name) {
     return SidecarOptions.SETTINGS.stream()
         .anyMatch(setting -> setting.key().startsWith(name + "."));
   }
 
-  /** The settings whose values differ. */
+  /**
+   * Returns the settings whose values differ from those in {@code before}.
+   */
   public List<Setting<?>> changes(Settings before) {
     List<Setting<?>> changed = new ArrayList<>();
     for (Setting<?> setting : SidecarOptions.SETTINGS) {
@@ -363,7 +395,9 @@ public final class Settings {
     return changed;
   }
 
-  /** All settings in the form of a configuration file, each value followed by its origin. */
+  /**
+   * Formats all settings as a configuration file, with each value's origin in a comment.
+   */
   public String effective() {
     StringBuilder text = new StringBuilder();
     String group = "";

@@ -8,18 +8,20 @@ import io.etcdprobe.watch.client.parse.SourceException;
 import java.time.Duration;
 import java.util.List;
 
-/** The address of a running sidecar, as {@code --sidecar} gives it. */
+/**
+ * Queries a running sidecar at the address given with {@code --sidecar}.
+ */
 public final class SidecarAddress {
 
   private SidecarAddress() {}
 
   /**
-   * Asks the sidecar for its latest report.
+   * Requests the sidecar's latest report.
    *
-   * @param access certificates and user for the sidecar
-   * @param oldest age of a report that still counts
+   * @param access the certificates and user for the sidecar
+   * @param oldest the maximum age of an acceptable report
    * @param inspect whether the sidecar should take new readings for its next reports
-   * @throws ProbeException if it gives none
+   * @throws ProbeException if the sidecar returns no report
    */
   public static SidecarVerdict ask(
       String address, AccessOptions access, Duration oldest, boolean inspect)

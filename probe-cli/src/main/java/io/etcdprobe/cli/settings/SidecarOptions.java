@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checked options of a sidecar.
+ * The validated options of a sidecar.
  *
- * @param cluster of the local member; unused if there are {@code fleet} clusters
- * @param probe of the local member's disk
- * @param output where results go
- * @param protect whether to keep the leadership off the local member while it is sick
- * @param fleet the many clusters, if they are watched instead
+ * @param cluster the options for the local member's cluster, unused when a fleet is configured
+ * @param probe the options for probing the local member's disk
+ * @param output the destinations of the results
+ * @param protect the options for moving the leadership away from the local member while it is unhealthy
+ * @param fleet the options for watching many clusters instead of one
  */
 public record SidecarOptions(
     ClusterOptions cluster,
@@ -21,7 +21,9 @@ public record SidecarOptions(
     ProtectOptions protect,
     FleetOptions fleet) {
 
-  /** Everything that can be set, in the order of the help and the documentation. */
+  /**
+   * All settings, in the order in which the help and the documentation list them.
+   */
   public static final List<Setting<?>> SETTINGS = settings();
 
   private static List<Setting<?>> settings() {
@@ -34,9 +36,9 @@ public record SidecarOptions(
   }
 
   /**
-   * Reads the options from the settings.
+   * Parses and validates the options from the settings.
    *
-   * @throws FaultsException with a line for each value that makes no sense
+   * @throws FaultsException with one line per invalid value
    */
   public static SidecarOptions of(Settings settings) throws FaultsException {
     SettingReader reader = new SettingReader(settings);
@@ -55,7 +57,9 @@ public record SidecarOptions(
     return options;
   }
 
-  /** Refuses what many clusters have no use for, except etcdctl's variables, which may be there. */
+  /**
+   * Rejects settings that do not apply to a fleet. etcdctl's variables are ignored, because they may be set for other uses.
+   */
   private static void refuseOthers(Settings settings, SettingReader reader) {
     for (SettingValue value : settings.given()) {
       if (EtcdctlVariables.isOrigin(value.origin())) {

@@ -13,16 +13,18 @@ public final class TimingOptions {
   private final SettingOptions options =
       SettingOptions.of(ClusterOptions.HEARTBEAT_INTERVAL, ClusterOptions.ELECTION_TIMEOUT);
 
-  /** Whether both are given. */
+  /**
+   * Returns whether both the heartbeat interval and the election timeout were given.
+   */
   public boolean complete() {
     return options.given().size() == 2;
   }
 
   /**
-   * The timing that the user gives.
+   * Returns the timing that the user gave, with missing values taken from a fallback.
    *
-   * @param other has what the user does not give
-   * @throws UsageException if etcd would refuse the two
+   * @param other the fallback timing
+   * @throws UsageException if etcd would reject the combination
    */
   public ElectionTiming or(ElectionTiming other) throws UsageException {
     Duration heartbeat = options.get(ClusterOptions.HEARTBEAT_INTERVAL);
@@ -34,7 +36,9 @@ public final class TimingOptions {
     }
   }
 
-  /** The timing that the user gives, with etcd's defaults; null if the user gives none. */
+  /**
+   * Returns the timing that the user gave, with etcd's default for a missing value, or null if neither option was given.
+   */
   public @Nullable ElectionTiming orNull() throws UsageException {
     return options.given().isEmpty() ? null : or(ElectionTiming.DEFAULT);
   }

@@ -17,71 +17,94 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * How the value of a setting is written and read.
+ * Describes the syntax and valid range of a setting's value.
  *
- * @param label the name of a value in help and messages, such as TIME
- * @param form how many values there are
- * @param parser reads a value
- * @param range the values that are accepted, such as "between 1ms and 1m"; empty if all are
- * @param accepted whether a value is in the range
+ * @param label the placeholder for the value in help and messages, such as TIME
+ * @param form whether the setting is a single value, a list or a switch
+ * @param parser parses a value
+ * @param range a description of the accepted values, such as "between 1ms and 1m", or empty if all are accepted
+ * @param accepted tests whether a value is in the range
  */
 public record ValueType<T>(
     String label, Form form, Parser<T> parser, String range, Predicate<T> accepted) {
 
-  /** How many values a setting takes. */
+  /**
+   * The kinds of settings, by the number of values that they take.
+   */
   public enum Form {
     SINGLE,
-    /** Values separated by commas; the file may contain a list instead. */
+    /**
+     * Comma-separated values. The configuration file may use a YAML list instead.
+     */
     LIST,
-    /** True or false; an option without a value means true. */
+    /**
+     * True or false. An option without a value means true.
+     */
     SWITCH
   }
 
-  /** Reads the text of a value. */
+  /**
+   * Parses the text of a setting's value.
+   */
   @FunctionalInterface
   public interface Parser<T> {
     /**
-     * Reads a text.
+     * Parses a value.
      *
-     * @return null if the text stands for "none"
-     * @throws UsageException with what is wrong with the text; the message does not name the
-     *     setting
+     * @return the value, or null if the text means "none"
+     * @throws UsageException if the text is invalid. The message does not name the setting
      */
     @Nullable T parse(String text) throws UsageException;
   }
 
-  /** {@code true} or {@code false}. */
+  /**
+   * A boolean, written as {@code true} or {@code false}.
+   */
   static final ValueType<Boolean> SWITCH = of("true|false", Form.SWITCH, ValueType::truth);
 
-  /** A duration with its unit. */
+  /**
+   * A duration with a required unit.
+   */
   static final ValueType<Duration> TIME = of("TIME", Form.SINGLE, new DurationText()::convert);
 
-  /** A duration, where a bare number means milliseconds as in etcd's own flags. */
+  /**
+   * A duration in which a number without a unit means milliseconds, as in etcd's own flags.
+   */
   static final ValueType<Duration> ETCD_TIME =
       of(
           "TIME",
           Form.SINGLE,
           text -> TIME.parser.parse(text.matches("[0-9]+") ? text + "ms" : text));
 
-  /** The name of a file. */
+  /**
+   * A file path.
+   */
   static final ValueType<Path> FILE = file("FILE");
 
-  /** A type whose values are all accepted if they can be read. */
+  /**
+   * Returns a type that accepts every value that parses.
+   */
   static <T> ValueType<T> of(String label, Form form, Parser<T> parser) {
     return new ValueType<>(label, form, parser, "", value -> true);
   }
 
-  /** A text that is not blank. */
+  /**
+   * Returns a type for non-blank text.
+   */
   static ValueType<String> text(String label) {
     return of(label, Form.SINGLE, text -> filled(text, label));
   }
 
-  /** The name of a file or directory. */
+  /**
+   * Returns a type for a file or directory path.
+   */
   static ValueType<Path> file(String label) {
     return of(label, Form.SINGLE, text -> path(filled(text, label)));
   }
 
-  /** A duration within these bounds. */
+  /**
+   * Returns a type for a duration within the given inclusive limits.
+   */
   static ValueType<Duration> time(Duration least, Duration most) {
     return new ValueType<>(
         TIME.label,
@@ -91,7 +114,9 @@ public record ValueType<T>(
         value -> value.compareTo(least) >= 0 && value.compareTo(most) <= 0);
   }
 
-  /** A size from one byte on. */
+  /**
+   * Returns a type for a size between one byte and the given maximum.
+   */
   static ValueType<Long> bytes(long most) {
     return new ValueType<>(
         "BYTES",
@@ -101,15 +126,17 @@ public record ValueType<T>(
         value -> value >= 1 && value <= most);
   }
 
-  /** Whether the value is the name of a file. */
+  /**
+   * Returns whether values of this type are file paths.
+   */
   public boolean isFile() {
     return equals(FILE);
   }
 
   /**
-   * Reads a value and checks its range.
+   * Parses a value and checks its range.
    *
-   * @throws UsageException with what is wrong with the text; the message does not name the setting
+   * @throws UsageException if the text is invalid. The message does not name the setting
    */
   @Nullable T read(String text) throws UsageException {
     T value;
@@ -125,9 +152,9 @@ public record ValueType<T>(
   }
 
   /**
-   * The text of a value in a YAML file; the values of a list get commas between them.
+   * Returns the text of a YAML value. List elements are joined with commas.
    *
-   * @throws UsageException if the node is no such value; the message does not name the setting
+   * @throws UsageException if the node does not fit this type. The message does not name the setting
    */
   public String textOf(YamlNode node) throws UsageException {
     if (node instanceof Sequence list && form == Form.LIST) {
@@ -149,7 +176,9 @@ public record ValueType<T>(
     return scalar.text();
   }
 
-  /** The parts of a list. */
+  /**
+   * Splits a comma-separated list.
+   */
   static List<String> parts(String text) {
     return List.of(text.split(",", -1));
   }

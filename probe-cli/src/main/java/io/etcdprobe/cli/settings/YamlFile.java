@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A YAML file of the user. Each fault in it becomes a line with the file and, if known, a place.
+ * Reads a user's YAML file. Each error is recorded as one line with the file name and, if known, the line number.
  */
 public final class YamlFile implements YamlFaults {
 
@@ -24,7 +24,9 @@ public final class YamlFile implements YamlFaults {
   private final List<String> faults;
 
   /**
-   * @param faults receives a line for everything that is wrong
+   * Creates a reader for a file.
+   *
+   * @param faults the list that receives one line per error
    */
   public YamlFile(Path path, List<String> faults) {
     this.path = path;
@@ -32,11 +34,10 @@ public final class YamlFile implements YamlFaults {
   }
 
   /**
-   * Returns the document, or null if there is none or it cannot be read. The latter is also a
-   * fault.
+   * Returns the parsed document, or null if the file is empty or unreadable. An unreadable file is also recorded as an error.
    *
-   * @param mostBytes largest size of the file
-   * @param tooLarge the fault of a larger one
+   * @param mostBytes the maximum file size
+   * @param tooLarge the error message for a larger file
    */
   public @Nullable YamlNode read(int mostBytes, String tooLarge) {
     try (InputStream in = Files.newInputStream(path)) {
@@ -58,7 +59,9 @@ public final class YamlFile implements YamlFaults {
     return null;
   }
 
-  /** A line of the file, as messages name it. */
+  /**
+   * Returns the location of a line as {@code PATH:LINE}, for error messages.
+   */
   public String place(int line) {
     return path + ":" + line;
   }

@@ -1,9 +1,7 @@
 /**
- * Settings of {@code watch} and {@code sidecar}: where each value comes from, which source has
- * precedence (flag, variable, file, etcdctl's variable, in this order), and how addresses are read.
- * All faults are found before anything starts, and each is reported with its origin.
+ * Reads the settings that {@code watch} and {@code sidecar} share, and parses addresses. The order of precedence is flag, environment variable, configuration file, and then etcdctl's variable.
  *
- * <p>Both commands read their settings here, so this package is not part of one of them.
+ * <p>All errors are detected before anything starts, and each is reported with the source of the invalid value.
  */
 @NullMarked
 package io.etcdprobe.cli.settings;

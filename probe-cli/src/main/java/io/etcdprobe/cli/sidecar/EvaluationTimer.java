@@ -4,7 +4,9 @@ import io.etcdprobe.core.common.timing.NanoClock;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Decides when to judge next: at regular times, or at once when another thread asks for it. */
+/**
+ * Schedules the next evaluation at a regular interval, or immediately when another thread requests one.
+ */
 final class EvaluationTimer {
 
   private final Semaphore woken = new Semaphore(0);
@@ -16,16 +18,17 @@ final class EvaluationTimer {
     this.due = clock.nanoTime();
   }
 
-  /** Ends the wait now. Any thread may call this. */
+  /**
+   * Ends the current wait immediately. This method is thread-safe.
+   */
   void wake() {
     woken.release();
   }
 
   /**
-   * Waits for the next time. A time that was missed is not made up for. After an early end the next
-   * interval begins at that moment.
+   * Waits until the next evaluation is due. Missed evaluations are skipped. After an early wake-up, the next interval starts at the time of the wake-up.
    *
-   * @param nanos from the last time to the next one
+   * @param nanos the interval between the previous evaluation and the next
    */
   void await(long nanos) throws InterruptedException {
     due = Math.max(due + nanos, clock.nanoTime());

@@ -35,14 +35,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process that watches many clusters and serves the results. The list of clusters is read again
- * when it changes.
+ * A sidecar that watches many clusters and serves the results. It reloads the cluster list when the list changes.
  */
 final class FleetSidecar implements AutoCloseable {
 
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  /** Looks at the files of clusters once in so many seconds. */
+  /**
+   * The interval between checks of the fleet files for changes, in seconds.
+   */
   private static final int LOOK_AT_FILES = 5;
 
   private final SidecarOptions options;
@@ -56,7 +57,9 @@ final class FleetSidecar implements AutoCloseable {
   private final Fleet fleet;
   private final ServiceLoop loop = new ServiceLoop();
 
-  /** The last state with a report of each cluster. */
+  /**
+   * The latest state of each cluster that included a report, by cluster name.
+   */
   private final Map<String, ClusterState> reported = new ConcurrentHashMap<>();
 
   private @Nullable SidecarListener listener;
@@ -82,11 +85,10 @@ final class FleetSidecar implements AutoCloseable {
   }
 
   /**
-   * Opens everything whose faults a person would have to correct. Waits for the list of clusters,
-   * which may be on a volume that is mounted later.
+   * Opens all resources whose errors need a manual fix. Waits for the cluster list, which may be on a volume that is mounted later.
    *
-   * @throws FaultsException if the configuration, or all clusters, cannot be used
-   * @throws UsageException if something that it names is not available
+   * @throws FaultsException if the configuration is invalid, or every cluster entry is invalid
+   * @throws UsageException if a resource named in the configuration is unavailable
    */
   static FleetSidecar open(Sidecar.Configuration source)
       throws FaultsException, UsageException, InterruptedException {
@@ -135,9 +137,9 @@ final class FleetSidecar implements AutoCloseable {
   }
 
   /**
-   * Reads the list of clusters.
+   * Validates the cluster list.
    *
-   * @throws FaultsException if something in it cannot be used
+   * @throws FaultsException if any entry is invalid
    */
   static void check(Path place) throws FaultsException, UsageException {
     FleetPlan plan = new FleetFiles(place).read();
@@ -165,12 +167,16 @@ final class FleetSidecar implements AutoCloseable {
     }
   }
 
-  /** The clusters of the list. */
+  /**
+   * Returns the report for the clusters in the fleet file.
+   */
   private FleetReport listed() {
     return plan.with(fleet.report());
   }
 
-  /** Those and the ones that scrapers name. */
+  /**
+   * Returns the report for the clusters in the fleet file and those that scrapers requested as targets.
+   */
   private FleetReport everything() {
     List<ClusterState> all = new ArrayList<>(listed().clusters());
     all.addAll(targets.clusters());
@@ -199,7 +205,9 @@ final class FleetSidecar implements AutoCloseable {
     now.exposure().ifPresent(warning -> log.write("exposure", "fleet: " + warning));
   }
 
-  /** Runs until a signal ends it. */
+  /**
+   * Runs until a stop signal arrives.
+   */
   void run() throws InterruptedException {
     StopSignals.handleService(loop::requestStop, loop::requestReload, () -> {});
     log.write(
@@ -248,7 +256,9 @@ final class FleetSidecar implements AutoCloseable {
     }
   }
 
-  /** Reports what changed in a cluster. Called on one thread for each cluster. */
+  /**
+   * Logs the changes in a cluster's state. Each cluster calls this from its own thread.
+   */
   private void judged(ClusterState cluster) {
     ClusterState before = reported.get(cluster.name());
     String trouble = cluster.newTrouble(before);

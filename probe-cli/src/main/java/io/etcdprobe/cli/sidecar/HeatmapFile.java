@@ -21,16 +21,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heat map in {@code FILE.heatmap} beside the record, for the next start. It is written every
- * five minutes and at the end, by a thread of its own: a disk that hangs delays nobody. What cannot
- * be written or read is missing later; the record itself complains of such a disk. Use it from one
- * thread.
+ * Saves the heat map in {@code FILE.heatmap} next to the record file, so that it survives a restart. A background thread writes it every five minutes and at shutdown, so a hanging disk blocks nothing. I/O errors are ignored, because the record file already reports a failing disk. This class is not thread-safe.
  */
 final class HeatmapFile implements AutoCloseable {
 
   private static final long INTERVAL_NANOS = HeatmapRecorder.FINE.toNanos();
 
-  /** A full day has some 40 KB. */
+  /**
+   * The maximum file size to read. The heat map of a full day is about 40 KB.
+   */
   private static final int LARGEST_BYTES = 300_000;
 
   private static final long CLOSING_MILLIS = 300;
@@ -40,21 +39,22 @@ final class HeatmapFile implements AutoCloseable {
   private @Nullable Supplier<Heatmap> latest;
   private long writtenNanos = System.nanoTime();
 
-  /** Whether the recorder already has what the file has. */
+  /**
+   * Whether the recorder already contains the data in the file.
+   */
   private volatile boolean known;
 
   /**
-   * @param record the file of the record; null if there is none
+   * Creates the heat map file for a record file, or one that does nothing if {@code record} is null.
    */
   HeatmapFile(@Nullable Path record) {
     file = record == null ? null : record.resolveSibling(record.getFileName() + ".heatmap");
   }
 
   /**
-   * Adds what the file has to a recorder, if it was neither read nor written before.
+   * Loads the saved heat map into a recorder, unless the file was already read or written.
    *
-   * @param cluster the name that the file must have if it is about the members of a cluster, not
-   *     about a directory
+   * @param cluster the name that the saved heat map must have if it covers cluster members rather than a directory
    */
   void restore(HeatmapRecorder recorder, String cluster) {
     if (file != null && !known) {
@@ -76,14 +76,14 @@ final class HeatmapFile implements AutoCloseable {
         }
       }
     } catch (IOException | ResultException unusable) {
-      // Then the heat map begins now.
+      // The saved file is unusable, so the heat map starts empty.
     }
   }
 
   /**
-   * Writes the heat map if it is time.
+   * Saves the heat map if five minutes have passed since the last save.
    *
-   * @param heatmap makes it
+   * @param heatmap supplies the current heat map
    */
   void keep(Supplier<Heatmap> heatmap) {
     latest = heatmap;
@@ -115,18 +115,22 @@ final class HeatmapFile implements AutoCloseable {
       Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
       known = true;
     } catch (IOException refused) {
-      // It is tried again in five minutes.
+      // The write is retried in five minutes.
     }
   }
 
-  /** Starts a task unless the one before still waits for the disk. */
+  /**
+   * Starts a background task unless the previous one is still waiting for the disk.
+   */
   private void start(Runnable task) {
     if (worker == null || !worker.isAlive()) {
       worker = Thread.ofPlatform().daemon().name("heatmap").start(task);
     }
   }
 
-  /** Writes the last state, and waits for it a moment. */
+  /**
+   * Saves the latest heat map, and waits briefly for the write to finish.
+   */
   @Override
   public void close() {
     try {

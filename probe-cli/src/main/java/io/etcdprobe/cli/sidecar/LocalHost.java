@@ -11,8 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machine as the watch sees it, even after its {@link LocalHostPoller} was replaced by a new
- * one, and the connections on it.
+ * Provides the watch with readings of the local machine and its connections. It stays valid when a reload replaces the {@link LocalHostPoller}.
  */
 final class LocalHost implements LocalSource, AutoCloseable {
 
@@ -48,7 +47,9 @@ final class LocalHost implements LocalSource, AutoCloseable {
     return now;
   }
 
-  /** What the watch read last. A new report would cost the computation of its quantiles. */
+  /**
+   * Returns the probe report that the watch last read, to avoid computing the quantiles again.
+   */
   DiskProbeReport seen() {
     DiskProbeReport seen = last;
     return seen == null ? probe() : seen;
@@ -58,12 +59,16 @@ final class LocalHost implements LocalSource, AutoCloseable {
     return machine;
   }
 
-  /** Goes on with another object. The caller has closed the one before. */
+  /**
+   * Switches to a new poller. The caller must have closed the previous one.
+   */
   void goOnWith(LocalHostPoller next) {
     machine = next;
   }
 
-  /** Closes what is ours, not the machine. */
+  /**
+   * Closes the connection reader, but not the poller.
+   */
   @Override
   public void close() {
     sockets.close();

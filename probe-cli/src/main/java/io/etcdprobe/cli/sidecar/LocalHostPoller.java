@@ -24,9 +24,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the state of this machine once a second. A thread of its own does this, because a file
- * system may hang and nobody else must wait for it. The probe of the disk starts as soon as its
- * directory exists.
+ * Reads the state of this machine once per second. It uses a dedicated thread, so that a hanging file system blocks no other thread. The disk probe starts as soon as its directory exists.
  */
 final class LocalHostPoller implements AutoCloseable {
 
@@ -68,13 +66,12 @@ final class LocalHostPoller implements AutoCloseable {
   }
 
   /**
-   * Makes the object; {@link #start} begins to read.
+   * Creates a poller. Call {@link #start} to start reading.
    *
-   * @param endpoint of the local member
-   * @param timing of the local member, until {@link #follow} has the one that it runs with
-   * @param samples receives each sample of the probe, on a thread of the probe
-   * @param stalled called on the same thread if a sample took the member's heartbeat interval or
-   *     longer
+   * @param endpoint the endpoint of the local member
+   * @param timing the election timing to assume until {@link #follow} provides the member's actual timing
+   * @param samples receives each disk sample, on a probe thread
+   * @param stalled runs on the same thread if a sample took at least the member's heartbeat interval
    */
   static LocalHostPoller of(
       ProbeOptions options,
@@ -97,7 +94,9 @@ final class LocalHostPoller implements AutoCloseable {
     return new LocalHostPoller(directory, volumes, wanted, samples, stalled, pauses);
   }
 
-  /** Begins to read, if there is a directory. */
+  /**
+   * Starts the polling thread if a probe directory is configured.
+   */
   void start() {
     if (directory != null) {
       thread.start();
@@ -124,18 +123,20 @@ final class LocalHostPoller implements AutoCloseable {
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
       }
     } catch (InterruptedException ended) {
-      // This object is being closed.
+      // The interrupt means that this poller is being closed.
     }
   }
 
-  /** Whatever the accounts of others are like, the readings of the machine go on. */
+  /**
+   * Reads the resource usage of other processes. Errors are ignored, so that the host readings continue.
+   */
   private void lookAtUsers(ReadResult<HostReading> read) {
     HostReading machine = read.answer();
     if (machine != null) {
       try {
         users.look(machine, read.endNanos());
       } catch (RuntimeException unreadable) {
-        // Then findings report that the users are unknown.
+        // Findings then report that the resource consumers are unknown.
       }
     }
   }
@@ -165,7 +166,9 @@ final class LocalHostPoller implements AutoCloseable {
     }
   }
 
-  /** Gives up the probe if its directory is refused late, because the volume hung at first. */
+  /**
+   * Stops the probe if its directory was rejected after startup, which happens when the volume was hanging at first.
+   */
   private void giveUpRefused() {
     DiskProbe running = probe;
     ProbeException late = running == null ? null : running.refusal();
@@ -196,7 +199,9 @@ final class LocalHostPoller implements AutoCloseable {
     return new ReadError(ReadError.Kind.OTHER, message);
   }
 
-  /** The last reading; never waits. */
+  /**
+   * Returns the latest host reading without blocking.
+   */
   ReadResult<HostReading> host() {
     ReadResult<HostReading> last = host;
     long now = System.nanoTime();
@@ -205,12 +210,16 @@ final class LocalHostPoller implements AutoCloseable {
         : last;
   }
 
-  /** Adds to the findings about this machine its users of that time. Call from one thread. */
+  /**
+   * Adds the top resource consumers at the time of each local finding to the report. Call this from one thread only.
+   */
   WatchReport complete(WatchReport report, String member) {
     return users.complete(report, member, System.nanoTime());
   }
 
-  /** Takes the timing that the local member really runs with. */
+  /**
+   * Sets the election timing that the local member actually uses.
+   */
   void follow(ElectionTiming known) {
     timing = known;
     DiskProbe running = probe;
@@ -219,7 +228,9 @@ final class LocalHostPoller implements AutoCloseable {
     }
   }
 
-  /** The probe's report; never waits. */
+  /**
+   * Returns the disk probe's report without blocking.
+   */
   DiskProbeReport probe() {
     DiskProbe running = probe;
     if (running != null) {
@@ -234,7 +245,9 @@ final class LocalHostPoller implements AutoCloseable {
             wanted.interval().toNanos());
   }
 
-  /** Ends the probe, which removes its files; waits at most two seconds even if the disk hangs. */
+  /**
+   * Stops the probe, which removes its files. Waits at most two seconds, even if the disk hangs.
+   */
   @Override
   public void close() {
     closed = true;

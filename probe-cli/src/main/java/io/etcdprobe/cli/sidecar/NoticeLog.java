@@ -11,9 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The sidecar's messages about itself, one line for each noteworthy change. After a message its
- * topic is quiet for a while, and for longer and longer if it goes on. What was logged on the topic
- * meanwhile becomes one line: how often, since when, and the last message. Any thread may use it.
+ * A thread-safe, rate-limited log of the sidecar's own state changes. After a message, its topic is suppressed for a period that grows while messages keep arriving. Suppressed messages are summarized in one line with their count, the time of the first one and the text of the last one.
  */
 final class NoticeLog {
 
@@ -33,9 +31,11 @@ final class NoticeLog {
       };
 
   /**
-   * @param lines receives a line without its line feed
-   * @param clock for the time in each line
-   * @param nanos a monotonic clock, so that a wall clock that is set back keeps no topic quiet
+   * Creates a log.
+   *
+   * @param lines receives each line, without a line feed
+   * @param clock supplies the timestamp of each line
+   * @param nanos a monotonic clock, so that setting the wall clock back does not extend a suppression
    */
   NoticeLog(Consumer<String> lines, Supplier<Instant> clock, LongSupplier nanos) {
     this.lines = lines;
@@ -52,7 +52,9 @@ final class NoticeLog {
     private String message = "";
   }
 
-  /** Writes the message now, or later if the topic is quiet. */
+  /**
+   * Writes the message now, or defers it if the topic is currently suppressed.
+   */
   synchronized void write(String topic, String message) {
     Instant now = clock.get();
     Topic known = topics.get(topic);
@@ -72,19 +74,25 @@ final class NoticeLog {
     known.message = message;
   }
 
-  /** Writes the messages whose quiet time is over. */
+  /**
+   * Writes the deferred messages of topics whose suppression period has ended.
+   */
   synchronized void tick() {
     topics.values().stream()
         .filter(topic -> topic.held > 0 && quietFor(topic) >= 0)
         .forEach(this::release);
   }
 
-  /** Writes all messages that were held back. */
+  /**
+   * Writes all deferred messages.
+   */
   synchronized void end() {
     topics.values().stream().filter(topic -> topic.held > 0).forEach(this::release);
   }
 
-  /** Nanoseconds since the topic may speak again; negative while it must be quiet. */
+  /**
+   * Returns the nanoseconds since the topic's suppression ended, or a negative value while it is still suppressed.
+   */
   private long quietFor(Topic topic) {
     return nanos.getAsLong() - topic.quietUntil;
   }

@@ -14,15 +14,17 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Opens what a sidecar writes its findings and its record to. */
+/**
+ * Opens the outputs for a sidecar's findings, record and trace.
+ */
 final class OutputTargets {
 
   private OutputTargets() {}
 
   /**
-   * Opens the target of the findings.
+   * Opens the output for finding events.
    *
-   * @param log receives what goes wrong later
+   * @param log receives later write errors
    */
   static LineSink events(EventTarget target, NoticeLog log) throws UsageException {
     try {
@@ -41,10 +43,10 @@ final class OutputTargets {
   }
 
   /**
-   * Opens the file that keeps what the watch saw.
+   * Opens the record file, which stores the observations of the watch.
    *
-   * @param file null for none
-   * @param log receives what goes wrong later
+   * @param file the record file, or null for none
+   * @param log receives later write errors
    */
   static WatchRecord record(@Nullable Path file, NoticeLog log) throws UsageException {
     if (file == null) {
@@ -57,12 +59,16 @@ final class OutputTargets {
     }
   }
 
-  /** Writes an event a line. */
+  /**
+   * Writes each event as one line.
+   */
   static void write(List<FindingEvent> changes, LineSink events) {
     changes.forEach(change -> events.offer(DocumentType.EVENT.line(change)));
   }
 
-  /** Checks that the files can be written, without making them. */
+  /**
+   * Checks that the output files can be written, without creating them.
+   */
   static void check(OutputOptions options) throws UsageException {
     if (options.events() instanceof EventTarget.ToFile file) {
       check("events", file.path());
@@ -83,7 +89,9 @@ final class OutputTargets {
     }
   }
 
-  /** Starts a trace; returns null if no file is given. */
+  /**
+   * Starts a trace, or returns null if no file is given.
+   */
   static @Nullable TraceWriter trace(@Nullable Path file, NoticeLog log) throws UsageException {
     try {
       return file == null

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reports changes of the disk probe's state, and what is wrong with its volume. */
+/**
+ * Logs changes in the disk probe's state, and warnings about its volume.
+ */
 final class ProbeLog {
 
   private final NoticeLog log;
@@ -20,10 +22,10 @@ final class ProbeLog {
   }
 
   /**
-   * Reports what changed since the last call.
+   * Logs the changes since the last call.
    *
-   * @param directory where the probe writes, or null for no probe
-   * @param host null if it could not be read
+   * @param directory the probe directory, or null if there is no probe
+   * @param host the host reading, or null if it could not be read
    */
   void update(@Nullable Path directory, DiskProbeReport probe, @Nullable HostReading host) {
     String now =

@@ -8,18 +8,26 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers which members answer and which questions they do not answer, and reports changes. */
+/**
+ * Tracks which members are reachable and which of their requests fail, and logs the changes.
+ */
 final class ReachabilityLog {
 
-  /** A question that fails in this many reports in a row is reported. */
+  /**
+   * A request is logged as failing after it fails in this many consecutive reports.
+   */
   static final int OFTEN = 15;
 
   private final Map<String, Boolean> reachable = new HashMap<>();
 
-  /** Failures in a row by member and question, of members that answer at all. */
+  /**
+   * Consecutive failures of reachable members, by endpoint and request type.
+   */
   private final Map<String, Map<String, Integer>> failures = new HashMap<>();
 
-  /** Takes the members' state, every second or two, and reports what changed. */
+  /**
+   * Logs the changes in the members' state. It is called every one or two seconds.
+   */
   void logChanges(List<MemberReport> members, NoticeLog log) {
     for (MemberReport member : members) {
       Boolean before = reachable.put(member.endpoint(), member.reachable());

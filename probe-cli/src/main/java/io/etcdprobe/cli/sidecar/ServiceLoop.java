@@ -4,13 +4,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * The main loop of a sidecar, for one cluster or for many. A defect in a step is logged and does
- * not end it. Any thread may request a stop or a reload; both end the wait for the next step.
+ * The main loop of a sidecar, for one cluster or a fleet. An unexpected exception in a step is logged and does not end the loop. Any thread may request a stop or a reload, and both interrupt the wait for the next step.
  */
 final class ServiceLoop {
-  /** The work between two waits. */
+  /**
+   * One iteration of the main loop.
+   */
   interface Step {
-    /** Takes the step; {@code reload} is whether a reload was requested since the last one. */
+    /**
+     * Runs one iteration. {@code reload} is true if a reload was requested since the previous one.
+     */
     void take(boolean reload);
   }
 
@@ -19,9 +22,9 @@ final class ServiceLoop {
   private volatile boolean stopping;
 
   /**
-   * Takes steps until a stop is requested.
+   * Runs steps until a stop is requested.
    *
-   * @param intervalNanos from one step to the next, read after each
+   * @param intervalNanos supplies the interval to the next step, and is read after each step
    */
   void run(Step step, LongSupplier intervalNanos, NoticeLog log) throws InterruptedException {
     while (!stopping) {

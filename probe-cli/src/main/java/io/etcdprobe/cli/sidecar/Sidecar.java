@@ -34,21 +34,25 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process beside a member: it samples, judges and serves the results. Only a problem that a
- * person must correct ends it, and only at its start. A problem that may go away by itself is
- * reported and waited for.
+ * The sidecar process, which runs next to a member, takes samples, evaluates them and serves the results. It exits with an error only at startup, and only for a problem that needs a manual fix. For a problem that may be temporary, it logs a message and waits.
  */
 public final class Sidecar implements AutoCloseable {
 
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  /** Time between two judgements while nothing is unusual. */
+  /**
+   * The interval between evaluations while nothing is unusual.
+   */
   private static final long QUIET_NANOS = 2 * SECOND_NANOS;
 
-  /** Time between two searches for a local member that does not respond. */
+  /**
+   * The interval between searches for a local member that is not responding.
+   */
   private static final long SEARCH_NANOS = 5 * SECOND_NANOS;
 
-  /** Where the settings are read from, each time. */
+  /**
+   * A source of settings, which is read at startup and on every reload.
+   */
   public interface Configuration {
     Settings read();
   }
@@ -84,10 +88,10 @@ public final class Sidecar implements AutoCloseable {
   }
 
   /**
-   * Opens everything whose faults a person would have to correct.
+   * Opens all resources whose errors need a manual fix.
    *
-   * @throws FaultsException if the configuration cannot be used
-   * @throws UsageException if something that it names is not available
+   * @throws FaultsException if the configuration is invalid
+   * @throws UsageException if a resource named in the configuration is unavailable
    */
   public static Sidecar open(Configuration source) throws FaultsException, UsageException {
     Settings settings = source.read();
@@ -102,10 +106,11 @@ public final class Sidecar implements AutoCloseable {
   }
 
   /**
-   * Judges once a second, or every other second while nothing is unusual, until a signal ends it.
+   * Evaluates the cluster every second, or every two seconds while nothing is unusual, until a stop signal arrives.
    */
   public void run() throws InterruptedException {
-    // Signals are handled before anything starts, so that nothing is left behind.
+    // Installs the signal handlers before anything starts, so that an early signal leaves no files
+    // behind.
     StopSignals.handleService(
         this::requestStop, loop::requestReload, () -> components.host().machine().close());
     components.start();
@@ -118,18 +123,24 @@ public final class Sidecar implements AutoCloseable {
         this::look, () -> components.cluster().watch().ease() ? QUIET_NANOS : SECOND_NANOS, log);
   }
 
-  /** The address where it listens, {@code 127.0.0.1:9579}; empty if it does not listen. */
+  /**
+   * Returns the listen address, such as {@code 127.0.0.1:9579}, or an empty string if there is no listener.
+   */
   public String listening() {
     SidecarListener listener = components.listener();
     return listener == null ? "" : listener.toString();
   }
 
-  /** The last report, or null before the first one. */
+  /**
+   * Returns the latest report, or null before the first one.
+   */
   private @Nullable SidecarReport latest() {
     return latest;
   }
 
-  /** Ends the run. If a file system delays closing, it also ends the process. */
+  /**
+   * Stops the sidecar. If a hanging file system delays the shutdown, the process is terminated.
+   */
   public void requestStop() {
     loop.requestStop();
     end.start();
@@ -140,7 +151,7 @@ public final class Sidecar implements AutoCloseable {
       TimeUnit.MILLISECONDS.sleep(SidecarComponents.CLOSING_MILLIS);
       Runtime.getRuntime().halt(ExitStatus.OK);
     } catch (InterruptedException closed) {
-      // Everything was closed in time.
+      // The shutdown finished in time, so the process does not need to be halted.
     }
   }
 
@@ -177,7 +188,9 @@ public final class Sidecar implements AutoCloseable {
     }
   }
 
-  /** Looks for the local member while it does not respond, because it may start later or move. */
+  /**
+   * Searches for the local member while it is not responding, because it may start later or change its address.
+   */
   private void followLocalEtcd() {
     SidecarReport report = latest;
     if (settings.discovery().isEmpty() || report == null || System.nanoTime() - searchAt < 0) {
@@ -186,7 +199,7 @@ public final class Sidecar implements AutoCloseable {
     searchAt = System.nanoTime() + SEARCH_NANOS;
     boolean wasUp = localUp;
     localUp = report.watch().members().stream().anyMatch(this::isLocalAndUp);
-    // Search once more after it came up, because only then are its directories known.
+    // Searches once more after the member comes up, because only then are its directories known.
     if (wasUp && localUp) {
       return;
     }
@@ -228,14 +241,16 @@ public final class Sidecar implements AutoCloseable {
     components.watchWhenPossible();
     WatchedCluster cluster = components.cluster();
     LocalHost host = components.host();
-    // Before the judgment: responses that arrive during it are not in its report.
+    // Read this before the evaluation, because responses that arrive during the evaluation are not
+    // in its report.
     boolean settled = cluster.settled();
     WatchReport judged = cluster.watch().judge();
     WatchReport watched = host.machine().complete(judged, cluster.localMember(judged));
     if (!settled
         && (watched.status() == WatchStatus.OK
             || (watched.status() == WatchStatus.UNKNOWN && latest != null))) {
-      // The first answers alone do not make a cluster well, and after a reload they end no finding.
+      // Until every member has been polled, the report must not declare the cluster healthy or,
+      // after a reload, end a finding.
       return;
     }
     host.machine().follow(cluster.watch().timing().timing());
@@ -264,13 +279,16 @@ public final class Sidecar implements AutoCloseable {
     components.keepHeatmap(report);
     logListener();
     if (pauses.longestDelayNanos() < SECOND_NANOS) {
-      // After a long pause of our own, old answers may only look unanswered.
+      // Reachability is not logged after a long pause of this process, because requests may only
+      // appear to have timed out.
       cluster.logChanges(watched, log);
     }
     probeLog.update(components.options().probe().directory(), probe, reading.answer());
   }
 
-  /** Takes what changed; keeps everything as it is if the new configuration cannot be used. */
+  /**
+   * Applies the changed settings. Keeps the current configuration if the new one is invalid.
+   */
   private void reload() {
     components.events().reopen();
     try {

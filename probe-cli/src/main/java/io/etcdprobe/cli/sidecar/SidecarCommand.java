@@ -25,7 +25,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code etcd-probe sidecar}: runs beside a member and reports to Prometheus and people. */
+/**
+ * Implements {@code etcd-probe sidecar}, which runs next to a member and serves Prometheus metrics and a status page.
+ */
 @Command(
     name = "sidecar",
     description = {

@@ -30,12 +30,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a configuration makes a sidecar open: the watch, the disk probe, the outputs and the
- * listener. A new configuration replaces those whose options changed.
+ * Holds the resources that a sidecar opens from its configuration: the watch, the disk probe, the outputs and the listener. A reload replaces only the resources whose options changed.
  */
 final class SidecarComponents implements AutoCloseable {
 
-  /** Less than a container's grace period, which may be as short as five seconds. */
+  /**
+   * The shutdown timeout. It is shorter than a container's grace period, which can be as short as five seconds.
+   */
   static final long CLOSING_MILLIS = 2500;
 
   private final NoticeLog log;
@@ -50,18 +51,20 @@ final class SidecarComponents implements AutoCloseable {
   private WatchRecord record;
   private HeatmapFile heatmapFile;
 
-  /** Our own fdatasyncs; null if the disk is not probed. */
+  /**
+   * The heat map of the probe's own fdatasync calls, or null if the disk is not probed.
+   */
   private volatile @Nullable HeatmapRecorder probed;
 
   private volatile WatchedCluster cluster;
   private @Nullable SidecarListener listener;
 
   /**
-   * Opens everything.
+   * Opens the outputs, the host poller and the watch.
    *
-   * @param metrics served, and updated with each sample of the disk probe
-   * @param timer woken when something unusual happens
-   * @throws UsageException if something that the configuration names is not available
+   * @param metrics the metrics to serve and to update with each disk sample
+   * @param timer the timer to wake when something unusual happens
+   * @throws UsageException if a resource named in the configuration is unavailable
    */
   SidecarComponents(
       SidecarOptions options,
@@ -93,10 +96,10 @@ final class SidecarComponents implements AutoCloseable {
   }
 
   /**
-   * Checks what a start would open, except the port, which another process may use now.
+   * Checks every resource that startup would open, except the port, which another process may currently use.
    *
-   * @throws FaultsException if the web configuration cannot be used
-   * @throws UsageException if something else that the configuration names is not available
+   * @throws FaultsException if the web configuration is invalid
+   * @throws UsageException if another resource named in the configuration is unavailable
    */
   static void check(SidecarOptions options) throws FaultsException, UsageException {
     if (options.fleet().clusters() != null) {
@@ -112,7 +115,9 @@ final class SidecarComponents implements AutoCloseable {
     OutputTargets.check(options.output());
   }
 
-  /** Checks that the test writes go to the WAL's file system, if the WAL is beside the database. */
+  /**
+   * Checks that the probe writes to the same file system as the WAL, if the WAL is stored next to the database.
+   */
   private static void checkVolumes(Path data, @Nullable Path probed) throws UsageException {
     if (!Files.isDirectory(data)) {
       throw new UsageException(
@@ -129,15 +134,16 @@ final class SidecarComponents implements AutoCloseable {
                 + " and set probe-dir (Helm: etcd.probeDir) to it.");
       }
     } catch (IOException unknown) {
-      // The WAL is elsewhere, or the sidecar will wait for its directory.
+      // The WAL is stored elsewhere, or the probe directory does not exist yet and the sidecar will
+      // wait for it.
     }
   }
 
   /**
-   * Begins to listen, if that is configured.
+   * Starts the HTTP listener if one is configured.
    *
-   * @param latest the last report, or null before the first one
-   * @throws FaultsException if a person has to mend the address or the web configuration
+   * @param latest supplies the latest report, or null before the first one
+   * @throws FaultsException if the address or the web configuration needs a manual fix
    */
   void listen(Supplier<@Nullable SidecarReport> latest) throws FaultsException {
     ListenAddress address = options.output().listen();
@@ -157,7 +163,9 @@ final class SidecarComponents implements AutoCloseable {
     }
   }
 
-  /** Begins to look at the machine and to probe its disk. */
+  /**
+   * Starts polling the machine and probing its disk.
+   */
   void start() {
     host.machine().start();
   }
@@ -174,13 +182,17 @@ final class SidecarComponents implements AutoCloseable {
     return record;
   }
 
-  /** The fdatasyncs that the heat map shows: our own if the disk is probed, else the members'. */
+  /**
+   * Returns the heat map recorder. It has the probe's fdatasync latencies if the disk is probed, and the members' otherwise.
+   */
   private HeatmapRecorder recorder() {
     HeatmapRecorder own = probed;
     return own == null ? cluster.watch().heatmap() : own;
   }
 
-  /** The fdatasyncs of the last day. Any thread may ask. */
+  /**
+   * Returns the heat map of fdatasync latencies for the last day. This method is thread-safe.
+   */
   Heatmap heatmap(SidecarReport report) {
     return heatmap(report, report.member());
   }
@@ -191,7 +203,7 @@ final class SidecarComponents implements AutoCloseable {
   }
 
   /**
-   * Adds the findings of a report to the heat map, and now and then writes it beside the record.
+   * Adds the findings of a report to the heat map, and periodically saves the heat map next to the record file.
    */
   void keepHeatmap(SidecarReport report) {
     recorder().mark(report.watch().findings(), report.watch().time());
@@ -212,18 +224,18 @@ final class SidecarComponents implements AutoCloseable {
   }
 
   /**
-   * Takes a new configuration. Opens what is new before it closes what is old, except the probe and
-   * the listener. A new configuration is not to wait for anything, as the old one works.
+   * Applies a new configuration. New resources are opened before the old ones are closed, except for the probe and the listener. Unlike startup, a reload does not wait for missing resources, because the old configuration still works.
    *
-   * @throws FaultsException if the web configuration cannot be used; nothing has changed then
-   * @throws UsageException if something else is not available; nothing has changed then
+   * @throws FaultsException if the web configuration is invalid, in which case nothing has changed
+   * @throws UsageException if another resource is unavailable, in which case nothing has changed
    */
   void change(SidecarOptions wanted) throws FaultsException, UsageException {
     OutputOptions output = wanted.output();
     boolean otherEvents = !output.events().equals(options.output().events());
     boolean otherRecord = !Objects.equals(output.record(), options.output().record());
     boolean otherWeb = !Objects.equals(output.webConfig(), options.output().webConfig());
-    // A new volume must not be compared with the old one.
+    // A new probe directory also needs a new watch, so that the new volume is not compared with the
+    // old one.
     boolean otherWatch =
         !wanted.cluster().equals(options.cluster())
             || !wanted.protect().equals(options.protect())
@@ -253,7 +265,7 @@ final class SidecarComponents implements AutoCloseable {
       throw refused;
     }
     if (otherMachine) {
-      // Two probes must not run in one directory.
+      // Closes the old probe first, because two probes must not run in one directory.
       host.machine().close();
       host.goOnWith(machine(wanted));
       host.machine().start();
@@ -289,7 +301,9 @@ final class SidecarComponents implements AutoCloseable {
     return LocalEndpoint.first(options.cluster().endpoints()).getFirst();
   }
 
-  /** Goes on with the recorder of the same directory. */
+  /**
+   * Returns the recorder for the probe, reusing the current one if the directory is unchanged, or null if the disk is not probed.
+   */
   private @Nullable HeatmapRecorder ownRecorder(ProbeOptions wanted) {
     if (wanted.directory() == null || wanted.off()) {
       return null;
@@ -317,7 +331,9 @@ final class SidecarComponents implements AutoCloseable {
     return started;
   }
 
-  /** Replaces the watch if its certificates, keys or password can only be used now. */
+  /**
+   * Replaces the watch once its missing certificates, keys or password have become available.
+   */
   void watchWhenPossible() {
     if (cluster.canBegin()) {
       try {
@@ -325,12 +341,14 @@ final class SidecarComponents implements AutoCloseable {
         heatmapFile.restore(recorder(), endpoints(options));
         log.write("access", "loaded the credentials");
       } catch (UsageException changed) {
-        // It is tried again, and meanwhile the watch reports it.
+        // The next step retries, and the current watch keeps reporting the error until then.
       }
     }
   }
 
-  /** Replaces the watch. The new one goes on with the heat map if it has the same endpoints. */
+  /**
+   * Replaces the watch. The new watch keeps the heat map if the endpoints are unchanged.
+   */
   private void watchAnew(SidecarOptions wanted) throws UsageException {
     WatchedCluster next = watch(wanted);
     if (endpoints(wanted).equals(endpoints(options))) {
@@ -342,7 +360,9 @@ final class SidecarComponents implements AutoCloseable {
     cluster = next;
   }
 
-  /** The same text for the same endpoints in any order. */
+  /**
+   * Returns the endpoints as a sorted string, so that their order does not affect comparisons.
+   */
   private static String endpoints(SidecarOptions options) {
     return options.cluster().endpoints().stream()
         .map(URI::toString)
@@ -350,13 +370,15 @@ final class SidecarComponents implements AutoCloseable {
         .collect(Collectors.joining(" "));
   }
 
-  /** Closes the old object unless it is the one that is kept. */
+  /**
+   * Closes the old resource unless it is the same as the kept one.
+   */
   private static void replace(AutoCloseable old, AutoCloseable kept) {
     if (!old.equals(kept)) {
       try {
         old.close();
       } catch (Exception ignored) {
-        // Nothing uses it any more.
+        // A failure to close is harmless, because the resource is no longer used.
       }
     }
   }
@@ -366,7 +388,8 @@ final class SidecarComponents implements AutoCloseable {
     if (listener != null) {
       listener.close();
     }
-    // Both may take two seconds if something hangs.
+    // Closes the poller and the cluster in parallel, because each can take two seconds if something
+    // hangs.
     Thread machineEnds =
         Thread.ofPlatform().daemon().name("machine-end").start(host.machine()::close);
     cluster.close();

@@ -11,9 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP listener for Prometheus and people, as the configuration wants it. What keeps it from
- * listening may pass by itself, as at boot: an address that this machine does not have yet, a file
- * on a volume that is not mounted yet. Then it tries again and again, and the rest goes on.
+ * Runs the HTTP listener for metrics and the status page. Some failures are temporary, especially at boot, such as an address that is not assigned yet or a file on an unmounted volume. In those cases the listener retries in the background while the rest of the sidecar runs.
  */
 final class SidecarListener implements AutoCloseable {
 
@@ -28,7 +26,9 @@ final class SidecarListener implements AutoCloseable {
   private @Nullable Thread waiting;
   private boolean closed;
 
-  /** Begins to listen, with the pages that there are. */
+  /**
+   * Opens an HTTP listener that serves the sidecar's pages.
+   */
   @FunctionalInterface
   interface Opening {
     HttpListener open(ListenOptions options) throws ListenException;
@@ -41,9 +41,9 @@ final class SidecarListener implements AutoCloseable {
   }
 
   /**
-   * Begins to listen, or to wait until that is possible.
+   * Starts listening, or starts retrying in the background if the failure is temporary.
    *
-   * @throws FaultsException if a person has to mend the address or the web configuration
+   * @throws FaultsException if the address or the web configuration needs a manual fix
    */
   static SidecarListener start(ListenAddress address, @Nullable Path webConfig, Opening opening)
       throws FaultsException {
@@ -60,9 +60,9 @@ final class SidecarListener implements AutoCloseable {
   }
 
   /**
-   * Checks everything that listening needs, without listening.
+   * Validates the listener's configuration without opening the port.
    *
-   * @throws FaultsException if something cannot be used
+   * @throws FaultsException if the configuration is invalid
    */
   static void check(@Nullable ListenAddress address, @Nullable Path webConfig)
       throws FaultsException {
@@ -81,7 +81,7 @@ final class SidecarListener implements AutoCloseable {
   }
 
   private void open() throws ListenException {
-    // Not under the lock: a name service may take long to answer.
+    // Runs outside the lock, because a DNS lookup can be slow.
     HttpListener opened = opening.open(options(address, webConfig));
     synchronized (this) {
       if (closed) {
@@ -115,11 +115,10 @@ final class SidecarListener implements AutoCloseable {
   }
 
   /**
-   * Closes this listener and listens at the same address with another web configuration. If that is
-   * not possible now, it is tried again and again.
+   * Closes this listener and returns a new one at the same address with another web configuration. If the new listener cannot open, it keeps retrying in the background.
    */
   SidecarListener again(@Nullable Path webConfig) {
-    // If a free port was chosen, it is kept.
+    // Reuses the bound address, so that an automatically chosen port stays the same.
     SidecarListener next = new SidecarListener(bound(), webConfig, opening);
     close();
     try {
@@ -130,7 +129,9 @@ final class SidecarListener implements AutoCloseable {
     return next;
   }
 
-  /** Reports new faults of the web configuration and its files, and why it does not listen. */
+  /**
+   * Logs new errors in the web configuration and its files, and the reason why the listener is not open.
+   */
   synchronized void logChanges(NoticeLog log) {
     HttpListener open = listener;
     if (open != null && waiting != null) {
@@ -144,7 +145,9 @@ final class SidecarListener implements AutoCloseable {
     logged = now;
   }
 
-  /** {@code listening on 127.0.0.1:9579}, or that it does not. */
+  /**
+   * Returns the state for the log, such as {@code listening on 127.0.0.1:9579}.
+   */
   synchronized String state() {
     return listener == null ? "not listening yet (will retry)" : "listening on " + this;
   }
@@ -166,7 +169,9 @@ final class SidecarListener implements AutoCloseable {
         : new ListenAddress(address.host(), listener.address().getPort());
   }
 
-  /** {@code 127.0.0.1:9579}. */
+  /**
+   * Returns the listen address, such as {@code 127.0.0.1:9579}.
+   */
   @Override
   public String toString() {
     return bound().toString();

@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The cache of loaded classes beside the jars ({@code -XX:AOTCache}). Its pages belong to a file,
- * so the kernel can drop and share them. Without the cache the classes are in the process's own
- * memory, some 18 MB more for as long as a sidecar runs. If the size or modification time of a jar
- * has changed since the cache was made, the JVM ignores the cache without a warning.
+ * Checks that the JVM uses the class cache next to the jars ({@code -XX:AOTCache}). The cache is file-backed, so the kernel can evict and share its pages. Without it, the classes use about 18 MB of private memory for the lifetime of the sidecar. The JVM silently ignores the cache if the size or modification time of a jar has changed since the cache was built.
  */
 final class StartCache {
 
@@ -19,7 +16,9 @@ final class StartCache {
 
   private StartCache() {}
 
-  /** A warning if this process should use a cache and could not; empty if all is well. */
+  /**
+   * Returns a warning if this process was started with a cache but could not use it.
+   */
   static Optional<String> complaint() {
     try {
       return complaint(
@@ -31,8 +30,10 @@ final class StartCache {
   }
 
   /**
-   * @param arguments of the JVM
-   * @param maps lines of {@code /proc/self/maps}; each ends with the path of the mapped file
+   * Returns a warning if the cache named in the JVM arguments is not mapped into memory.
+   *
+   * @param arguments the JVM arguments
+   * @param maps the lines of {@code /proc/self/maps}, each of which ends with the path of the mapped file
    */
   static Optional<String> complaint(List<String> arguments, List<String> maps) {
     return arguments.stream()

@@ -16,8 +16,7 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * The watch of a cluster, the connections that it uses, and the messages about which members
- * answer.
+ * Holds the watch of a cluster and its connections, and logs which members are reachable.
  */
 final class WatchedCluster implements AutoCloseable {
 
@@ -39,10 +38,9 @@ final class WatchedCluster implements AutoCloseable {
   }
 
   /**
-   * Starts watching.
+   * Starts watching the cluster.
    *
-   * @throws UsageException if certificates, keys or the password cannot be used, or an endpoint
-   *     makes no sense
+   * @throws UsageException if the certificates, keys or password cannot be used, or an endpoint is invalid
    */
   static WatchedCluster start(ClusterOptions options, LocalSource machine) throws UsageException {
     MemberSources sources = sources(options, true);
@@ -74,7 +72,9 @@ final class WatchedCluster implements AutoCloseable {
     }
   }
 
-  /** Fails if a start would fail, and leaves nothing open. */
+  /**
+   * Validates the options as startup would, without leaving any connection open.
+   */
   static void check(ClusterOptions options) throws UsageException {
     try (MemberSources sources = sources(options, false)) {
       options.endpoints().forEach(endpoint -> sources.source(endpoint).close());
@@ -100,7 +100,9 @@ final class WatchedCluster implements AutoCloseable {
     return watch;
   }
 
-  /** The etcd name of the local member, empty while it is unknown. */
+  /**
+   * Returns the etcd name of the local member, or an empty string while it is unknown.
+   */
   String localMember(WatchReport report) {
     return report.members().stream()
         .filter(member -> member.endpoint().equals(local.toString()) && !member.id().isEmpty())
@@ -110,19 +112,22 @@ final class WatchedCluster implements AutoCloseable {
   }
 
   /**
-   * Whether nobody could be asked until now, for want of our files. A new watch has to follow:
-   * failures of ours in its memory would look like those of the members.
+   * Returns whether credential files that were missing at startup are now available. The watch must then be replaced, because its recorded failures would look like member failures.
    */
   boolean canBegin() {
     return lacked && !sources.lacking();
   }
 
-  /** Whether every member has been asked once, or enough time has passed. */
+  /**
+   * Returns whether every member has been polled once, or twice the request timeout has passed.
+   */
   boolean settled() {
     return System.nanoTime() - settledAt > 0 || watch.ready();
   }
 
-  /** Reports which members begin or stop answering, and which of our files cannot be used. */
+  /**
+   * Logs members that become reachable or unreachable, and credential files that cannot be used.
+   */
   void logChanges(WatchReport report, NoticeLog log) {
     logFiles(log);
     if (!settled()) {

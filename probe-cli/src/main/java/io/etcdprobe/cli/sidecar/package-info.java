@@ -1,7 +1,5 @@
 /**
- * {@code etcd-probe sidecar}: the process beside a member. {@link io.etcdprobe.cli.sidecar.Sidecar}
- * connects the machine, the watched cluster and the listener, and applies a changed configuration
- * while it runs.
+ * Implements {@code etcd-probe sidecar}, the process that runs next to a member. {@link io.etcdprobe.cli.sidecar.Sidecar} connects the local machine, the watched cluster and the listener, and applies configuration changes at runtime.
  */
 @NullMarked
 package io.etcdprobe.cli.sidecar;

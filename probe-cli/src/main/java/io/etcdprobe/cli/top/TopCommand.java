@@ -39,7 +39,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code etcd-probe top}: who writes what to etcd? */
+/**
+ * Implements {@code etcd-probe top}, which shows the keys that are written most.
+ */
 @Command(
     name = "top",
     description = {
@@ -128,7 +130,9 @@ public final class TopCommand extends ProbeCommand {
     return ExitStatus.OK;
   }
 
-  /** Counts again and again on the live screen. Only a failure of the first count is an error. */
+  /**
+   * Counts writes repeatedly and shows them on the live screen. Only a failure of the first count is an error.
+   */
   private void repeat(MemberSources sources, List<URI> endpoints)
       throws IOException, InterruptedException, ProbeException {
     try (LiveScreen screen = LiveScreen.open(display.style(), this::stop)) {
@@ -141,7 +145,7 @@ public final class TopCommand extends ProbeCommand {
         if (first && report == null) {
           throw new ProbeException(reason(result));
         }
-        // A count that was cut short does not replace a whole one.
+        // An interrupted count does not replace a complete one on the screen.
         if (first || stopped.getCount() > 0) {
           screen.show(
               report == null

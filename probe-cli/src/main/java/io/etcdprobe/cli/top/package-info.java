@@ -1,4 +1,6 @@
-/** {@code etcd-probe top}. */
+/**
+ * Implements the {@code etcd-probe top} command.
+ */
 @NullMarked
 package io.etcdprobe.cli.top;
 

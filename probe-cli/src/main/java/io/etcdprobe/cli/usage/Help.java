@@ -16,12 +16,16 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Writes a command's help, 80 columns wide. The short form fits a screen of 24 lines. */
+/**
+ * Formats a command's help for 80 columns. The short form fits a screen of 24 lines.
+ */
 public final class Help {
 
   private static final int WIDTH = 80;
 
-  /** A longer label gets a line of its own. */
+  /**
+   * The maximum width of the label column. A longer label gets its own line.
+   */
   private static final int WIDEST_LABEL = 25;
 
   private final CommandSpec command;
@@ -33,7 +37,9 @@ public final class Help {
     this.full = full;
   }
 
-  /** Returns the text for {@code --help}: examples, and the options that most people need. */
+  /**
+   * Returns the text for {@code --help}, which has examples and the most common options.
+   */
   public static String brief(CommandSpec command) {
     return new Help(command, false).write();
   }
@@ -43,7 +49,9 @@ public final class Help {
     return new Help(command, true).write();
   }
 
-  /** Declares the options for the help, so that completion and the man pages know them. */
+  /**
+   * Declares the help and version options, so that shell completion and the man pages include them.
+   */
   public static void addOptionsTo(CommandSpec command) {
     if (!command.name().equals("ioping")) {
       command.addOption(flag("print examples and the common options", "-h", "--help"));
@@ -64,7 +72,9 @@ public final class Help {
     return List.of(usage(command).examples());
   }
 
-  /** Returns the form of the command line: {@code etcd-probe disk [OPTIONS] [DIR]}. */
+  /**
+   * Returns the command's synopsis, such as {@code etcd-probe disk [OPTIONS] [DIR]}.
+   */
   public static String synopsis(CommandSpec command) {
     StringBuilder synopsis = new StringBuilder(command.qualifiedName());
     if (!command.subcommands().isEmpty()) {
@@ -86,7 +96,9 @@ public final class Help {
     return synopsis.toString();
   }
 
-  /** Returns a command's notes, followed by those that apply to all commands with its options. */
+  /**
+   * Returns a command's own notes, followed by the shared notes for its connection options.
+   */
   public static List<String> notes(CommandSpec command) {
     List<String> notes = new ArrayList<>(List.of(command.usageMessage().footer()));
     if (command.optionsMap().containsKey("--password")) {
@@ -242,7 +254,9 @@ public final class Help {
         .append(" --help-all\n");
   }
 
-  /** Appends a text after a prefix, and indents its further lines by the prefix's length. */
+  /**
+   * Appends a prefix and word-wrapped text, indenting continuation lines by the length of the prefix.
+   */
   private void wrap(String prefix, String words) {
     StringBuilder line = new StringBuilder(prefix);
     for (String word : words.split(" ", -1)) {

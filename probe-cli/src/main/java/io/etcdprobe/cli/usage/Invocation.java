@@ -18,16 +18,17 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * A command line in its canonical form: the command first, then each option by its long name. All
- * aliases, including etcdctl's, are resolved here, so commands and picocli never see them.
+ * A command line in canonical form, with the command first and each option under its long name. All aliases, including etcdctl's, are resolved here, so commands and picocli never see them.
  *
  * @param command the command that the user named
  * @param options the options and operands of that command
- * @param request what the user asked for
+ * @param request whether to run the command, or to print its help or the version
  */
 public record Invocation(CommandSpec command, List<String> options, Request request) {
 
-  /** What to do with the command. */
+  /**
+   * The actions that a command line can request.
+   */
   public enum Request {
     RUN,
     HELP,
@@ -54,14 +55,15 @@ public record Invocation(CommandSpec command, List<String> options, Request requ
           "--command-timeout", TIMEOUT,
           "--dial-timeout", TIMEOUT);
 
-  /** The values of {@code -o} that mean a format, as in kubectl, and never a file name. */
+  /**
+   * The values of {@code -o} that select an output format, as in kubectl, instead of naming a file.
+   */
   private static final Pattern FORMAT_NAME =
       Pattern.compile(
           "(?i)text|json|nagios|npd|html|markdown|simple|table|wide|yaml|fields|protobuf");
 
   /**
-   * Reads the arguments of the process. An error never quotes the value of an unknown option,
-   * because it may be a password.
+   * Parses the process arguments. An error never quotes the value of an unknown option, because it may be a password.
    *
    * @throws UsageException if a command or an option is unknown, or an option lacks its value
    */
@@ -91,7 +93,8 @@ public record Invocation(CommandSpec command, List<String> options, Request requ
         command = below.getCommandSpec();
       }
     }
-    // The launcher tunes the JVM by the first word, and ioping has its own option syntax.
+    // These commands must come first, because the launcher tunes the JVM based on the first
+    // argument, and ioping has its own option syntax.
     if (!early.isEmpty() && Set.of("sidecar", "ioping").contains(command.name())) {
       throw new UsageException(
           "%1$s must come first. Put the options after it: etcd-probe %1$s OPTIONS"
@@ -121,7 +124,9 @@ public record Invocation(CommandSpec command, List<String> options, Request requ
     return word.length() > 1 && word.startsWith("-");
   }
 
-  /** Returns whether an option that comes before the command has its value in the next word. */
+  /**
+   * Returns whether an option that precedes the command takes the next argument as its value.
+   */
   private static boolean takesNextWord(CommandSpec parent, String word) throws UsageException {
     Word option = Word.of(word);
     if (option.value != null || word.equals("--json") || word.equals("--cluster")) {
@@ -172,12 +177,16 @@ public record Invocation(CommandSpec command, List<String> options, Request requ
     return result;
   }
 
-  /** Returns whether the command already does what etcdctl does only with {@code --cluster}. */
+  /**
+   * Returns whether the command discovers all members by default, which etcdctl does only with {@code --cluster}.
+   */
   private static boolean discoversMembers(CommandSpec command) {
     return command.optionsMap().containsKey("--no-discover") || command.name().equals("can-stop");
   }
 
-  /** Takes the option's value from the next word, and resolves the spellings of a format. */
+  /**
+   * Reads the option's value from the next argument if needed, and converts format aliases to {@code --format}.
+   */
   private static Word withValue(CommandSpec command, Word word, Deque<String> words)
       throws UsageException {
     if (word.equals(new Word("--json", null)) && command.optionsMap().containsKey(FORMAT)) {
@@ -201,7 +210,9 @@ public record Invocation(CommandSpec command, List<String> options, Request requ
     return new Word(word.name, value);
   }
 
-  /** Returns the longest of etcdctl's timeouts, because ours covers connecting and the request. */
+  /**
+   * Returns the longest of etcdctl's timeouts, because {@code --timeout} covers both connecting and the request.
+   */
   private static Word longest(List<Word> timeouts) throws UsageException {
     Word longest = timeouts.getFirst();
     Duration most = Duration.ZERO;

@@ -18,7 +18,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Explains a mistake in the command line in one line, with the likely correction. */
 public final class Mistakes {
 
-  /** Words from other tools, and our command or option for the same purpose. */
+  /**
+   * Command and option names from other tools, mapped to their etcd-probe equivalents.
+   */
   private static final List<Synonyms> SYNONYMS =
       List.of(
           new Synonyms("check", "status health endpoint member alarm doctor diagnose"),
@@ -41,7 +43,9 @@ public final class Mistakes {
           new Synonyms("--from", "--since"),
           new Synonyms("--to", "--until"));
 
-  /** Advice for options that a command lacks on purpose. */
+  /**
+   * Advice for options that a command intentionally does not have.
+   */
   private static final Map<String, String> ADVICE =
       Map.of(
           "watch --once",
@@ -69,7 +73,7 @@ public final class Mistakes {
 
   static String unknownOption(CommandSpec command, List<OptionSpec> known, String name) {
     String advice = ADVICE.get(command.name() + " " + name);
-    // As in -pSECRET, the rest of the word may be a value.
+    // Hides the rest of the argument, because it may be a secret, as in -pSECRET.
     String shown = name.matches("-[pu].+") ? name.substring(0, 2) + "..." : name;
     return "unknown option '"
         + shown
@@ -88,7 +92,7 @@ public final class Mistakes {
   }
 
   private static String correction(CommandSpec command, String word, List<String> names) {
-    // Finds canstop, -output and abbreviations.
+    // Ignores dashes and case, so that canstop, -output and abbreviations match.
     String bare = bare(word);
     Stream<String> synonyms =
         SYNONYMS.stream()
@@ -99,7 +103,8 @@ public final class Mistakes {
         names.stream()
             .filter(name -> bare.length() > 2 && bare(name).startsWith(bare))
             .sorted(Comparator.comparingInt(String::length));
-    // Two edits turn almost any short word into another, so its first letter must match.
+    // For a short word the first letter must match, because two edits can turn it into almost any
+    // other short word.
     List<String> candidates =
         names.stream()
             .filter(name ->

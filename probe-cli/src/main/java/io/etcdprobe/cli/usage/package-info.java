@@ -1,4 +1,6 @@
-/** Reads the command line, explains mistakes in it, and prints the help. */
+/**
+ * Parses the command line, explains usage errors, and prints the help.
+ */
 @NullMarked
 package io.etcdprobe.cli.usage;
 

@@ -26,7 +26,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code etcd-probe demo}: replays a recorded incident, so that no cluster is needed. */
+/**
+ * Implements {@code etcd-probe demo}, which replays a recorded incident and needs no cluster.
+ */
 @Command(
     name = "demo",
     description = {
@@ -49,8 +51,7 @@ public final class DemoCommand extends ProbeCommand {
       "Not your cluster. In this replay the leader's disk hangs for 20s.";
 
   /**
-   * A copy of kubernetes-leader-disk-hangs.3.5.30.3.trace.xz in examples/lab/traces. The disk hangs
-   * from second 15 on.
+   * A copy of kubernetes-leader-disk-hangs.3.5.30.3.trace.xz in examples/lab/traces. The disk starts to hang 15s into the trace.
    */
   private static final TraceReplay TRACE =
       new TraceReplay(
@@ -86,7 +87,9 @@ public final class DemoCommand extends ProbeCommand {
     return ExitStatus.OK;
   }
 
-  /** Plays the trace in real time on the live screen, or at full speed as lines. */
+  /**
+   * Replays the trace in real time on the live screen, or at full speed as plain lines if there is no live screen.
+   */
   private void print() throws IOException, InterruptedException, ProbeException {
     try (WatchOutput output =
         new WatchOutput(Format.text, display.style(), false, WatchRecord.nowhere())) {
@@ -107,7 +110,9 @@ public final class DemoCommand extends ProbeCommand {
     }
   }
 
-  /** Plays the trace on the status page again and again, so that nobody opens the page too late. */
+  /**
+   * Replays the trace on the status page in a loop, so that a user who opens the page late still sees the incident.
+   */
   private void serve(ListenAddress address)
       throws InterruptedException, ProbeException, UsageException {
     try (HttpListener listener =

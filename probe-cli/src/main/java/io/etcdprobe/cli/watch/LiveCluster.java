@@ -38,14 +38,13 @@ public final class LiveCluster implements AutoCloseable {
   }
 
   /**
-   * Starts to watch.
+   * Starts watching a cluster.
    *
-   * @param endpoints the members; the first is the local one, if any is
-   * @param interval between two requests to each source
-   * @param waitsForKeys whether a finding may start some seconds later, to name the keys behind it
+   * @param endpoints the members, with the local member first if there is one
+   * @param interval the time between two requests to each source
+   * @param waitsForKeys whether a finding may be delayed by a few seconds, so that it can name the keys that cause it
    * @throws UsageException if an option or endpoint is invalid
-   * @throws ProbeException if certificates or the password cannot be read, or the endpoints are
-   *     wrong ({@link AccessOptions#checkConnection})
+   * @throws ProbeException if certificates or the password cannot be read, or the endpoints are wrong ({@link AccessOptions#checkConnection})
    */
   public static LiveCluster start(
       ClusterArguments arguments,
@@ -70,7 +69,9 @@ public final class LiveCluster implements AutoCloseable {
     }
   }
 
-  /** Runs while the watch already polls, so that a member that hangs costs no extra time. */
+  /**
+   * Checks the connection while the watch is already polling, so that a hanging member adds no extra delay.
+   */
   private void checkConnection(Settings settings)
       throws InterruptedException, UsageException, ProbeException {
     try {
@@ -81,7 +82,6 @@ public final class LiveCluster implements AutoCloseable {
     }
   }
 
-  /** Returns the watch. */
   public Watch watch() {
     return watch;
   }
@@ -91,12 +91,16 @@ public final class LiveCluster implements AutoCloseable {
     return options.canary().written();
   }
 
-  /** Returns this machine's readers, or null if the first endpoint is on another machine. */
+  /**
+   * Returns the reader of local host metrics, or null if the first endpoint is on another machine.
+   */
   public @Nullable LocalMachine machine() {
     return machine;
   }
 
-  /** Evaluates the rules now. Findings about this machine name the processes that load it. */
+  /**
+   * Evaluates the rules now. Findings about the local machine name the processes that cause its load.
+   */
   public WatchReport judge() {
     WatchReport judged = watch.judge();
     WatchReport report =

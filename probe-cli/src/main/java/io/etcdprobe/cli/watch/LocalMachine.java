@@ -21,8 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the local member's volume, the machine's counters and its busiest processes once a second.
- * It writes nothing. It uses a thread of its own, because a file system can hang.
+ * Reads the local member's volume, the host counters and the busiest processes once per second. It writes nothing, and uses a dedicated thread because a file system can hang.
  */
 public final class LocalMachine implements LocalSource, AutoCloseable {
 
@@ -36,7 +35,9 @@ public final class LocalMachine implements LocalSource, AutoCloseable {
   private volatile @Nullable ReadResult<HostReading> first;
   private volatile @Nullable ReadResult<HostReading> last;
 
-  /** Starts to read, if the process that serves the endpoint is visible. */
+  /**
+   * Starts the reader thread, which reads only if the etcd process that serves the endpoint is visible.
+   */
   LocalMachine(URI endpoint) {
     thread = Thread.ofPlatform().daemon().name("host").start(() -> run(endpoint));
   }
@@ -54,7 +55,7 @@ public final class LocalMachine implements LocalSource, AutoCloseable {
         TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
       }
     } catch (InterruptedException closed) {
-      // The watch has ended.
+      // The interrupt means that the watch was closed.
     }
   }
 
@@ -69,7 +70,7 @@ public final class LocalMachine implements LocalSource, AutoCloseable {
       }
       last = result;
     } catch (IOException | RuntimeException unreadable) {
-      // The last reading becomes stale, and the watch goes on without one.
+      // The last reading becomes stale, and the watch continues without host data.
     }
   }
 
@@ -103,7 +104,9 @@ public final class LocalMachine implements LocalSource, AutoCloseable {
     return pauses.delays();
   }
 
-  /** Adds the processes that loaded this machine to the findings about its member. */
+  /**
+   * Adds the processes that caused load on this machine to the findings about the local member.
+   */
   WatchReport complete(WatchReport report, String member) {
     return first == null ? report : users.complete(report, member, System.nanoTime());
   }

@@ -11,10 +11,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Plays a trace, for {@code watch --replay} and {@code demo}.
+ * Replays a trace, for {@code watch --replay} and {@code demo}.
  *
- * @param name of the trace, for error messages
- * @param start the time in the trace up to which the replay never waits
+ * @param name the name of the trace, for error messages
+ * @param start the offset in the trace up to which the replay runs at full speed
  */
 record TraceReplay(String name, TraceReader.Source source, Duration start) {
 
@@ -25,11 +25,10 @@ record TraceReplay(String name, TraceReader.Source source, Duration start) {
   }
 
   /**
-   * Replays the trace until its end or until {@code stop} opens, and returns the last report.
+   * Replays the trace until it ends or {@code stop} is counted down, and returns the last report.
    *
-   * @param realTime whether to keep the recorded intervals
-   * @throws ProbeException if the trace cannot be read to its end. The listener has received what
-   *     came before
+   * @param realTime whether to wait for the recorded intervals between steps
+   * @throws ProbeException if the trace cannot be read to its end. The listener has already received the earlier steps
    */
   WatchReport run(boolean realTime, Listener listener, CountDownLatch stop)
       throws InterruptedException, ProbeException {

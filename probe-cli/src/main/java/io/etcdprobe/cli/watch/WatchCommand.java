@@ -41,7 +41,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code etcd-probe watch}: which member will destabilise the control plane, and why? */
+/**
+ * Implements {@code etcd-probe watch}, which shows which member endangers the control plane and why.
+ */
 @Command(
     name = "watch",
     description = {
@@ -73,11 +75,15 @@ public final class WatchCommand extends ProbeCommand {
   private static final Duration SHORTEST_ROUND = Duration.ofSeconds(5);
   private static final Duration LONGEST_ROUND = Duration.ofMinutes(1);
 
-  /** The options that make sense for many clusters. */
+  /**
+   * The options that are allowed with {@code --fleet}.
+   */
   private static final Set<String> OF_FLEETS =
       Set.of("--fleet", "--interval", "--duration", "--format", "--no-color", "--verbose");
 
-  /** The options that make sense for a replay. */
+  /**
+   * The options that are allowed with {@code --replay}.
+   */
   private static final Set<String> OF_REPLAYS =
       Set.of("--replay", "--real-time", "--why", "--format", "--no-color", "--verbose");
 
@@ -230,7 +236,9 @@ public final class WatchCommand extends ProbeCommand {
     }
   }
 
-  /** Shows a report every second, until the time is over or a signal arrives. */
+  /**
+   * Shows a report every second, until the duration has elapsed or a signal arrives.
+   */
   private WatchReport follow(LiveCluster live, WatchOutput output)
       throws InterruptedException, IOException, ProbeException {
     long start = System.nanoTime();

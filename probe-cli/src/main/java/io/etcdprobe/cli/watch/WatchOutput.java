@@ -21,8 +21,7 @@ import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints the reports of a watch. Text goes to the live screen if one is open, and otherwise is a
- * line for each change. Any other format prints whole reports, one after the other.
+ * Prints the reports of a watch. Text goes to the live screen if one is open, and is otherwise printed as one line per change. Other formats print each report in full.
  */
 final class WatchOutput implements AutoCloseable {
 
@@ -44,10 +43,10 @@ final class WatchOutput implements AutoCloseable {
   }
 
   /**
-   * Opens the live screen if the terminal and the options allow it, and returns whether it did.
+   * Opens the live screen if the terminal and the options allow it, and returns whether it was opened.
    *
-   * @param replayed describes the recording that is shown; empty for a live cluster
-   * @param stop called when the user quits or a signal arrives; must not block
+   * @param replayed a description of the recording being replayed, or empty for a live cluster
+   * @param stop runs when the user quits or a signal arrives, and must not block
    */
   boolean openScreen(String replayed, Runnable stop) throws IOException {
     if (format != Format.text || why != null || !Screen.live()) {
@@ -72,8 +71,7 @@ final class WatchOutput implements AutoCloseable {
   }
 
   /**
-   * Takes a report from the first seconds. People do not get its OK, because the rules have not had
-   * the time to confirm a fault that was there from the start.
+   * Handles a report from the first seconds of the watch. Text output withholds an early OK, because the rules have not had time to confirm a fault that existed from the start.
    */
   void showEarly(WatchReport report, @Nullable Evaluation evaluation)
       throws IOException, ProbeException {

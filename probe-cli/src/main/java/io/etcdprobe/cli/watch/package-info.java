@@ -1,4 +1,6 @@
-/** {@code etcd-probe watch}: its options, and where reports are shown. */
+/**
+ * Implements {@code etcd-probe watch}, including its options and its output.
+ */
 @NullMarked
 package io.etcdprobe.cli.watch;
 

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads hand-written keys of API servers from real members. */
+/**
+ * Tests API server detection on real members, with Kubernetes keys that the test writes itself.
+ */
 class ApiServersIT {
 
   @TempDir(factory = MemoryDirectory.class)
@@ -50,7 +52,7 @@ class ApiServersIT {
 
   @Concurrent
   @Test
-  void findsOpenShiftsKeysOnlyWithPermission() throws Exception {
+  void findsOpenShiftKeysOnlyWithReadPermission() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
       EtcdMember member = cluster.member(0);
       member.ctl("put", "/kubernetes.io/masterleases/10.0.0.9", "");

@@ -37,7 +37,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code can-stop} on real clusters. */
+/**
+ * Tests {@code can-stop} on real clusters.
+ */
 class CanStopIT {
 
   @TempDir(factory = MemoryDirectory.class)
@@ -52,7 +54,7 @@ class CanStopIT {
   @Smoke
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void shouldTellTheLeaderFromAFollower(EtcdBuild build) throws Exception {
+  void reportsLeadershipAndSuccessorOnlyForTheLeader(EtcdBuild build) throws Exception {
     EtcdCluster cluster = EtcdCluster.shared(build);
 
     JsonNode first = new ObjectMapper().readTree(ask(cluster, "m1", "--format=json").out());
@@ -68,7 +70,7 @@ class CanStopIT {
   }
 
   @Test
-  void shouldLetOneCallerStopOneMember() throws Exception {
+  void holdBlocksOtherCallersUntilItsHolderReleasesIt() throws Exception {
     EtcdCluster cluster = EtcdCluster.shared(EtcdBuild.onPath());
 
     Result first = ask(cluster, "m1", "--hold=5m", "--holder=first");
@@ -85,7 +87,7 @@ class CanStopIT {
 
   @Concurrent
   @Test
-  void shouldWaitUntilTheOtherMemberIsBackAndKeepTheSecondCallerOut() throws Exception {
+  void waitsForDownMemberToReturnAndThenBlocksSecondCaller() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
       cluster.member(2).kill();
       Result down = ask(cluster, "m2");
@@ -121,7 +123,7 @@ class CanStopIT {
   }
 
   @Test
-  void reportsAConnectionErrorAsThatError() throws Exception {
+  void reportsTheCauseOfAConnectionError() throws Exception {
     String https = EtcdCluster.shared(EtcdBuild.onPath()).url(0).replace("http:", "https:");
 
     Result closed = ProbeProcess.inside("can-stop", "m1", "--endpoints=127.0.0.1:1");
@@ -156,7 +158,7 @@ class CanStopIT {
   @Concurrent
   @ParameterizedTest(name = "advertised: {0}")
   @ValueSource(booleans = {true, false})
-  void answersTheSameThroughALoadBalancer(boolean advertised) throws Exception {
+  void findsAllMembersThroughALoadBalancer(boolean advertised) throws Exception {
     int port = FreePorts.one();
     String balancer = "http://127.0.0.1:" + port;
     AtomicInteger turn = new AtomicInteger();
@@ -183,7 +185,7 @@ class CanStopIT {
   @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void worksWithTheDocumentedRoleAndFailsClosedWithLess(EtcdBuild build) throws Exception {
+  void worksWithDocumentedRoleAndReportsUnknownWithFewerPermissions(EtcdBuild build) throws Exception {
     Path password = Files.writeString(data.resolve("password"), "secret");
     try (EtcdCluster cluster = new EtcdCluster(build, data, 3, "--bcrypt-cost=4")) {
       List<String> commands = new ArrayList<>();
@@ -221,7 +223,7 @@ class CanStopIT {
 
   @Concurrent
   @Test
-  void movesTheLeadershipBeforeItSaysYes() throws Exception {
+  void movesLeadershipBeforeAllowingTheStop() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
       cluster.lead(0);
 
@@ -238,7 +240,7 @@ class CanStopIT {
 
   @Concurrent
   @Test
-  void allowsTheCuresForNoSpace() throws Exception {
+  void allowsOnlyStopsThatFixANoSpaceAlarm() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
       EtcdMember small = cluster.member(2);
       small.kill();
@@ -260,7 +262,7 @@ class CanStopIT {
   @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void allowsOnlyTheRemovalOfTheCorruptLeader(EtcdBuild build) throws Exception {
+  void allowsRemovingOnlyTheCorruptLeader(EtcdBuild build) throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(build, data, 3)) {
       EtcdMember first = cluster.member(0);
       Path empty = data.resolve("empty");
@@ -302,7 +304,7 @@ class CanStopIT {
 
   @Concurrent
   @Test
-  void allowsARollbackExactlyWhileEtcdDoes() throws Exception {
+  void allowsRollbackOnlyUntilClusterVersionRises() throws Exception {
     EtcdBuild older = release("3.4");
     EtcdBuild newer = release("3.5");
     try (EtcdCluster cluster = new EtcdCluster(older, data, 3)) {
@@ -332,7 +334,9 @@ class CanStopIT {
     EtcdMember.awaitHealthy(member.url());
   }
 
-  /** Returns the newest build of a minor version, and requires that there is one. */
+  /**
+   * Returns the newest available etcd build of a minor version. The test requires that one exists.
+   */
   private static EtcdBuild release(String series) throws Exception {
     EtcdBuild found = null;
     for (EtcdBuild build : EtcdBuild.all()) {
@@ -348,7 +352,7 @@ class CanStopIT {
 
   @Concurrent
   @Test
-  void sidecarsStoreNothingAndAnswerOnlyFromNewReadings() throws Exception {
+  void sidecarsWriteNoKeysAndAnswerOnlyFromFreshReadings() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
       cluster.lead(0);
       List<Integer> ports = FreePorts.some(3);
@@ -388,7 +392,7 @@ class CanStopIT {
   }
 
   @Test
-  void shouldAnswerFromASidecarAndForManyClusters() throws Exception {
+  void checksMembersThroughSidecarAndFleetFile() throws Exception {
     EtcdCluster cluster = EtcdCluster.shared(EtcdBuild.onPath());
     int port = FreePorts.one();
     ProbeProcess sidecar =

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code can-stop} refuses before it asks a member. */
+/**
+ * Tests the errors that {@code can-stop} reports before it contacts a member.
+ */
 class CanStopUsageTest {
 
   @Test
@@ -22,7 +24,7 @@ class CanStopUsageTest {
   }
 
   @Test
-  void needsTheMembersNameForARemoteEndpoint() {
+  void requiresMemberNameForRemoteEndpoint() {
     Result result = ProbeProcess.inside("can-stop", "--endpoints=etcd.invalid:2379");
 
     assertThat(result.status()).isEqualTo(3);
@@ -53,7 +55,7 @@ class CanStopUsageTest {
         "--fleet=f|--fleet checks all members. Remove 'm1'.",
         "--endpoints=ftp://a:1|is not like https://10.0.0.1:2379"
       })
-  void shouldRefuseInOneLine(String options, String reason) {
+  void rejectsInvalidOptionsInOneLine(String options, String reason) {
     List<String> words = new ArrayList<>(List.of("can-stop", "m1"));
     words.addAll(List.of(options.split(" ", -1)));
 
@@ -65,7 +67,7 @@ class CanStopUsageTest {
   }
 
   @Test
-  void shouldSayWhereThereIsNothingToAsk() {
+  void reportsUnreachableSidecarAndMissingFleetFile() {
     Result closed = sidecar(1);
     Result missing = ProbeProcess.inside("can-stop", "--fleet=no-such-folder/clusters.yaml");
 

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code can-stop --move-leader} on scripted reports. */
+/**
+ * Tests {@code can-stop --move-leader} with scripted reports.
+ */
 class HandoverTest {
 
   private static final Duration WAIT = Duration.ofSeconds(40);
@@ -25,7 +27,9 @@ class HandoverTest {
   private @Nullable ReadError error;
   private long movedAt = Long.MAX_VALUE / 2;
 
-  /** The readings show the new leader one second after the move. */
+  /**
+   * Scripts the reports to show the new leader one second after the move.
+   */
   @BeforeEach
   void script() {
     reports.leader = time -> time < movedAt + 1000 ? "1" : "2";
@@ -42,7 +46,7 @@ class HandoverTest {
   }
 
   @Test
-  void saysYesThreeSecondsAfterTheReadingsShowTheNewLeader() throws Exception {
+  void allowsStopThreeSecondsAfterNewLeaderIsSeen() throws Exception {
     StopAnswer answer = reports.gate("m1").await(Duration.ZERO);
 
     assertThat(answer.allowed()).isTrue();
@@ -61,7 +65,7 @@ class HandoverTest {
   }
 
   @Test
-  void doesNotMoveOnANo() throws Exception {
+  void doesNotMoveLeadershipWhenStopIsUnsafe() throws Exception {
     reports.third = time -> ServingState.DOWN;
 
     assertThat(ask("m1", WAIT)).startsWith("no");
@@ -69,7 +73,7 @@ class HandoverTest {
   }
 
   @Test
-  void doesNotMoveOnAnUnknown() throws Exception {
+  void doesNotMoveLeadershipWhenVerdictIsUnknown() throws Exception {
     reports.thirdReadAt = time -> 0;
 
     assertThat(ask("m1", Duration.ZERO)).startsWith("unknown");
@@ -77,7 +81,7 @@ class HandoverTest {
   }
 
   @Test
-  void waitsForAYesBeforeItMoves() throws Exception {
+  void waitsUntilStopIsSafeBeforeMovingLeadership() throws Exception {
     reports.third = time -> time < 10_000 ? ServingState.DOWN : ServingState.SERVING;
 
     assertThat(ask("m1", WAIT)).startsWith("yes");
@@ -85,7 +89,7 @@ class HandoverTest {
   }
 
   @Test
-  void reportsTheMoveIfTheAnswerThenChanges() throws Exception {
+  void reportsLeadershipMoveEvenIfStopThenBecomesUnsafe() throws Exception {
     reports.third = time -> time > movedAt ? ServingState.DOWN : ServingState.SERVING;
 
     assertThat(ask("m1", Duration.ZERO))
@@ -94,7 +98,7 @@ class HandoverTest {
   }
 
   @Test
-  void keepsWaitingAfterTheMove() throws Exception {
+  void keepsWaitingIfStopBecomesUnsafeAfterLeadershipMove() throws Exception {
     reports.third =
         time -> time > movedAt && time < 20_000 ? ServingState.DOWN : ServingState.SERVING;
 
@@ -113,14 +117,14 @@ class HandoverTest {
   }
 
   @Test
-  void namesTheRoleIfTheRequestIsRefused() throws Exception {
+  void suggestsRootRoleWhenPermissionIsDenied() throws Exception {
     error = new ReadError(ReadError.Kind.FORBIDDEN, "permission denied");
 
     assertThat(ask("m1", WAIT)).startsWith("unknown").contains("a user with the root role");
   }
 
   @Test
-  void givesUpIfTheLeadershipComesBack() throws Exception {
+  void givesUpIfMemberBecomesLeaderAgain() throws Exception {
     reports.leader = time -> time > movedAt && time < movedAt + 2000 ? "2" : "1";
 
     assertThat(ask("m1", WAIT))

@@ -26,7 +26,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The hold in a real etcd, with scripted answers. */
+/**
+ * Tests the hold (the lock for stopping a member) on a real etcd, with scripted reports.
+ */
 class HoldsIT {
 
   private static final Duration TIME = Duration.ofMinutes(10);
@@ -54,7 +56,9 @@ class HoldsIT {
     }
   }
 
-  /** The first endpoint is down. */
+  /**
+   * Returns a client whose first endpoint is down, so that it must fail over.
+   */
   private Holds holds(String holder) {
     List<URI> endpoints = List.of(URI.create("http://127.0.0.1:1"), etcd.endpoint());
     return new Holds(sources, endpoints, holder, InstantSource.system());
@@ -88,7 +92,7 @@ class HoldsIT {
   }
 
   @Test
-  void belongsToOneHolderAndOneMemberUntilItIsReleased() throws Exception {
+  void holdBelongsToOneHolderAndOneMemberUntilReleased() throws Exception {
     assertThat(ask("m2", "node2")).startsWith("yes");
     assertThat(ask("m3", "node3")).startsWith("no: m3: node2 has a hold for stopping m2 until 20");
     assertThat(ask("m2", "node3")).startsWith("no");
@@ -103,7 +107,7 @@ class HoldsIT {
   }
 
   @Test
-  void isNotTakenWhileTheAnswerIsNo() throws Exception {
+  void doesNotAcquireHoldWhileStopIsUnsafe() throws Exception {
     ScriptedReports reports = new ScriptedReports();
     reports.third = time -> ServingState.DOWN;
     String before = etcd.ctl("get", HoldKey.KEY, "-w=json");
@@ -116,7 +120,7 @@ class HoldsIT {
   }
 
   @Test
-  void isReleasedIfReadingsAfterItRefuteTheYes() throws Exception {
+  void releasesHoldIfLaterReadingsShowStopIsUnsafe() throws Exception {
     ScriptedReports reports = new ScriptedReports();
     reports.third = time -> time <= 5000 ? ServingState.SERVING : ServingState.DOWN;
 
@@ -127,7 +131,7 @@ class HoldsIT {
   }
 
   @Test
-  void survivesALaterCallOfItsHolderThatFailsOrAsksForLess() throws Exception {
+  void keepsHoldWhenLaterCallByHolderFailsOrRequestsLessTime() throws Exception {
     ask("m2", "node2");
     String held = key();
     ScriptedReports refuted = new ScriptedReports();
@@ -149,7 +153,7 @@ class HoldsIT {
   }
 
   @Test
-  void isTakenBeforeAMoveAndReleasedIfTheMoveFails() throws Exception {
+  void acquiresHoldBeforeLeadershipMoveAndReleasesItOnFailure() throws Exception {
     ScriptedReports reports = new ScriptedReports();
     reports.handover =
         new Handover((leader, target) -> {
@@ -163,7 +167,7 @@ class HoldsIT {
   }
 
   @Test
-  void treatsAForeignValueAsAHold() throws Exception {
+  void treatsUnrecognizedKeyValueAsAHold() throws Exception {
     etcd.ctl("put", HoldKey.KEY, "locked by hand");
 
     assertThat(ask("m2", "node2")).startsWith("no: m2: the hold key has a value");
@@ -171,7 +175,7 @@ class HoldsIT {
   }
 
   @Test
-  void isUnknownForARestartIfAnAlarmBlocksTheHold() throws Exception {
+  void reportsUnknownForRestartWhenAlarmBlocksTheHold() throws Exception {
     etcd.raiseAlarm("NOSPACE");
 
     assertThat(ask("m2", "node2"))

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/** One peer certificate for all members of a test cluster, which a test can let expire. */
+/**
+ * A peer certificate that all members of a test cluster share. A test can replace it with an expired one.
+ */
 final class PeerTls {
 
   private static final String CONFIG =
@@ -44,7 +46,9 @@ final class PeerTls {
     renew();
   }
 
-  /** Returns etcd's flags for it. */
+  /**
+   * Returns the etcd flags that enable peer TLS with this certificate.
+   */
   List<String> flags() {
     return List.of(
         "--peer-cert-file=" + directory.resolve("peer.crt"),

@@ -15,19 +15,29 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Forwards TCP connections on loopback, as a load balancer or as a link that can be cut. */
+/**
+ * Forwards TCP connections on loopback, to simulate a load balancer or a network link that can be cut.
+ */
 final class Relay implements AutoCloseable {
 
-  /** What happens to a connection. */
+  /**
+   * The ways in which the relay can treat a connection.
+   */
   enum Fate {
     PASSES,
-    /** No more data arrives, and both ends stay open. */
+    /**
+     * The relay drops all data but keeps both ends open.
+     */
     SILENT,
-    /** It is closed. */
+    /**
+     * The relay closes the connection.
+     */
     REJECTED
   }
 
-  /** etcd names itself in each request to a peer. */
+  /**
+   * Matches the header in which etcd sends its member ID with each peer request.
+   */
   private static final Pattern SENDER = Pattern.compile("X-Server-From: (\\p{XDigit}+)");
 
   private final ServerSocket server = new ServerSocket();
@@ -36,8 +46,10 @@ final class Relay implements AutoCloseable {
   private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
 
   /**
+   * Starts a relay on a loopback port.
+   *
    * @param target returns the destination of each new connection
-   * @param fate of a connection, by the ID of the member that opened it (empty for other clients)
+   * @param fate decides how to treat a connection, given the ID of the member that opened it (empty for other clients)
    */
   Relay(int port, Supplier<InetSocketAddress> target, Function<String, Fate> fate)
       throws IOException {
@@ -55,7 +67,7 @@ final class Relay implements AutoCloseable {
         Thread.ofPlatform().daemon().start(() -> serve(client));
       }
     } catch (IOException closed) {
-      // The test has ended.
+      // The server socket was closed because the test has finished.
     }
   }
 
@@ -70,7 +82,7 @@ final class Relay implements AutoCloseable {
       Thread.ofPlatform().daemon().start(() -> copy(member, client, sender));
       copy(client, member, sender);
     } catch (IOException memberDown) {
-      // The client sees a closed connection.
+      // The member is down, so the client sees a closed connection.
     } finally {
       clients.remove(client);
     }
@@ -94,11 +106,13 @@ final class Relay implements AutoCloseable {
         }
       }
     } catch (IOException closed) {
-      // One end has closed, and now both have.
+      // One side closed the connection, and try-with-resources has closed the other.
     }
   }
 
-  /** Closes all connections. A stream that has lost data cannot recover. */
+  /**
+   * Closes all connections, because a stream that has lost data cannot recover.
+   */
   void reset() throws IOException {
     for (Socket client : clients) {
       client.close();

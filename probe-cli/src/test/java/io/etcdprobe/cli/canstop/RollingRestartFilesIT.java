@@ -22,14 +22,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** The examples for rolling restarts: their commands are understood, and their statuses fit. */
+/**
+ * Checks that the rolling restart examples use valid options and handle exit statuses correctly.
+ */
 class RollingRestartFilesIT {
 
   private static final Path FILES = Path.of("../examples/rolling-restart");
 
   @TempDir Path directory;
 
-  /** Everything after {@code can-stop} is an option or a member that the command knows. */
+  /**
+   * Checks that the arguments after {@code can-stop} parse without errors.
+   */
   private static void check(List<String> command) {
     int start = command.indexOf("can-stop");
     assertThat(start).as("%s", command).isNotNegative();
@@ -42,7 +46,7 @@ class RollingRestartFilesIT {
   }
 
   @Test
-  void shouldHaveOptionsThatTheCommandKnows() throws IOException {
+  void examplesUseOnlyValidOptions() throws IOException {
     List<String> arguments = new ArrayList<>();
     yaml("job.yaml")
         .at("/spec/template/spec/containers/0/args")
@@ -66,7 +70,9 @@ class RollingRestartFilesIT {
     assertThat(unit).contains("After=etcd.service").doesNotContain("SuccessExitStatus");
   }
 
-  /** Writes a stand-in for the command, which runs this shell code. */
+  /**
+   * Writes a fake etcd-probe script that runs the given shell code.
+   */
   private Path probe(String code) throws IOException {
     Path probe = Files.writeString(directory.resolve("etcd-probe"), "#!/bin/sh\n" + code + "\n");
     assertThat(probe.toFile().setExecutable(true)).isTrue();
@@ -74,7 +80,7 @@ class RollingRestartFilesIT {
   }
 
   @Test
-  void theUnitAsksAgainUntilTheStatusIsZero() throws Exception {
+  void systemdUnitRetriesUntilExitStatusIsZero() throws Exception {
     Path calls = directory.resolve("calls");
     Path probe = probe("echo >> %s; [ $(wc -l < %s) = 2 ]".formatted(calls, calls));
     String script =
@@ -87,11 +93,13 @@ class RollingRestartFilesIT {
     assertThat(Files.readAllLines(calls)).hasSize(2);
   }
 
-  /** The real playbook, except that its reboot creates a file. */
+  /**
+   * Runs the real playbook, with the reboot replaced by a command that creates a file.
+   */
   @Concurrent
   @ParameterizedTest
   @CsvSource({"exit 0,true", "exit 1,false", "exit 2,false", "exit 3,false", "kill -KILL $$,false"})
-  void thePlaybookRebootsOnlyAfterStatusZero(String ending, boolean reboots) throws Exception {
+  void playbookRebootsOnlyAfterExitStatusZero(String ending, boolean reboots) throws Exception {
     Require.programs("ansible-playbook");
     Path calls = directory.resolve("calls");
     Path rebooted = directory.resolve("rebooted");
@@ -132,7 +140,7 @@ class RollingRestartFilesIT {
 
   @ParameterizedTest
   @CsvSource({"true,0,0", "true,1,1", "true,2,1", "true,3,1", "true,137,1", "false,0,1"})
-  void shouldWantARebootOnlyIfTheMemberMayBeStopped(boolean wanted, int answer, int expected)
+  void requestsRebootOnlyIfMemberCanBeStopped(boolean wanted, int answer, int expected)
       throws Exception {
     Path sentinel = directory.resolve("sentinel");
     if (wanted) {

@@ -17,7 +17,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members are restarted by the answers of {@code can-stop} alone. */
+/**
+ * Tests a rolling restart that relies only on {@code can-stop} to decide when to stop each member.
+ */
 class RollingRestartIT {
 
   private static final Duration ELECTIONS = Duration.ofSeconds(5);
@@ -26,7 +28,7 @@ class RollingRestartIT {
   Path data;
 
   @Test
-  void shouldLoseNoWrite() throws Exception {
+  void losesNoWritesDuringRollingRestart() throws Exception {
     try (TroubledCluster cluster = new TroubledCluster(EtcdBuild.onPath(), data, 5);
         ExecutorService pool = Executors.newSingleThreadExecutor()) {
       CountDownLatch end = new CountDownLatch(1);

@@ -19,30 +19,46 @@ import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Reports on a cluster of three that m1 leads, by a clock that moves while the gate waits. */
+/**
+ * Fake reports for a three-member cluster led by m1. The fake clock advances while the gate waits.
+ */
 final class ScriptedReports implements Reports {
 
-  /** The time in milliseconds. */
+  /**
+   * The current time of the fake clock, in milliseconds.
+   */
   long millis;
 
-  /** The state of m3 at a time in milliseconds. */
+  /**
+   * Maps a time in milliseconds to the state of m3.
+   */
   LongFunction<ServingState> third = time -> ServingState.SERVING;
 
-  /** When the latest reading of m3 was taken, at a time in milliseconds. */
+  /**
+   * Maps the current time to the time of the latest reading of m3, both in milliseconds.
+   */
   LongUnaryOperator thirdReadAt = time -> time;
 
-  /** From when on the cluster lists m3 by its name. */
+  /**
+   * The time in milliseconds from which the member list includes the name of m3.
+   */
   long namedAt;
 
   @Nullable String listError;
 
-  /** Runs before each report. */
+  /**
+   * An action that runs before each report is built.
+   */
   Runnable meanwhile = () -> {};
 
-  /** The ID of the leader at a time in milliseconds. */
+  /**
+   * Maps a time in milliseconds to the ID of the leader.
+   */
   LongFunction<String> leader = time -> "1";
 
-  /** Whether m2 and m3 are too slow to lead. */
+  /**
+   * Whether m2 and m3 are too slow to become the leader.
+   */
   boolean slowFollowers;
 
   StopPurpose purpose = StopPurpose.RESTART;

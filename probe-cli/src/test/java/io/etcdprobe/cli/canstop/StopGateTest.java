@@ -10,7 +10,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** When {@code can-stop} gives its answer, and from which readings. */
+/**
+ * Tests when {@code can-stop} reaches a verdict, and which readings it uses.
+ */
 class StopGateTest {
 
   private final ScriptedReports reports = new ScriptedReports();
@@ -20,13 +22,13 @@ class StopGateTest {
   }
 
   @Test
-  void saysYesForAHealthyClusterAfterFiveSeconds() throws Exception {
+  void allowsStopInHealthyClusterAfterFiveSeconds() throws Exception {
     assertThat(ask("m2", Duration.ZERO)).startsWith("yes: m2");
     assertThat(reports.millis).isEqualTo(5000);
   }
 
   @Test
-  void doesNotTrustAReadingFromBeforeTheQuestion() throws Exception {
+  void ignoresReadingsTakenBeforeTheCheckStarted() throws Exception {
     reports.thirdReadAt = time -> 0;
     reports.third = time -> time < 8000 ? ServingState.SERVING : ServingState.DOWN;
 
@@ -34,7 +36,7 @@ class StopGateTest {
   }
 
   @Test
-  void isUnknownIfNoNewReadingArrives() throws Exception {
+  void reportsUnknownIfNoNewReadingArrives() throws Exception {
     reports.thirdReadAt = time -> 0;
 
     assertThat(ask("m2", Duration.ZERO))
@@ -51,7 +53,7 @@ class StopGateTest {
   }
 
   @Test
-  void neverSaysYesWhileAMemberFlaps() throws Exception {
+  void refusesStopWhileAnotherMemberFlaps() throws Exception {
     reports.third = time -> time % 3000 == 0 ? ServingState.DOWN : ServingState.SERVING;
 
     assertThat(ask("m2", Duration.ZERO)).startsWith("no");
@@ -87,7 +89,7 @@ class StopGateTest {
   }
 
   @Test
-  void isUnknownWhenInterrupted() throws Exception {
+  void reportsUnknownWhenInterrupted() throws Exception {
     reports.interrupt.countDown();
 
     assertThat(ask("m2", Duration.ofMinutes(5))).isEqualTo("unknown: m2: interrupted");

@@ -28,14 +28,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares the answer with what happens: real clusters in many states are asked about a member,
- * which is then killed. Writes go on if one succeeds within some election timeouts.
+ * Compares the can-stop verdict with the real outcome. Each test checks a member of a real cluster and then kills that member. The cluster counts as available if a write succeeds within a few election timeouts.
  */
 class StopTruthIT {
 
   /**
-   * Each line is a cluster. It goes through states of {@link TroubledCluster}; the members after
-   * the colon are stopped in that state, one at a time.
+   * The scenarios, one cluster per entry. Each cluster goes through the comma-separated states of {@link TroubledCluster}. In each state, the members after the colon are stopped one at a time.
    */
   private static final List<String> CLUSTERS =
       List.of(
@@ -49,7 +47,9 @@ class StopTruthIT {
           "ok ok ok ok: m3, ok ok ok down: m3",
           "ok: m1, ok learner: n");
 
-  /** For each newer build: it answers in its own way, and counts votes as all do. */
+  /**
+   * The shorter scenario for each newer etcd build. Builds differ in their responses, but all count votes the same way.
+   */
   private static final String NEWER =
       "ok ok ok learner: m1, ok ok down learner: m2, ok ok paused learner: m3 n,"
           + " ok ok ok learner full: m2";
@@ -60,7 +60,9 @@ class StopTruthIT {
   @TempDir(factory = MemoryDirectory.class)
   Path data;
 
-  /** A state with the member that is stopped, the answer, and whether writes went on. */
+  /**
+   * The result of one trial: the cluster state and stopped member, the verdict, and whether writes continued.
+   */
   private record Outcome(String state, StopAnswer answer, boolean writes) {
 
     boolean falseYes() {
@@ -79,7 +81,7 @@ class StopTruthIT {
 
   @Concurrent
   @Test
-  void shouldNeverSayYesWhereWritesStop() throws Exception {
+  void neverAllowsAStopThatBlocksWrites() throws Exception {
     Require.programs("etcd", "strace");
     List<Future<List<Outcome>>> running = new ArrayList<>();
     List<Outcome> outcomes = new ArrayList<>();
@@ -104,13 +106,15 @@ class StopTruthIT {
         .hasSizeLessThanOrEqualTo(2);
   }
 
-  /** A fault that a test injects into a healthy cluster which m1 leads. */
+  /**
+   * A fault that a test injects into a healthy cluster led by m1.
+   */
   private interface Fault {
     void inject(TroubledCluster cluster) throws Exception;
   }
 
   /**
-   * Asks about each member under the fault, and then kills each in turn under the same fault.
+   * Runs can-stop for each member under the fault, and then kills each member in turn under the same fault.
    *
    * @return the verdicts, such as {@code no yes yes}
    */
@@ -136,14 +140,12 @@ class StopTruthIT {
   }
 
   /**
-   * The leader may be stopped only if its followers reach each other. A follower that is cut from
-   * the leader does not serve, so it is not counted, although it could vote once the leader is
-   * gone.
+   * The leader may be stopped only if its followers can reach each other. A follower that is disconnected from the leader serves no requests, so it is not counted, although it could vote once the leader is gone.
    */
   @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void refusesWhereACutLinkWouldCostTheQuorum(EtcdBuild build) throws Exception {
+  void refusesStopWhenACutLinkWouldLoseQuorum(EtcdBuild build) throws Exception {
     build.require();
     List<Future<List<String>>> running = new ArrayList<>();
     try (ExecutorService clusters = Executors.newCachedThreadPool()) {
@@ -159,7 +161,8 @@ class StopTruthIT {
 
   private List<String> cuts(EtcdBuild build, Relay.Fate fate) throws Exception {
     List<String> verdicts = new ArrayList<>();
-    // Without pre-vote, which is off in 3.4, a member that is cut from the leader deposes it.
+    // Enables pre-vote, which is off in 3.4. Without it, a member that is disconnected from the
+    // leader forces the leader to step down.
     try (TroubledCluster cluster =
         new TroubledCluster(
             build, Files.createTempDirectory(data, "cluster"), 3, "--pre-vote=true")) {
@@ -175,7 +178,7 @@ class StopTruthIT {
 
   @Concurrent
   @Test
-  void stopsTheLeaderOfFiveIfOneFollowerStillReachesAQuorum() throws Exception {
+  void allowsStoppingLeaderOfFiveOnlyIfAFollowerReachesAQuorum() throws Exception {
     try (TroubledCluster cluster = new TroubledCluster(EtcdBuild.all().getLast(), data, 5)) {
       cluster.relayPeers();
       Fault one = it -> it.cut("m2", "m3", Relay.Fate.SILENT);
@@ -192,10 +195,12 @@ class StopTruthIT {
     }
   }
 
-  /** With 1.2s for each fdatasync some writes still succeed, so only the verdict is checked. */
+  /**
+   * With an fdatasync latency of 1.2s some writes still succeed, so the test checks only the verdict.
+   */
   @Concurrent
   @Test
-  void refusesWhereASurvivorIsTooSlowOrHangs() throws Exception {
+  void refusesStopWhenARemainingMemberIsTooSlowOrHangs() throws Exception {
     try (TroubledCluster cluster = new TroubledCluster(EtcdBuild.all().getLast(), data, 3)) {
       for (String state : List.of("slower", "stuck")) {
         assertThat(
@@ -208,7 +213,7 @@ class StopTruthIT {
   @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void refusesWhereAnExpiredCertificateKeepsTheMemberOut(EtcdBuild build) throws Exception {
+  void refusesStopWhenExpiredCertificateWouldPreventRejoining(EtcdBuild build) throws Exception {
     PeerTls tls = new PeerTls(Files.createTempDirectory(data, "tls"));
     try (TroubledCluster cluster =
         new TroubledCluster(build, data, 3, tls.flags().toArray(String[]::new))) {
@@ -226,11 +231,13 @@ class StopTruthIT {
     }
   }
 
-  /** m3 holds another value: first at another revision, then at the same one as the others. */
+  /**
+   * m3 has different data from the other members, first at a different revision and then at the same revision.
+   */
   @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void stopsNoGoodMemberWhileMembersHoldDifferentData(EtcdBuild build) throws Exception {
+  void allowsStoppingOnlyTheMemberWithDivergentData(EtcdBuild build) throws Exception {
     try (TroubledCluster cluster = new TroubledCluster(build, data, 3)) {
       EtcdCluster members = cluster.members();
       Path empty = snapshot(members, "empty");
@@ -253,7 +260,7 @@ class StopTruthIT {
 
   private Path snapshot(EtcdCluster members, String name) throws Exception {
     Path file = data.resolve(name + ".db");
-    // A linearizable read, so that the member has applied everything.
+    // A linearizable read ensures that the member has applied all entries before the snapshot.
     members.member(0).ctl("get", "key");
     members.member(0).ctl("snapshot", "save", file.toString());
     return file;
@@ -286,8 +293,7 @@ class StopTruthIT {
   }
 
   /**
-   * The answers of one state, all asked for at the same time. That of the leader is the first,
-   * because the leadership moves when a member is stopped.
+   * Runs can-stop for all given members concurrently. The leader's answer comes first in the result, because the leadership moves once members are stopped.
    */
   private static Map<String, StopAnswer> answers(TroubledCluster cluster, List<String> members)
       throws Exception {

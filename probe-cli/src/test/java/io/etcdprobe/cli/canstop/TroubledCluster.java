@@ -42,11 +42,9 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real cluster whose members m1, m2, ... go from one state to the next: {@code ok}, {@code down},
- * {@code paused}, or with fdatasyncs that are {@code slow} (300ms), {@code slower} (1.2s) or {@code
- * stuck} (5s). After them may follow a member that is added, called n: {@code learner}, {@code
- * joining} (a voter whose disk delays its start) or {@code new} (a voter that is never started).
- * {@code full} raises an alarm.
+ * A real cluster into which tests inject faults. Each member (m1, m2, ...) is {@code ok}, {@code down} or {@code paused}, or has delayed fdatasync calls: {@code slow} (300ms), {@code slower} (1.2s) or {@code stuck} (5s).
+ *
+ * <p>An extra state adds a member named n: {@code learner}, {@code joining} (a voter whose slow disk delays its start) or {@code new} (a voter that is never started). The extra state {@code full} raises a NOSPACE alarm.
  */
 final class TroubledCluster implements AutoCloseable {
 
@@ -57,21 +55,28 @@ final class TroubledCluster implements AutoCloseable {
   private final EtcdCluster cluster;
   private final List<Process> processes = new ArrayList<>();
 
-  /** The state of each member. */
+  /**
+   * The current state of each member.
+   */
   private final List<String> present;
 
   private final List<Relay> relays = new ArrayList<>();
 
-  /** The fate of the links that are cut, by the IDs at their two ends. */
+  /**
+   * The behavior of each cut link, keyed by the IDs of the two members that it connects.
+   */
   private final Map<Set<String>, Relay.Fate> cuts = new ConcurrentHashMap<>();
 
   private @Nullable EtcdMember added;
 
-  /** Starts the members, all of them {@code ok}. */
+  /**
+   * Starts a cluster with all members in the {@code ok} state.
+   */
   TroubledCluster(EtcdBuild build, Path directory, int size, String... flags)
       throws IOException, InterruptedException {
     this.directory = directory;
-    // The check refuses new members until the others have been connected for five seconds.
+    // etcd's strict reconfiguration check rejects new members until the others have been connected
+    // for five seconds.
     List<String> all =
         new ArrayList<>(List.of("--log-level=error", "--strict-reconfig-check=false"));
     all.addAll(List.of(flags));
@@ -79,7 +84,9 @@ final class TroubledCluster implements AutoCloseable {
     present = new CopyOnWriteArrayList<>(Collections.nCopies(size, "ok"));
   }
 
-  /** Brings the members into these states, and waits until those that were started again serve. */
+  /**
+   * Puts the members into the given states, and waits until restarted members are healthy.
+   */
   void become(List<String> states) throws IOException, InterruptedException {
     int size = cluster.members().size();
     List<EtcdMember> started = new ArrayList<>();
@@ -120,7 +127,9 @@ final class TroubledCluster implements AutoCloseable {
     }
   }
 
-  /** A member has no name before it has joined, and then nobody can ask for it. */
+  /**
+   * Waits until the new member has joined, because it has no name to query by before that.
+   */
   private void awaitName() {
     await("the new member joins")
         .pollInterval(Duration.ofMillis(200))
@@ -166,16 +175,20 @@ final class TroubledCluster implements AutoCloseable {
 
   /** Adds a member and starts it. */
   private void add(boolean learner, int micros) throws IOException, InterruptedException {
-    // With -D the process is the member, and strace ends with it.
+    // With -D, etcd is the direct child process, and strace exits when etcd does.
     added = cluster.member(0).add("n", learner, micros == 0 ? List.of() : tracer(micros, "-D"));
   }
 
-  /** Returns the members that the cluster began with. */
+  /**
+   * Returns the cluster's initial members.
+   */
   EtcdCluster members() {
     return cluster;
   }
 
-  /** Restarts the members with a relay at each peer URL, so that links can be cut. */
+  /**
+   * Restarts the members with a relay in front of each peer URL, so that links can be cut.
+   */
   void relayPeers() throws IOException, InterruptedException {
     for (EtcdMember member : cluster.members()) {
       String id = member.id();
@@ -198,7 +211,9 @@ final class TroubledCluster implements AutoCloseable {
     cuts.put(Set.of(cluster.member(index(one)).id(), cluster.member(index(other)).id()), fate);
   }
 
-  /** Repairs all links and members, lets m1 lead, and waits until all members are connected. */
+  /**
+   * Repairs all links and members, makes m1 the leader, and waits until all members are connected.
+   */
   void heal() throws IOException, InterruptedException {
     if (!cuts.isEmpty()) {
       cuts.clear();
@@ -242,10 +257,10 @@ final class TroubledCluster implements AutoCloseable {
   }
 
   /**
-   * Whether the member may be stopped.
+   * Runs the can-stop check for a member.
    *
-   * @param hold how long to hold the permission, under which a leader hands over; null for neither
-   * @param wait how long to wait for a yes, 0 for not at all
+   * @param hold how long to keep the hold, or null for none. With a hold, a leader also transfers its leadership
+   * @param wait how long to wait for a yes, or zero to not wait
    */
   StopAnswer ask(String member, @Nullable Duration hold, Duration wait) throws Exception {
     WatchOptions options =
@@ -268,7 +283,9 @@ final class TroubledCluster implements AutoCloseable {
     }
   }
 
-  /** Gives the permission back. */
+  /**
+   * Releases the hold that an earlier check acquired.
+   */
   void release() throws Exception {
     try (MemberSources sources = new MemberSources(Access.PLAIN, Duration.ofSeconds(2));
         Holds holds = new Holds(sources, endpoints(), "test", InstantSource.system())) {
@@ -276,7 +293,9 @@ final class TroubledCluster implements AutoCloseable {
     }
   }
 
-  /** Kills a member as a power cut would. */
+  /**
+   * Kills a member abruptly, as a power failure would.
+   */
   void stop(String name) {
     if (name.equals("n")) {
       Objects.requireNonNull(added).kill();
@@ -286,13 +305,17 @@ final class TroubledCluster implements AutoCloseable {
     }
   }
 
-  /** Starts a member again, and does not wait until it serves. */
+  /**
+   * Restarts a member without waiting for it to become healthy.
+   */
   void start(String name) throws IOException {
     cluster.member(index(name)).restart();
     present.set(index(name), "ok");
   }
 
-  /** The number of keys that begin with this, as a quorum has it. */
+  /**
+   * Returns the number of keys with this prefix, using a linearizable read.
+   */
   int count(String prefix) throws IOException, InterruptedException {
     String keys = running().getFirst().ctl("get", prefix, "--prefix", "--keys-only");
     return (int) keys.lines().filter(line -> !line.isBlank()).count();
@@ -308,12 +331,16 @@ final class TroubledCluster implements AutoCloseable {
         .toList();
   }
 
-  /** Whether a write succeeds within this time, through any member that runs. */
+  /**
+   * Returns whether a write through any running member succeeds within this time.
+   */
   boolean writes(Duration time) {
     return writes("a", time);
   }
 
-  /** The same for a key. */
+  /**
+   * Returns whether a write of this key through any running member succeeds within this time.
+   */
   boolean writes(String key, Duration time) {
     return writes(cluster.members(), key, time);
   }
@@ -338,7 +365,7 @@ final class TroubledCluster implements AutoCloseable {
           return true;
         }
       } catch (IOException notNow) {
-        // Another member may do it.
+        // The write may still succeed through another member.
       }
     }
     return false;

@@ -22,7 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code check} on a real cluster, and on machines without a running etcd. */
+/**
+ * Tests {@code check} on a real cluster, and on machines without a running etcd.
+ */
 class CheckIT {
 
   @TempDir Path scratch;
@@ -46,7 +48,7 @@ class CheckIT {
   @Concurrent
   @ParameterizedTest
   @CsvSource({"a.html,<h3", "a.md,| Quorum |", "a.json,etcd-probe/check/v1"})
-  void savesTheFormatThatTheExtensionNames(String name, String expected) throws Exception {
+  void savesResultInFormatOfFileExtension(String name, String expected) throws Exception {
     EtcdBuild.onPath().require();
     Path file = scratch.resolve(name);
 
@@ -59,7 +61,7 @@ class CheckIT {
   }
 
   @Test
-  void leavesNoFileWithoutAResult() {
+  void leavesNoOutputFileWhenThereIsNoResult() {
     Path file = scratch.resolve("a.html");
 
     Result result = ProbeProcess.inside("check", "--endpoints=127.0.0.1:1", "--output=" + file);
@@ -71,7 +73,7 @@ class CheckIT {
 
   @Concurrent
   @Test
-  void checksAMachineWithoutEtcdAndLeavesNothing() throws Exception {
+  void checksMachineWithoutEtcdAndLeavesNoFiles() throws Exception {
     Path varLib = Files.createDirectory(scratch.resolve("lib"));
 
     Result result = onEmptyMachine(varLib, "check");
@@ -87,7 +89,7 @@ class CheckIT {
 
   @Concurrent
   @Test
-  void doesNotTellAMonitorThatAMachineWithoutEtcdIsOk() throws Exception {
+  void reportsUnknownToNagiosOnMachineWithoutEtcd() throws Exception {
     Result result =
         onEmptyMachine(Files.createDirectory(scratch.resolve("lib")), "check", "--format=nagios");
 
@@ -134,14 +136,16 @@ class CheckIT {
   }
 
   @Test
-  void findsNoMembersInADatabaseThatIsCutOff() throws Exception {
+  void findsNoMembersInTruncatedDatabase() throws Exception {
     Files.write(
         Files.createDirectories(scratch.resolve("member/snap")).resolve("db"), new byte[100]);
 
     assertThat(StoredMembers.clientUrls(scratch)).isEmpty();
   }
 
-  /** Runs a command where no other process or listener is visible, with this as /var/lib. */
+  /**
+   * Runs a command in namespaces that hide all other processes and listeners, with {@code varLib} mounted at /var/lib.
+   */
   private Result onEmptyMachine(Path varLib, String... arguments) throws Exception {
     return inNamespaces("--net", varLib, arguments);
   }

@@ -13,11 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When the last report of {@code check} is a verdict. */
+/**
+ * Tests when the last report of {@code check} is complete enough to be the verdict.
+ */
 class ClusterCheckTest {
 
   @Test
-  void doesNotSayOkWhileAnAddedVoterHasNotStarted() {
+  void rejectsOkWhileAnAddedVoterHasNotStarted() {
     assertThatThrownBy(
             () -> ClusterCheck.requireComplete(report(WatchStatus.OK, Kind.NEVER_STARTED, false)))
         .hasMessage(
@@ -26,13 +28,13 @@ class ClusterCheckTest {
 
   @ParameterizedTest
   @CsvSource({"OK, NEVER_STARTED, true", "OK, NOT_GIVEN, false", "WARNING, NEVER_STARTED, false"})
-  void givesTheVerdictOtherwise(WatchStatus status, Kind kind, boolean learner) {
+  void acceptsReportUnlessItIsOkWithAnUnstartedVoter(WatchStatus status, Kind kind, boolean learner) {
     assertThatCode(() -> ClusterCheck.requireComplete(report(status, kind, learner)))
         .doesNotThrowAnyException();
   }
 
   @Test
-  void doesNotSayOkBeforeATestWriteHasFinished() {
+  void rejectsOkBeforeATestWriteHasFinished() {
     WatchReport unwritten = report(WatchStatus.OK, Kind.NOT_GIVEN, false);
 
     assertThatThrownBy(() -> ClusterCheck.requireWritten(unwritten, true))

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code check} for monitoring systems, on real members and with a real sidecar. */
+/**
+ * Tests the output of {@code check} for monitoring systems, with real members and a real sidecar.
+ */
 class MonitoredIT {
 
   private static final Pattern LISTENS = Pattern.compile("listening on (\\S+)");
@@ -38,7 +40,7 @@ class MonitoredIT {
   }
 
   @Test
-  void shouldJudgeTheMemberOnThisNodeForNodeProblemDetector() throws Exception {
+  void reportsOnlyLocalMemberToNodeProblemDetector() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
       Result all = onceHealthy("--format=nagios", "--endpoints", cluster.endpoints());
       Result well = onceHealthy("--format=npd", "--endpoints", cluster.url(0));
@@ -53,19 +55,20 @@ class MonitoredIT {
           .startsWith("OK: All 3 members are healthy; m")
           .contains(" | 'critical'=0;;;0 ", "'m1_put'=0.")
           .hasLineCount(1);
-      // The other members are not on this node.
+      // The npd format ignores the other members, because they count as being on other nodes.
       assertThat(gone.out()).startsWith("CRITICAL: m1: member down - ").hasLineCount(1);
       assertThat(gone.status()).isEqualTo(1);
       assertThat(other.out()).startsWith("OK: m2 is healthy; ");
-      // On a slow machine the start of a JVM leaves too little of the five seconds for a verdict.
+      // UNKNOWN is also accepted, because on a slow machine JVM startup uses too much of the five
+      // seconds.
       assertThat(started.status() + " " + started.out())
           .matches("(1 CRITICAL: m1: member down -|2 UNKNOWN:) .*\n");
     }
   }
 
   @Test
-  void shouldAnswerNodeProblemDetectorBeforeItIsKilled() throws Exception {
-    // Connections are accepted by the kernel, and nobody answers them.
+  void printsResultBeforeNodeProblemDetectorTimeout() throws Exception {
+    // The kernel accepts connections on this socket, but nothing ever responds.
     try (ServerSocket hangs = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       Result result =
           watch("--format=npd", "--timeout=1h", "--sidecar=127.0.0.1:" + hangs.getLocalPort());
@@ -77,7 +80,7 @@ class MonitoredIT {
   }
 
   @Test
-  void shouldTellOfAMemberThatWasDownBeforeTheSidecarBegan() throws Exception {
+  void reportsMemberThatWasDownBeforeSidecarStarted() throws Exception {
     ProbeProcess sidecar = sidecar("http://127.0.0.1:1");
     try {
       String address = address(sidecar);
@@ -93,12 +96,12 @@ class MonitoredIT {
   }
 
   @Test
-  void shouldTellTheSidecarsLastVerdictInEachForm() throws Exception {
+  void printsLatestSidecarVerdictInEachFormat() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
       ProbeProcess sidecar = sidecar(cluster.url(0));
       try {
         String address = address(sidecar);
-        // Its first verdict can be older than the first answer to a write.
+        // The sidecar can produce its first verdict before its first test write completes.
         sidecar.until(
             "it judged, and measured a write",
             () -> asked(address, "--format=nagios", "--local").out().contains("'m1_put'=0"));
@@ -147,7 +150,9 @@ class MonitoredIT {
         "--probe-off");
   }
 
-  /** The option that asks a sidecar. */
+  /**
+   * Waits until the sidecar listens, and returns the {@code --sidecar} option with its address.
+   */
   private static String address(ProbeProcess sidecar) throws IOException {
     sidecar.until("it listens", () -> LISTENS.matcher(sidecar.said()).find());
     Matcher found = LISTENS.matcher(sidecar.said());
@@ -167,7 +172,9 @@ class MonitoredIT {
     return ProbeProcess.inside(words(arguments));
   }
 
-  /** As a process of its own: one for node-problem-detector ends itself when its time is over. */
+  /**
+   * Runs check in a separate process, because with the npd format it halts the JVM at its deadline.
+   */
   private Result watch(String... arguments) {
     try {
       return ProbeProcess.run(scratch, words(arguments));

@@ -12,7 +12,9 @@ class CarrierWatchdogTest {
 
   private static final CountDownLatch RELEASE = new CountDownLatch(1);
 
-  /** Who uses it keeps a carrier until it is initialized. */
+  /**
+   * A class whose initializer blocks, so every virtual thread that uses it stays pinned to its carrier.
+   */
   private static final class Waiting {
     static {
       try {
@@ -26,10 +28,10 @@ class CarrierWatchdogTest {
   }
 
   @Test
-  void shouldRunTheThreadThatAllCarriersWaitFor() throws Exception {
+  void breaksDeadlockWhenAllCarrierThreadsArePinned() throws Exception {
     List<Thread> threads = new ArrayList<>();
     try {
-      // More than there are carriers, so that the scheduler's queue is not empty.
+      // Starts more threads than there are carriers, so that the scheduler's queue is not empty.
       int waiting = Runtime.getRuntime().availableProcessors() + 20;
       for (int i = 0; i < waiting; i++) {
         threads.add(Thread.startVirtualThread(() -> Waiting.use()));

@@ -15,7 +15,7 @@ class PlainWriterTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
   @Test
-  void shouldWriteAnyTextInTheCharset() throws IOException {
+  void encodesNonAsciiTextInTheGivenCharset() throws IOException {
     String text = "time=1µs ▁😀 end\n";
     PlainWriter writer = new PlainWriter(out, UTF_8);
 
@@ -27,7 +27,7 @@ class PlainWriterTest {
   }
 
   @Test
-  void shouldPutAQuestionMarkForWhatTheCharsetLacks() throws IOException {
+  void replacesUnmappableCharactersWithQuestionMark() throws IOException {
     PlainWriter writer = new PlainWriter(out, StandardCharsets.US_ASCII);
 
     writer.append("a▁b");
@@ -37,7 +37,7 @@ class PlainWriterTest {
   }
 
   @Test
-  void shouldPassOnWholeBuffersAndTheRestWhenFlushed() throws IOException {
+  void writesFullBuffersImmediatelyAndRemainderOnFlush() throws IOException {
     PlainWriter writer = new PlainWriter(out, UTF_8);
 
     writer.append("x".repeat(10_000));
@@ -48,7 +48,7 @@ class PlainWriterTest {
   }
 
   @Test
-  void shouldTellThatTheStreamCannotBeWritten() {
+  void propagatesWriteErrors() {
     PlainWriter writer =
         new PlainWriter(
             new OutputStream() {

@@ -25,7 +25,7 @@ class ValueTextTest {
     "1d,PT24H",
     "0s,PT0S"
   })
-  void shouldReadDurations(String text, Duration duration) {
+  void parsesDurations(String text, Duration duration) {
     assertThat(new DurationText().convert(text)).isEqualTo(duration);
   }
 
@@ -44,18 +44,18 @@ class ValueTextTest {
     "0,0",
     "7B,7"
   })
-  void shouldReadSizesAsFioAndIopingDo(String text, long bytes) {
+  void parsesSizesLikeFioAndIoping(String text, long bytes) {
     assertThat(new SizeText().convert(text)).isEqualTo(bytes);
   }
 
   @ParameterizedTest
   @CsvSource({"150,150", "0.5,0.5", "max,0", "1000000,1000000"})
-  void shouldReadRates(String text, double rate) {
+  void parsesRates(String text, double rate) {
     assertThat(new RateText().convert(text)).isEqualTo(rate);
   }
 
   @Property(tries = 1000)
-  void shouldAnswerAnyTextWithAValueInRangeOrOneLine(@ForAll String text) {
+  void returnsValueInRangeOrErrorMessageForAnyText(@ForAll String text) {
     try {
       assertThat(new DurationText().convert(text)).isBetween(Duration.ZERO, Duration.ofDays(366));
     } catch (TypeConversionException refused) {
@@ -74,7 +74,7 @@ class ValueTextTest {
   }
 
   @Property(tries = 200)
-  void shouldReadBackWhatItWouldWrite(@ForAll @IntRange(min = 0, max = 1_000_000) int millis) {
+  void parsesAnyWholeNumberOfMillisecondsOrKibibytes(@ForAll @IntRange(min = 0, max = 1_000_000) int millis) {
     assertThat(new DurationText().convert(millis + "ms")).isEqualTo(Duration.ofMillis(millis));
     assertThat(new SizeText().convert(millis + "k")).isEqualTo(millis * 1024L);
   }

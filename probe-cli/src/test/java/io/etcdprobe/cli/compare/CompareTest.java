@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The command with the results of real runs: a directory on a disk, and one in memory. */
+/**
+ * Tests {@code compare} with the results of two real runs, one on a disk and one on tmpfs.
+ */
 class CompareTest {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -49,7 +51,7 @@ class CompareTest {
   }
 
   @Test
-  void shouldPreferADiskToMemoryAndTellAScript() throws Exception {
+  void ranksDiskAboveTmpfsAndExitsWithTwoIfWorse() throws Exception {
     Result worse = compare("--fail-if=worse", disk.toString(), memory.toString());
     assertThat(worse.text())
         .contains("disk.json is better than memory.json: memory.json can lose data")
@@ -61,7 +63,7 @@ class CompareTest {
   }
 
   @Test
-  void shouldSayThatAMomentDoesNotShowThatADiskIsNotWorse() throws Exception {
+  void reportsUnknownWhenRunsAreTooShortToCompare() throws Exception {
     Path again = changed("again.json", "/", "start", "\"2026-01-02T03:04:05Z\"");
 
     Result result = compare("--fail-if=worse", disk.toString(), again.toString());
@@ -73,7 +75,7 @@ class CompareTest {
   }
 
   @Test
-  void shouldWriteJsonForPrograms() throws Exception {
+  void printsComparisonAsJson() throws Exception {
     JsonNode comparison =
         MAPPER.readTree(compare("--format=json", disk.toString(), memory.toString()).out());
 
@@ -93,7 +95,7 @@ class CompareTest {
         "/workload|measured_ns|0|other.json has no samples. Run etcd-probe disk again.",
         "/tool|name|\"x\"|disk.json and other.json are the same run. Pass the results of different",
       })
-  void shouldSayInOneLineWhyRunsCannotBeCompared(
+  void explainsInOneLineWhyRunsCannotBeCompared(
       String object, String key, String value, String line) throws Exception {
     Path other = changed("other.json", object, key, value);
 
@@ -106,7 +108,7 @@ class CompareTest {
   }
 
   @Test
-  void shouldRefuseTwoLoadsThatAreTooFarApartInAnyOrder() throws Exception {
+  void rejectsRunsWithVeryDifferentRatesInAnyOrder() throws Exception {
     String usual = disk.toString();
     String less = changed("less.json", "/workload", "rate_per_second", "100").toString();
     String more = changed("more.json", "/workload", "rate_per_second", "250").toString();
@@ -130,7 +132,7 @@ class CompareTest {
             + " from",
         "/target|mount_options|[\"x\"]|other.json with x, so part of the difference may come from",
       })
-  void shouldSayWhatElseDiffers(String object, String key, String value, String note)
+  void notesOtherDifferencesBetweenRuns(String object, String key, String value, String note)
       throws Exception {
     ObjectNode other = (ObjectNode) MAPPER.readTree(disk.toFile());
     other.put("start", "2026-01-02T03:04:05Z");
@@ -142,7 +144,7 @@ class CompareTest {
   }
 
   @Test
-  void shouldWantTwoResults() throws Exception {
+  void requiresTwoExistingResultFiles() throws Exception {
     assertThat(compare(disk.toString()).err())
         .contains("only one result to compare. Pass two or more files.");
     assertThat(compare(disk.toString(), results + "/none").err()).contains("none does not exist");

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What can go wrong with a run, on real file systems and with real signals. */
+/**
+ * Tests failures of a disk run, with real file systems and real signals.
+ */
 @Timeout(180)
 class FaultsIT {
 
@@ -45,7 +47,7 @@ class FaultsIT {
   @Concurrent
   @ParameterizedTest
   @ValueSource(strings = {"INT", "TERM", "HUP"})
-  void shouldReportWhatItHasWhenItIsAskedToStop(String signal) throws Exception {
+  void reportsPartialResultOnStopSignal(String signal) throws Exception {
     ProbeProcess probe =
         ProbeProcess.start(
             scratch, List.of(), "disk", "--duration=10m", "--warmup=0s", directory.toString());
@@ -61,7 +63,7 @@ class FaultsIT {
 
   @Concurrent
   @Test
-  void shouldSayThatItsReportWasLost() throws Exception {
+  void reportsErrorWhenStandardOutputIsFull() throws Exception {
     assumeTrue(Files.exists(Path.of("/dev/full")), "needs /dev/full");
     List<String> shell = List.of("sh", "-c", "exec \"$@\" > /dev/full", "sh");
     Result result =
@@ -80,7 +82,7 @@ class FaultsIT {
 
   @Concurrent
   @Test
-  void shouldGiveItsVerdictEvenIfAFileCannotBeWritten() throws Exception {
+  void printsVerdictEvenIfOutputFileCannotBeWritten() throws Exception {
     Path report = scratch.resolve("report.json");
     List<String> full = Strace.injectingAt(report, "write:error=ENOSPC");
     Result result =
@@ -104,7 +106,7 @@ class FaultsIT {
 
   @Concurrent
   @Test
-  void shouldCleanUpAfterARunThatWasKilled() throws Exception {
+  void cleansUpAfterKilledRun() throws Exception {
     ProbeProcess killed =
         ProbeProcess.start(scratch, List.of(), "disk", "--duration=10m", directory.toString());
     killed.until("files", this::writing);
@@ -120,7 +122,7 @@ class FaultsIT {
 
   @Concurrent
   @Test
-  void shouldNotLetTwoRunsMeasureEachOther() throws Exception {
+  void rejectsSecondRunInSameDirectory() throws Exception {
     ProbeProcess first =
         ProbeProcess.start(scratch, List.of(), "disk", "--duration=10m", directory.toString());
     first.until("files", this::writing);
@@ -134,13 +136,13 @@ class FaultsIT {
 
   @Concurrent
   @Test
-  void shouldSayThatTheDirectoryDisappeared() throws Exception {
+  void reportsThatDirectoryWasRemoved() throws Exception {
     ProbeProcess probe =
         ProbeProcess.start(
             scratch,
             List.of(),
             "disk",
-            // So slow that it makes no new file, which would fail too.
+            // At this low rate the run creates no new file, which would also fail.
             "--rate=20",
             "--duration=10m",
             "--warmup=0s",
@@ -156,7 +158,7 @@ class FaultsIT {
 
   @Concurrent
   @Test
-  void shouldRefuseADirectoryThatIsNotWritable() throws Exception {
+  void rejectsUnwritableDirectory() throws Exception {
     Require.programs("setpriv");
     command("chmod", "0555", directory.toString());
     List<String> withoutOverride =
@@ -172,14 +174,14 @@ class FaultsIT {
 
   @Concurrent
   @Test
-  void shouldRefuseAReadOnlyFileSystem() throws Exception {
+  void rejectsReadOnlyFileSystem() throws Exception {
     mountTmpfs("ro,size=1m");
     oneLine(ProbeProcess.inside("disk", directory.toString()), "is on a read-only file system");
   }
 
   @Concurrent
   @Test
-  void shouldSayThatThereAreNoInodes() throws Exception {
+  void reportsThatNoInodesAreFree() throws Exception {
     mountTmpfs("size=900m,nr_inodes=1");
     oneLine(
         ProbeProcess.inside("disk", directory.toString()),
@@ -188,7 +190,7 @@ class FaultsIT {
 
   @Concurrent
   @Test
-  void shouldRefuseAFileSystemThatItWouldFill() throws Exception {
+  void rejectsFileSystemWithTooLittleSpace() throws Exception {
     mountTmpfs("size=100m");
     oneLine(
         ProbeProcess.inside("disk", directory.toString()), "has 100 MiB free, but the run needs");
@@ -197,12 +199,12 @@ class FaultsIT {
 
   @ResourceLock(Concurrent.MACHINE)
   @Test
-  void shouldSayThatTheDiskBecameFullInTheMiddle() throws Exception {
+  void reportsThatDiskFilledUpDuringRun() throws Exception {
     mountTmpfs("size=440m");
     ProbeProcess probe =
         ProbeProcess.start(
             scratch,
-            // The run looks at the free space once a second. It learns it late, so a write fails
+            // The run checks free space once a second. Delay that check, so that a write fails
             // first.
             Strace.injecting("%fstatfs,%statfs:delay_exit=1500000"),
             "disk",
@@ -234,7 +236,7 @@ class FaultsIT {
     command("dd", "if=/dev/zero", "of=" + filler, "bs=1M");
     Result result = probe.await();
 
-    // strace writes a line of its own if the process ends during a delay.
+    // strace prints its own message if the process exits during an injected delay.
     String err = result.err().replaceAll("(?m)^strace: .*\n", "");
     oneLineAnywhere(new Result(result.status(), result.out(), err), "ran out of space after");
     try (Stream<Path> left = Files.list(directory)) {
@@ -244,7 +246,7 @@ class FaultsIT {
 
   @ResourceLock(Concurrent.MACHINE)
   @Test
-  void shouldWarnOfMemoryHoweverFastItIs() throws Exception {
+  void warnsAboutTmpfsEvenThoughItIsFast() throws Exception {
     mountTmpfs("size=320m");
     Result result =
         ProbeProcess.start(
@@ -265,7 +267,7 @@ class FaultsIT {
   @Smoke
   @Concurrent
   @Test
-  void shouldWriteTheFilesThatWereAskedForAndPlainJson() throws Exception {
+  void writesRequestedFilesAndPrintsJson() throws Exception {
     Path report = scratch.resolve("report.json");
     Path log = scratch.resolve("log.hlog");
     Result result =
@@ -282,7 +284,7 @@ class FaultsIT {
     JsonNode printed = new ObjectMapper().readTree(result.out());
     assertThat(printed).isEqualTo(new ObjectMapper().readTree(report.toFile()));
     assertThat(printed.at("/latency/wal_fsync/count").asInt()).isEqualTo(23);
-    // 23 samples pass nothing. A disk that is busy with others may stall in them.
+    // 23 samples are too few for an OK. A disk that is busy with other work may stall during them.
     assertThat(printed.at("/verdict/status").asText()).isIn("unknown", "warning", "critical");
     assertThat(result.status())
         .isEqualTo(
@@ -294,7 +296,7 @@ class FaultsIT {
 
   @Concurrent
   @Test
-  void shouldWriteSomethingIntoEveryFileThatCanBeAskedFor() throws Exception {
+  void writesDataForEveryFileOption() throws Exception {
     List<String> words =
         new ArrayList<>(List.of("disk", "--pattern=fio", "--count=23", "--warmup=0s"));
     for (String option : UsageTest.fileOptions()) {
@@ -312,7 +314,7 @@ class FaultsIT {
 
   @Concurrent
   @Test
-  void shouldNotMindThatNobodyReads() throws Exception {
+  void exitsCleanlyWhenOutputPipeIsClosed() throws Exception {
     List<String> shell = List.of("sh", "-c", "\"$@\" | head -c 1", "sh");
     Result result =
         ProbeProcess.start(
@@ -327,7 +329,9 @@ class FaultsIT {
     return writing(directory);
   }
 
-  /** Whether a run has begun to write to its files in this directory. */
+  /**
+   * Returns whether a run has started writing its files in this directory.
+   */
   static boolean writing(Path directory) {
     Path workspace = workspace(directory);
     return workspace != null

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk that hangs answers nothing any more, so it does not remove our files either. */
+/**
+ * Tests a disk that hangs completely, so that removing the run's files also hangs.
+ */
 @Timeout(180)
 class HangingDiskIT {
 
@@ -29,7 +31,7 @@ class HangingDiskIT {
 
   @Concurrent
   @Test
-  void shouldGiveItsVerdictAndSayWhichFilesAreLeft() throws Exception {
+  void printsVerdictAndNamesLeftoverFiles() throws Exception {
     ProbeProcess probe = start("--duration=2s");
     probe.until("files", () -> Files.exists(workspace().resolve("db")));
     Path workspace = workspace();
@@ -39,7 +41,7 @@ class HangingDiskIT {
     assertThat(result.text())
         .startsWith("CRITICAL ")
         .contains("long enough to trigger an election");
-    // strace has something to say, too.
+    // Ignore the lines that strace itself prints.
     assertThat(result.errLines())
         .filteredOn(line -> line.startsWith("etcd-probe: "))
         .containsExactly(
@@ -51,7 +53,7 @@ class HangingDiskIT {
 
   @Concurrent
   @Test
-  void shouldEndWhenItIsAskedTwice() throws Exception {
+  void exitsOnSecondInterrupt() throws Exception {
     ProbeProcess probe = start("--duration=10m");
     probe.until("files", () -> Files.exists(workspace().resolve("db")));
     Path workspace = workspace();
@@ -62,7 +64,9 @@ class HangingDiskIT {
     assertThat(result.err()).startsWith("etcd-probe: stopped; " + workspace + " is left");
   }
 
-  /** Each thread that writes hangs in its eighth fdatasync, and who removes a file does so too. */
+  /**
+   * Starts a run in which each writer thread hangs in its eighth fdatasync, and removing a file also hangs.
+   */
   private ProbeProcess start(String duration) throws IOException {
     return ProbeProcess.start(
         scratch,

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * A disk that answers errors, stalls or hangs: strace injects that into the calls of the command.
+ * Tests disk errors, stalls and hangs, which strace injects into the command's system calls.
  */
 @Timeout(180)
 class InjectedFaultsIT {
@@ -31,7 +31,7 @@ class InjectedFaultsIT {
 
   @Concurrent
   @Test
-  void shouldFailADiskThatAnswersAnError() throws Exception {
+  void failsDiskThatReturnsIoError() throws Exception {
     Result result = strace("fdatasync:error=EIO:when=100").await();
 
     assertThat(result.status()).isEqualTo(2);
@@ -43,7 +43,7 @@ class InjectedFaultsIT {
 
   @Concurrent
   @Test
-  void shouldSuspectAThinPoolWhereAWriteFindsNoSpaceOnAnEmptyVolume() throws Exception {
+  void suspectsThinPoolOnEnospcWithFreeSpace() throws Exception {
     Result result = strace("fdatasync:error=ENOSPC:when=100").await();
 
     assertThat(result.errLines())
@@ -56,7 +56,7 @@ class InjectedFaultsIT {
 
   @Concurrent
   @Test
-  void shouldFailADiskThatAnswersAnErrorFromTheFirstWriteOn() throws Exception {
+  void failsDiskThatReturnsIoErrorOnFirstWrite() throws Exception {
     Instant before = Instant.now();
     Path report = scratch.resolve("report.json");
     Result result =
@@ -72,7 +72,7 @@ class InjectedFaultsIT {
 
   @ResourceLock(Concurrent.MACHINE)
   @Test
-  void shouldWarnOfAStallAndNameItsMeaning() throws Exception {
+  void warnsAboutStallAndExplainsItsImpact() throws Exception {
     Result result =
         strace(
                 "fdatasync:delay_exit=300000:when=100",
@@ -82,8 +82,8 @@ class InjectedFaultsIT {
                 directory.toString())
             .await();
 
-    // Four threads write, and each stalls once. A disk that is busy with others adds stalls of its
-    // own, and may fail for them.
+    // Each of the four writer threads stalls once. A disk that is busy with other work adds real
+    // stalls, which may make the result critical.
     assertThat(result.text())
         .containsPattern("(?s)Stalls over 100ms: \\d+(.* 3\\d\\dms in .*, caused by the disk){4}");
     assertThat(result.text()).contains("long enough to delay heartbeats");
@@ -92,7 +92,7 @@ class InjectedFaultsIT {
 
   @ResourceLock(Concurrent.MACHINE)
   @Test
-  void shouldHoldAStallAgainstALimitBelowTheHeartbeatInterval() throws Exception {
+  void appliesStallLimitBelowHeartbeatInterval() throws Exception {
     Result result =
         strace(
                 "fdatasync:delay_exit=300000:when=60",
@@ -108,7 +108,7 @@ class InjectedFaultsIT {
 
   @ResourceLock(Concurrent.MACHINE)
   @Test
-  void shouldFailADiskThatStallsForTheElectionTimeout() throws Exception {
+  void failsDiskThatStallsLongerThanElectionTimeout() throws Exception {
     Result result = strace("fdatasync:delay_exit=1200000:when=100").await();
 
     assertThat(result.status()).isEqualTo(2);
@@ -120,7 +120,7 @@ class InjectedFaultsIT {
 
   @Concurrent
   @Test
-  void shouldFailADiskThatIsFarTooSlowAsSoonAsThatIsCertain() throws Exception {
+  void failsVerySlowDiskEarly() throws Exception {
     Result result = strace("fdatasync:delay_enter=200000").await();
 
     assertThat(result.status()).as(result.out()).isEqualTo(2);
@@ -132,16 +132,18 @@ class InjectedFaultsIT {
 
   @Concurrent
   @Test
-  void shouldSayThatTheDiskQuotaIsExhausted() throws Exception {
+  void reportsExhaustedDiskQuota() throws Exception {
     Result result = strace("pwrite64:error=EDQUOT:when=60").await();
 
     FaultsIT.oneLine(result, "the disk quota in " + directory + " was exhausted after");
   }
 
-  /** Such as NFS without its lock service. */
+  /**
+   * An example is NFS without its lock service.
+   */
   @Concurrent
   @Test
-  void shouldMeasureOnAFileSystemWithoutLocks() throws Exception {
+  void measuresOnFileSystemWithoutLocks() throws Exception {
     Path other = Files.createDirectory(directory.resolve(".etcd-probe-4711-0badcafe"));
     Result result =
         strace("flock:error=ENOLCK", "--duration=1s", "--warmup=0s", directory.toString()).await();
@@ -155,7 +157,7 @@ class InjectedFaultsIT {
 
   @Concurrent
   @Test
-  void shouldEndAtOnceWhenItIsAskedTwiceEvenIfTheDiskHangs() throws Exception {
+  void exitsImmediatelyOnSecondInterruptWhileDiskHangs() throws Exception {
     ProbeProcess probe = strace("fdatasync:delay_enter=30000000:when=8+");
     probe.until("files", () -> FaultsIT.writing(directory));
     probe.signal("INT");
@@ -171,11 +173,10 @@ class InjectedFaultsIT {
 
   @Concurrent
   @Test
-  void shouldReportADiskThatHangsInsteadOfHangingWithIt() throws Exception {
+  void reportsHangingDiskInsteadOfBlocking() throws Exception {
     Path other = Files.createDirectory(scratch.resolve("other"));
-    // A thread's eighth call is in the warm-up, its fortieth in the measured time. The command
-    // waits
-    // ten seconds for a call that hangs, and the process lasts as long as the call.
+    // A thread's 8th call falls in the warm-up, and its 40th in the measurement. The command waits
+    // 10s for a hanging call, but the process cannot exit until the call returns.
     List<ProbeProcess> probes = new ArrayList<>();
     for (Map.Entry<Path, Integer> first : Map.of(directory, 8, other, 40).entrySet()) {
       probes.add(
@@ -200,7 +201,7 @@ class InjectedFaultsIT {
 
   @ResourceLock(Concurrent.MACHINE)
   @Test
-  void shouldTellNodeProblemDetectorOfADiskThatHangs() throws Exception {
+  void reportsHangingDiskToNodeProblemDetector() throws Exception {
     Result result =
         strace(
                 "write:delay_enter=7000000:when=60+",
@@ -215,7 +216,7 @@ class InjectedFaultsIT {
 
   @Concurrent
   @Test
-  void shouldSayThatAFileSystemIsDamaged() throws Exception {
+  void reportsDamagedFileSystem() throws Exception {
     FaultsIT.oneLine(
         strace("mkdirat:error=EUCLEAN").await(),
         directory + " is not writable: the file system is damaged. Check dmesg");

@@ -34,7 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code disk --like} on real members. */
+/**
+ * Tests {@code disk --like} against real etcd members.
+ */
 class LikeIT {
 
   private static final int VALUE_BYTES = 1000;
@@ -57,7 +59,7 @@ class LikeIT {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void shouldWriteAsTheMemberDoes(EtcdBuild build) throws Exception {
+  void copiesWriteLoadOfMember(EtcdBuild build) throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(build, data, 1, TIMING);
         Puts puts = new Puts(cluster.url(0))) {
       JsonNode workload = workload(like(cluster.url(0), "--count=10"));
@@ -69,8 +71,8 @@ class LikeIT {
       assertThat(workload.at("/timing/heartbeat_ns").asLong()).isEqualTo(80_000_000);
       assertThat(like.path("version").asText()).startsWith("3.");
       assertThat(like.path("syncs_per_second").asDouble()).isPositive();
-      // The key and the request's own fields come on top of the value. One proposal may already be
-      // in the WAL and not applied yet.
+      // The key and the request's other fields add to the value size. One proposal may be in the
+      // WAL but not yet applied.
       double proposals = rate * like.path("watched_ns").asLong() / 1e9;
       int one = (int) Math.ceil((VALUE_BYTES + 150) / proposals);
       assertThat(workload.path("size_bytes").asInt())
@@ -82,7 +84,7 @@ class LikeIT {
   }
 
   @Test
-  void shouldMultiplyTheRateAndLeaveTheRestToTheUser() throws Exception {
+  void scalesRateAndLetsOptionsOverrideCopiedValues() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1, TIMING);
         Puts puts = new Puts(cluster.url(0))) {
       JsonNode workload =
@@ -98,14 +100,14 @@ class LikeIT {
   }
 
   @Test
-  void shouldSayWhereThereIsNoLoadToCopy() throws Exception {
+  void reportsThatIdleMemberHasNoLoadToCopy() throws Exception {
     String idle = EtcdCluster.shared(EtcdBuild.onPath()).url(0);
 
     assertRefused(like(idle), "there were no writes during the measurement");
   }
 
   @Test
-  void shouldSayThatTheMemberVanished() throws Exception {
+  void reportsThatMemberExitedDuringSampling() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1);
         Puts puts = new Puts(cluster.url(0))) {
       long before = reads(puts.url);
@@ -126,14 +128,14 @@ class LikeIT {
   }
 
   @Test
-  void shouldSayThatNobodyListens() throws Exception {
+  void reportsRefusedConnection() throws Exception {
     int port = FreePorts.one();
 
     assertRefused(like("http://127.0.0.1:" + port), "127.0.0.1:" + port);
   }
 
   @Test
-  void shouldTellAnotherServerFromEtcd() throws Exception {
+  void rejectsServerThatIsNotEtcd() throws Exception {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
@@ -154,9 +156,11 @@ class LikeIT {
     }
   }
 
-  /** Waits until somebody besides us has read the member's metrics, which it counts. */
+  /**
+   * Waits until the member's scrape counter shows that another client has read its metrics.
+   */
   private static void awaitReader(String url, long before) {
-    // A response does not count itself.
+    // The counter in a response does not include that response.
     AtomicInteger ours = new AtomicInteger();
     await("somebody reads the metrics").until(() -> reads(url) - before > ours.incrementAndGet());
   }
@@ -196,7 +200,9 @@ class LikeIT {
     assertThat(target).isEmptyDirectory();
   }
 
-  /** A client that puts one value after the other. */
+  /**
+   * A client that puts values sequentially at a fixed rate.
+   */
   private static final class Puts implements AutoCloseable {
     private static final long INTERVAL_NANOS = 40_000_000;
 
@@ -217,7 +223,7 @@ class LikeIT {
                   HttpRequest.BodyPublishers.ofString(
                       "{\"key\":\"" + key + "\",\"value\":\"" + value + "\"}"))
               .build();
-      // The first request loads classes, which would count for the rate.
+      // Warm up first, because class loading in the first request would distort the rate.
       http.send(request, HttpResponse.BodyHandlers.discarding());
       start = System.nanoTime();
       thread = Thread.ofPlatform().daemon().name("puts").start(this::run);
@@ -231,11 +237,11 @@ class LikeIT {
           TimeUnit.NANOSECONDS.sleep(start + answered * INTERVAL_NANOS - System.nanoTime());
         }
       } catch (IOException | InterruptedException ended) {
-        // the member is gone, or the test is over
+        // The member exited, or the test finished.
       }
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread writes this field.
     private void count() {
       answered++;
     }

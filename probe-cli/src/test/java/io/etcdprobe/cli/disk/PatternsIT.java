@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the system calls themselves, as strace records them. */
+/**
+ * Checks the system calls of each write pattern, as recorded by strace.
+ */
 @Timeout(180)
 class PatternsIT {
 
@@ -35,7 +37,7 @@ class PatternsIT {
   }
 
   @Test
-  void shouldMakeTheSameCallsAsFioDoesForTheRecipe(
+  void makesSameSystemCallsAsFioRecipe(
       @TempDir(factory = MemoryDirectory.class) Path memory) throws Exception {
     Require.programs("fio");
     Path fioTrace = scratch.resolve("fio.trace");
@@ -71,15 +73,15 @@ class PatternsIT {
     List<String> theirs = calls(fioTrace, "recipe.0.0");
     List<String> ours = calls(ourTrace, "0.dat");
 
-    // fio repeats the advice in the process that writes, and asks for read-ahead, which a writer
-    // does not use.
+    // fio repeats its fadvise call in the writer process, and requests read-ahead, which does not
+    // affect writes.
     theirs.removeIf(call -> call.contains("SEQUENTIAL"));
     assertThat(theirs.remove(2)).contains("DONTNEED");
     assertThat(ours).hasSize(2 + 2 * 10029).isEqualTo(theirs);
   }
 
   @Test
-  void shouldMeasureTheRecipesWholeFileUnlessAWarmupIsAskedFor() throws Exception {
+  void measuresWholeFileInFioPatternByDefault() throws Exception {
     Result result =
         ProbeProcess.run(
             scratch, "disk", "-v", "--pattern=fio", "--size=64k", directory.toString());
@@ -89,7 +91,7 @@ class PatternsIT {
   }
 
   @Test
-  void shouldCutASegmentInEtcdsOrder() throws Exception {
+  void cutsSegmentWithSameCallOrderAsEtcd() throws Exception {
     Path trace = scratch.resolve("our.trace");
     ProbeProcess.start(
             scratch,
@@ -101,7 +103,7 @@ class PatternsIT {
             "--no-burst",
             directory.toString())
         .await();
-    // Another thread prepares the next segment whenever it gets to run.
+    // Ignore fallocate, because another thread prepares the next segment at an unpredictable time.
     List<String> all = calls(trace, "/wal");
     List<String> calls = all.stream().filter(call -> !call.startsWith("fallocate")).toList();
     int cut = indexOf(calls, "ftruncate");
@@ -141,7 +143,7 @@ class PatternsIT {
     return List.of(
         "strace",
         "-f",
-        // Stops the process at these calls alone, not at every one.
+        // Stop the process only at the traced system calls.
         "--seccomp-bpf",
         "-y",
         "-s",
@@ -154,8 +156,7 @@ class PatternsIT {
   }
 
   /**
-   * The calls on files whose path contains the given text, each with its name and its arguments
-   * without data.
+   * Returns the system calls on files whose path contains the given text. Each entry has the call's name and arguments, without the data.
    */
   private static List<String> calls(Path trace, String path) throws IOException {
     List<String> calls = new ArrayList<>();

@@ -11,13 +11,13 @@ final class Strace {
   private Strace() {}
 
   /**
-   * The words to put before the command. Requires strace.
+   * Returns the strace arguments to put before the command. Requires strace.
    *
-   * @param injections as for strace's {@code inject}, for example {@code fdatasync:error=EIO}
+   * @param injections values for strace's {@code inject} option, for example {@code fdatasync:error=EIO}
    */
   static List<String> injecting(String... injections) {
     Require.programs("strace");
-    // With seccomp the process stops at the traced calls alone, not at every one.
+    // With seccomp, the process stops only at the traced system calls.
     List<String> words =
         new ArrayList<>(List.of("strace", "-f", "--seccomp-bpf", "-qq", "-o", "/dev/null"));
     List<String> calls = new ArrayList<>();
@@ -29,7 +29,9 @@ final class Strace {
     return words;
   }
 
-  /** The same for the calls that concern one file. */
+  /**
+   * Returns strace arguments that inject a fault only into calls on the given file.
+   */
   static List<String> injectingAt(Path file, String injection) {
     List<String> words = injecting(injection);
     words.add("--trace-path=" + file);

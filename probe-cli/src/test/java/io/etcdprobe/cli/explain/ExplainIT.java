@@ -22,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code explain} on what a real cluster, and a watch beside it, left behind. */
+/**
+ * Tests {@code explain} on the logs of a real cluster and on a watch recording of that cluster.
+ */
 class ExplainIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -33,7 +35,7 @@ class ExplainIT {
   @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void shouldNameTheLeaderThatWasPausedFromLogsAndFromTheWatchsRecord(
+  void identifiesPausedLeaderFromLogsAndFromRecording(
       EtcdBuild build, @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     build.require();
     Path record = scratch.resolve("record.jsonl");
@@ -55,8 +57,8 @@ class ExplainIT {
       long before = timesFollower(log);
       cluster.member(index).halt();
       watch.until("another leader", () -> !leads(watch, leader));
-      // Some lines of etcd 3.4 tell only the second. In a shorter pause nobody can see from them
-      // that the old leader noticed nothing.
+      // Some etcd 3.4 log lines have only one-second resolution. After a shorter pause, they would
+      // not show that the old leader was unaware of the election.
       watch.until("it is named for three seconds", () -> timesBlamed(watch, leader) > 4);
       cluster.member(index).resume();
       watch.until("it follows the other one", () -> timesFollower(log) > before);
@@ -75,7 +77,9 @@ class ExplainIT {
     }
   }
 
-  /** How often the member's log says that it became a follower. */
+  /**
+   * Counts how often the member's log reports that it became a follower.
+   */
   private static long timesFollower(Path log) {
     try (Stream<String> lines = Files.lines(log)) {
       return lines.filter(line -> line.contains("became follower")).count();
@@ -84,7 +88,9 @@ class ExplainIT {
     }
   }
 
-  /** Whether a finding says that something is wrong with the member now. */
+  /**
+   * Returns whether the report has a warning or critical finding for the member.
+   */
   private static boolean blamed(JsonNode report, String member) {
     for (JsonNode finding : report.at("/findings")) {
       if (finding.at("/member").asText().equals(member)
@@ -95,7 +101,9 @@ class ExplainIT {
     return false;
   }
 
-  /** In how many reports, which come once a second. */
+  /**
+   * Counts the reports that blame the member. The watch prints one report per second.
+   */
   private static long timesBlamed(ProbeProcess watch, String member) {
     String printed = watch.printed();
     return printed
@@ -110,7 +118,9 @@ class ExplainIT {
     return leader.isEmpty() || leader.equals(member);
   }
 
-  /** The last complete line. */
+  /**
+   * Parses the last complete line of the watch's output.
+   */
   private static JsonNode last(ProbeProcess watch) {
     String printed = watch.printed();
     int end = printed.lastIndexOf('\n');

@@ -59,7 +59,7 @@ class ExplainMembershipTest {
   }
 
   @Test
-  void showsARestartAtItsOwnTimeInACompleteTimeline() {
+  void showsRestartAtItsActualTimeInFullTimeline() {
     StringBuilder log = new StringBuilder(LOG.lines().findFirst().orElseThrow() + "\n");
     for (int second = 10; second < 50; second += 2) {
       log.append(campaign(second));
@@ -81,7 +81,7 @@ class ExplainMembershipTest {
   }
 
   @Test
-  void advisesStartingTheMembersThatCostTheQuorum() {
+  void advisesStartingDownMembersToRestoreQuorum() {
     String refused =
         "2026-12-01 06:30:09.000000 W | rafthttp: health check for peer %s could not connect: dial"
             + " tcp 192.0.2.%d:2380: connect: connection refused\n";

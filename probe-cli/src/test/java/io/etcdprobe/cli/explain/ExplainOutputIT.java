@@ -12,7 +12,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The size and the exit status of {@code explain}'s default output. */
+/**
+ * Tests the size and exit status of the default output of {@code explain}.
+ */
 class ExplainOutputIT {
 
   private static final Path FIXTURES =
@@ -22,9 +24,11 @@ class ExplainOutputIT {
 
   @TempDir Path scratch;
 
-  /** Each file and each directory is one input, so this includes mixtures of many clusters. */
+  /**
+   * Uses each file and each directory as one input, so some inputs mix the logs of many clusters.
+   */
   @Test
-  void fitsOneScreenAndStartsWithItsExitStatusOnEveryFixture() throws IOException {
+  void fitsOneScreenAndStatusWordMatchesExitCodeForEveryFixture() throws IOException {
     List<Path> inputs;
     try (Stream<Path> all = Files.walk(FIXTURES)) {
       inputs = all.filter(path -> !path.toString().matches(".*/(answer|truth)\\.txt")).toList();

@@ -65,7 +65,7 @@ class ExplainUsageTest {
             + " header",
         "explain --heartbeat-interval 1s --election-timeout 1s x|under five heartbeats"
       })
-  void shouldRefuseInOneLineThatSaysHowToMendIt(String command, String reason) {
+  void rejectsInvalidUsageWithOneLineOfAdvice(String command, String reason) {
     Said said = run(command.split(" ", -1));
 
     assertThat(said.status).isEqualTo(3);
@@ -74,7 +74,9 @@ class ExplainUsageTest {
     assertThat(said.err).startsWith("etcd-probe: ").contains(reason);
   }
 
-  /** What a script runs ends in its log. */
+  /**
+   * Error messages end up in the logs of scripts, so they must not contain secrets.
+   */
   @ParameterizedTest
   @CsvSource({
     "--header, Authorization=Bearer hunter2",
@@ -82,7 +84,7 @@ class ExplainUsageTest {
     "--prometheus, http://me:a/hunter2@p:9090",
     "--prometheus, me:hunter2 x@p:9090"
   })
-  void shouldNotRepeatSecretsInErrors(String option, String value) {
+  void omitsSecretsFromErrors(String option, String value) {
     String url = option.equals("--prometheus") ? "" : "--prometheus=http://127.0.0.1:1";
     Said said =
         run(
@@ -95,7 +97,7 @@ class ExplainUsageTest {
   }
 
   @Test
-  void shouldEndWithThreeWhereNoSourceTellsAnything() throws IOException {
+  void exitsWithStatusThreeWhenSourcesAreInconclusive() throws IOException {
     Path shopping = Files.writeString(scratch.resolve("list.txt"), "milk\nbread\n");
     Path quiet = Files.writeString(scratch.resolve("m1.log"), LINE);
     Path report = scratch.resolve("report.json");

@@ -33,7 +33,7 @@ class FleetChangesTest {
   }
 
   @Test
-  void shouldPrintEachTroubleOnceWithAndWithoutAReport() {
+  void printsEachErrorOnceWithOrWithoutAReport() {
     judged(null, "ca.crt: no such file");
     judged(1, "");
     judged(2, SILENT);

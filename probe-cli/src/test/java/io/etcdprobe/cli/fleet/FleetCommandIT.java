@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code watch --fleet} and {@code sidecar --fleet} with real clusters. */
+/**
+ * Tests {@code watch --fleet} and {@code sidecar --fleet} with real clusters.
+ */
 @Timeout(180)
 class FleetCommandIT {
 
@@ -37,7 +39,7 @@ class FleetCommandIT {
   }
 
   @Test
-  void shouldWatchSeveralClustersAndFollowTheirList() throws Exception {
+  void watchesSeveralClustersAndReloadsTheirList() throws Exception {
     Path file = scratch.resolve("fleet.yaml");
     EtcdCluster first = EtcdCluster.shared(EtcdBuild.onPath());
     try (EtcdCluster second = new EtcdCluster(memory, 3)) {
@@ -72,7 +74,8 @@ class FleetCommandIT {
           .containsPattern("one +(OK|WARNING|CRITICAL) +3/3");
       assertThat(once.out()).containsPattern("typo +UNKNOWN .*fleet.yaml:4: typo.endpoint");
       assertThat(once.out()).containsPattern("gone +(UNKNOWN|CRITICAL) +0/1");
-      // A real fault of the first cluster, on a busy machine, ranks above the unreachable one.
+      // On a busy machine, the first cluster may have a real problem that outranks the unreachable
+      // cluster.
       assertThat(once.status()).isIn(1, 2, 3);
 
       Files.writeString(file, "clusters: [}");
@@ -91,9 +94,11 @@ class FleetCommandIT {
     }
   }
 
-  /** On a volume that is mounted later: its folder is there and empty. */
+  /**
+   * Simulates a volume that is mounted later, so its directory exists but is empty at first.
+   */
   @Test
-  void shouldWaitForTheListOfClusters() throws Exception {
+  void waitsForFleetFileToAppear() throws Exception {
     Path folder = Files.createDirectory(scratch.resolve("clusters"));
     ProbeProcess sidecar =
         ProbeProcess.start(scratch, List.of(), "sidecar", "--listen=off", "--fleet=" + folder);
@@ -107,7 +112,7 @@ class FleetCommandIT {
   }
 
   @Test
-  void shouldTakeModulesFromTheSidecarsOwnConfigurationToo() throws Exception {
+  void readsModulesFromSidecarConfiguration() throws Exception {
     Path config = scratch.resolve("sidecar.yaml");
     int port = FreePorts.one();
     String modules = "modules: [{name: plain, targets: ['127.0.0.1:*']}]\n";
@@ -134,7 +139,9 @@ class FleetCommandIT {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  /** The page, or nothing while nobody listens. */
+  /**
+   * Returns the response body, or an empty string if the server is not listening yet.
+   */
   private static String get(int port, String path) {
     try (HttpClient client = HttpClient.newHttpClient()) {
       return client

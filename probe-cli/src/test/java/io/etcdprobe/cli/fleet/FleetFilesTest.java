@@ -37,7 +37,7 @@ class FleetFilesTest {
   }
 
   @Test
-  void shouldReadAListWithEveryKindOfKey() throws Exception {
+  void readsClusterListWithEveryKindOfKey() throws Exception {
     Path file =
         write(
             "fleet.yaml",
@@ -68,7 +68,7 @@ class FleetFilesTest {
   }
 
   @Test
-  void shouldReadWhereTheSidecarsAre() throws Exception {
+  void readsSidecarAddresses() throws Exception {
     Path file =
         write(
             "fleet.yaml",
@@ -92,9 +92,11 @@ class FleetFilesTest {
         .contains("fleet.yaml:5", "d.sidecars", "ftp://a:1");
   }
 
-  /** Kubernetes mounts a Secret as links into a folder whose name begins with dots. */
+  /**
+   * Kubernetes mounts a Secret as symbolic links into a directory whose name starts with two dots.
+   */
   @Test
-  void shouldReadAFolderOfSecretsAsKubernetesMountsThem() throws Exception {
+  void readsDirectoryOfMountedKubernetesSecrets() throws Exception {
     write("prod/..2026_12_01/cluster.yaml", "endpoints: 10.0.0.1:2379\n");
     Files.createSymbolicLink(folder.resolve("prod/..data"), Path.of("..2026_12_01"));
     Files.createSymbolicLink(folder.resolve("prod/cluster.yaml"), Path.of("..data/cluster.yaml"));
@@ -117,7 +119,7 @@ class FleetFilesTest {
   }
 
   @Test
-  void shouldKeepWhatItKnowsWhileAFileIsGarbage() throws Exception {
+  void keepsPreviousClustersWhileFileIsInvalid() throws Exception {
     Path file = write("a.yaml", "clusters:\n  - {name: a, endpoints: 10.0.0.1:2379}\n");
     write("b.yaml", "clusters:\n  - {name: b, endpoints: 10.0.0.2:2379}\n");
     FleetFiles files = new FleetFiles(folder);
@@ -142,7 +144,7 @@ class FleetFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "clusters:", "clusters: oops", "cluster:\n  - {name: a}", "\u0000"})
-  void shouldKeepWhatItKnowsWhileAFileListsNothingThatItUnderstands(String text) throws Exception {
+  void keepsPreviousClustersWhileFileHasNoValidList(String text) throws Exception {
     Path file = write("a.yaml", "clusters:\n  - {name: a, endpoints: 10.0.0.1:2379}\n");
     FleetFiles files = new FleetFiles(folder);
     FleetPlan before = files.read();
@@ -175,7 +177,7 @@ class FleetFilesTest {
         "- h:2379                                   | :2: clusters: each item must start with",
         "a                                          | :1: clusters: expected a list",
       })
-  void shouldSayInOneLineWhatIsWrongWithACluster(String text, String fault) throws Exception {
+  void reportsInvalidClusterInOneLine(String text, String fault) throws Exception {
     Path file = write("fleet.yaml", "clusters:\n  " + text + "\n");
 
     FleetPlan plan = read(file);
@@ -189,7 +191,7 @@ class FleetFilesTest {
   }
 
   @Test
-  void shouldSayThatWhatIsOfOneClusterDoesNotHoldForAll() throws Exception {
+  void rejectsPerClusterKeyAtTopLevel() throws Exception {
     Path file =
         write("fleet.yaml", "no-writes: true\nclusters:\n  - {name: a, endpoints: 'h:1'}\n");
 
@@ -200,7 +202,7 @@ class FleetFilesTest {
   }
 
   @Test
-  void shouldKeepModulesWhileTheirFileIsGarbageAndClustersBesideBadModules() throws Exception {
+  void keepsModulesWhenFileIsEmptyAndClustersWhenModulesAreInvalid() throws Exception {
     String modules = "modules:\n  - {name: m, targets: ['10.0.*:2379']}\n";
     Path file = write("a.yaml", modules);
     FleetFiles files = new FleetFiles(folder);
@@ -217,7 +219,7 @@ class FleetFilesTest {
   }
 
   @Test
-  void shouldRefuseTheSecondClusterOfAName() throws Exception {
+  void rejectsDuplicateClusterName() throws Exception {
     write("a.yaml", "clusters:\n  - {name: x, endpoints: 10.0.0.1:2379}\n");
     write("b.yaml", "clusters:\n  - {name: x, endpoints: 10.0.0.2:2379}\n");
 
@@ -231,7 +233,7 @@ class FleetFilesTest {
   }
 
   @Test
-  void shouldWarnOnceOfKeysThatEverybodyMayRead() throws Exception {
+  void warnsOnceAboutWorldReadableKeys() throws Exception {
     StringBuilder list = new StringBuilder("clusters:\n");
     for (String name : List.of("open", "closed", "alike")) {
       Path key = write(name + ".key", "");
@@ -248,13 +250,13 @@ class FleetFilesTest {
   }
 
   @Test
-  void shouldSayThatAFolderListsNothing() {
+  void rejectsEmptyOrMissingDirectory() {
     assertThatThrownBy(() -> read(folder)).hasMessageContaining("no .yaml or .yml file");
     assertThatThrownBy(() -> read(folder.resolve("gone"))).hasMessageContaining("does not exist");
   }
 
   @Test
-  void shouldReachWithAModuleOnlyItsTargets() throws Exception {
+  void restrictsModuleToItsAllowedTargets() throws Exception {
     Path file =
         write(
             "fleet.yaml",
@@ -301,7 +303,9 @@ class FleetFilesTest {
     assertThat(module.planFor("http://10.0.0.1:2379", "x").endpoints()).hasSize(1);
   }
 
-  /** An https endpoint there would look as if it protected the module's password. */
+  /**
+   * An https endpoint in a module would falsely suggest that the module's password is protected.
+   */
   @Test
   void refusesEndpointsInAModule() throws Exception {
     Path file =
@@ -317,7 +321,7 @@ class FleetFilesTest {
   }
 
   @Test
-  void shouldWriteForAScraperOnlyIfTheModuleSaysSo() throws Exception {
+  void writesToScrapedTargetOnlyIfModuleAllowsIt() throws Exception {
     Path file =
         write("a.yaml", "modules: [{name: m, targets: ['10.0.*:2379'], no-writes: false}]\n");
 
@@ -327,7 +331,7 @@ class FleetFilesTest {
   }
 
   @Test
-  void shouldRefuseATargetWithMoreMembersThanAClusterHas() throws Exception {
+  void rejectsTargetWithTooManyMembers() throws Exception {
     Path file = write("a.yaml", "modules: [{name: m, targets: ['10.0.*:2379']}]\n");
     ProbeModule module = read(file).modules().getFirst();
     String members =

@@ -11,14 +11,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The options that {@code --fleet} refuses. */
+/**
+ * Tests the options that {@code --fleet} rejects.
+ */
 @Timeout(180)
 class FleetUsageTest {
 
   @TempDir Path scratch;
 
   @Test
-  void shouldRefuseWhatIsOfOneCluster() throws Exception {
+  void rejectsSingleClusterOptions() throws Exception {
     Path file = Files.writeString(scratch.resolve("f.yaml"), "clusters: [{name: a}]");
 
     Result fault = ProbeProcess.inside("watch", "--fleet=" + file);

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code ioping} does in addition to ioping, and what it must not do. */
+/**
+ * Tests the features and safety checks that {@code etcd-probe ioping} adds to the original ioping.
+ */
 class IopingIT {
 
   @TempDir Path scratch;
@@ -31,7 +33,7 @@ class IopingIT {
   }
 
   @Test
-  void shouldAddQuantilesWhereTheyAreAskedForAndNowhereElse() {
+  void printsQuantilesOnlyWhenRequested() {
     String plain = ours("-c 20 -i 0 -q").out();
     assertThat(plain).doesNotContain("p50");
     assertThat(ours("-c 20 -i 0 -q --percentiles").out())
@@ -47,9 +49,11 @@ class IopingIT {
         .containsPattern("\"histogram\": \\[\\[\\d+, \\d+\\]");
   }
 
-  /** A file of sysfs has the size of a page, and ends behind its text. */
+  /**
+   * A sysfs file reports the size of a page, but a read after the end of its text returns no data.
+   */
   @Test
-  void shouldNotCountARequestThatReadNothing() {
+  void doesNotCountEmptyReads() {
     IopingPair.Said said =
         IopingPair.ours(
             List.of(
@@ -60,13 +64,13 @@ class IopingIT {
   }
 
   @Test
-  void shouldDrawTheDistribution() {
+  void drawsLatencyHistogram() {
     assertThat(ours("-c 40 -i 0 -q --histogram").out())
         .containsPattern("\\n +\\d+[µum]s  [█#]+.* \\d+ \\(");
   }
 
   @Test
-  void shouldLogTheDistributionOfEachSecond() throws Exception {
+  void logsHistogramForEachSecond() throws Exception {
     Path log = scratch.resolve("log.hlog");
 
     IopingPair.Said said = ours("-G -c 21 -i 0 -q --hdr " + log);
@@ -96,7 +100,7 @@ class IopingIT {
             + " 1ns",
         "-c 1 -i 0 --verdict --threshold 10s|3|UNKNOWN no request was measured"
       })
-  void shouldJudgeByTheSlowRequests(String options, int status, String text) {
+  void basesVerdictOnSlowRequests(String options, int status, String text) {
     IopingPair.Said said = ours("-q " + options);
 
     assertThat(said.status()).isEqualTo(status);
@@ -109,7 +113,7 @@ class IopingIT {
   }
 
   @Test
-  void shouldKeepRawOutputRawWhenItJudges() {
+  void keepsVerdictOutOfRawOutput() {
     IopingPair.Said said = ours("-B -c 9 -i 0 --verdict --threshold 1ns");
 
     assertThat(said.out().strip()).matches("[0-9]+( [0-9]+){9}");
@@ -117,7 +121,7 @@ class IopingIT {
   }
 
   @Test
-  void shouldNameTheRequestThatADiskHeldUpAndCountItFromWhenItWasDue() throws Exception {
+  void reportsStalledRequestAndMeasuresFromScheduledTime() throws Exception {
     Require.programs("strace");
     Path file = Files.write(scratch.resolve("file"), new byte[1 << 20]);
     List<String> delayed = strace(file, "inject=pread64:delay_exit=300000:when=10");
@@ -130,16 +134,15 @@ class IopingIT {
     assertThat(slips.out())
         .contains("CRITICAL  1 of 30 requests")
         .contains("request=10 read took 3");
-    // One stall of 300 ms. Eight requests are due in its first 150 ms, and each is over 150 ms
-    // late.
-    // The threshold is far above what a busy machine adds to other requests.
+    // The stall lasts 300ms. Eight requests are due in its first 150ms, and each is over 150ms
+    // late. The threshold is far above the delay that a busy machine adds to other requests.
     assertThat(counts.status()).isEqualTo(2);
     assertThat(counts.out()).containsPattern("CRITICAL  ([7-9]|1[0-2]) of 30 requests");
   }
 
   @Smoke
   @Test
-  void shouldPrintItsStatisticsWhenItIsInterrupted() throws Exception {
+  void printsStatisticsWhenInterrupted() throws Exception {
     ProbeProcess started =
         ProbeProcess.start(scratch, List.of(), "ioping", "-i", "20ms", directory.toString());
     started.until("requests", () -> started.printed().contains("request=3"));
@@ -153,7 +156,7 @@ class IopingIT {
   }
 
   @Test
-  void shouldLeaveNoEmptyLogWhenItIsInterruptedBeforeItsFirstRequest() throws Exception {
+  void removesEmptyLogWhenInterruptedBeforeFirstRequest() throws Exception {
     Path log = scratch.resolve("log.hlog");
     ProbeProcess started =
         ProbeProcess.start(
@@ -163,7 +166,7 @@ class IopingIT {
 
     Result result = started.await();
 
-    // The run may just have begun. Then it ends with statistics, and perhaps with a request.
+    // The run may have just started. In that case it prints statistics, and possibly one request.
     assertThat(result.status()).as(result.err()).isIn(0, 130);
     if (!result.out().contains("request=1")) {
       assertThat(log).doesNotExist();
@@ -172,7 +175,7 @@ class IopingIT {
   }
 
   @Test
-  void shouldCountFromTheRequestBeforeWithinABurst() throws Exception {
+  void measuresFromPreviousRequestWithinABurst() throws Exception {
     Require.programs("strace");
     Path file = Files.write(scratch.resolve("file"), new byte[1 << 20]);
     List<String> slow = strace(file, "inject=pread64:delay_exit=100000");
@@ -180,12 +183,12 @@ class IopingIT {
     Result result =
         run(slow, file, "-c 8 -b 4 -i 2s --verdict --threshold 250ms -q --from-intended");
 
-    // Each request takes 100 ms. Four of them added up would take 400 ms.
+    // Each request takes 100ms. If the delays accumulated, the fourth request would take 400ms.
     assertThat(result.out()).contains("OK  none of 8 requests took over 250ms");
   }
 
   @Test
-  void shouldEndAtTheSecondInterruptEvenIfTheDiskHangs() throws Exception {
+  void exitsOnSecondInterruptEvenIfDiskHangs() throws Exception {
     Require.programs("strace");
     Path file = Files.write(scratch.resolve("file"), new byte[1 << 20]);
     List<String> hanging = strace(file, "inject=pread64:delay_enter=4000000:when=3+");
@@ -218,7 +221,7 @@ class IopingIT {
         "-B --histogram|--histogram has no raw form",
         "--verd|unrecognized option '--verd'"
       })
-  void shouldRefuseWhatWouldMisbehave(String options, String reason) {
+  void rejectsInvalidArguments(String options, String reason) {
     IopingPair.Said said = ours(options.replace("''", "EMPTY"));
 
     assertThat(said.status()).isIn(1, 3);
@@ -231,7 +234,7 @@ class IopingIT {
   }
 
   @Test
-  void shouldNotWriteThroughALinkOrOverWhatItDidNotMake() throws Exception {
+  void refusesToWriteThroughLinks() throws Exception {
     Path precious = Files.writeString(scratch.resolve("precious"), "precious".repeat(1000));
     Path link = Files.createSymbolicLink(scratch.resolve("link"), precious);
     Files.createSymbolicLink(directory.resolve("ioping.tmp"), precious);
@@ -248,14 +251,14 @@ class IopingIT {
   }
 
   @Test
-  void shouldMakeRequestsThroughEachInterfaceOfTheKernel() {
+  void supportsEachKernelIoInterface() {
     for (String options : List.of("-A -D", "-A -W", "-H -C", "-N -C")) {
       assertThat(ours(options + " -c 3 -i 0 -q").status()).as(options).isZero();
     }
   }
 
   @Test
-  void shouldSpareTheFilesOfAMemberAndTheLastSpaceOfItsVolume() throws Exception {
+  void protectsMemberFilesAndReservedSpace() throws Exception {
     Path member = Files.createDirectories(directory.resolve("member/snap")).getParent();
     Files.createDirectory(member.resolve("wal"));
     Path database = Files.writeString(member.resolve("snap/db"), "precious".repeat(1000));
@@ -298,7 +301,7 @@ class IopingIT {
   }
 
   @Test
-  void shouldNotWriteToADeviceThatIsInUse() throws Exception {
+  void refusesToWriteToDeviceInUse() throws Exception {
     try (LoopDisk disk = LoopDisk.create(scratch, 16 << 20)) {
       Require.that(disk != null, "root and a loop device");
       assertThat(LoopDisk.run("mkfs.ext4", "-q", disk.device())).isZero();
@@ -316,7 +319,7 @@ class IopingIT {
   }
 
   @Test
-  void shouldStopQuietlyWhenNobodyReadsAnyMore() throws Exception {
+  void stopsSilentlyWhenOutputPipeIsClosed() throws Exception {
     List<String> shell = List.of("sh", "-c", "\"$@\" | head -n 1; echo ${PIPESTATUS-}", "sh");
     Result result =
         ProbeProcess.start(scratch, shell, "ioping", "-i", "1ms", directory.toString()).await();
@@ -326,7 +329,7 @@ class IopingIT {
   }
 
   @Test
-  void shouldSayThatItsOutputIsLost() throws Exception {
+  void reportsErrorWhenStandardOutputIsFull() throws Exception {
     List<String> shell = List.of("sh", "-c", "exec \"$@\" > /dev/full", "sh");
     Result result =
         ProbeProcess.start(scratch, shell, "ioping", "-c", "2", "-i", "0", directory.toString())
@@ -351,12 +354,14 @@ class IopingIT {
     return ProbeProcess.start(scratch, prefix, words.toArray(String[]::new)).await();
   }
 
-  /** Only calls on the target are counted and delayed. */
+  /**
+   * Returns an strace command that counts and delays only the calls on the target.
+   */
   private List<String> strace(Path target, String inject) {
     return List.of(
         "strace",
         "-f",
-        // Stops the process at these calls alone, not at every one.
+        // Stop the process only at the traced system calls.
         "--seccomp-bpf",
         "-qq",
         "-P",

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every form of {@code etcd-probe ioping -J} fits its schema. */
+/**
+ * Tests that every variant of the {@code etcd-probe ioping -J} output matches its schema.
+ */
 class IopingJsonIT {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -70,7 +72,7 @@ class IopingJsonIT {
         "-J -c 1 -i 0 --verdict --threshold 10s",
         "-J -c 5 -i 1ms -p 2 --from-intended --percentiles --histogram --verdict"
       })
-  void shouldPrintWhatTheSchemaSays(String options) throws Exception {
+  void printsJsonThatMatchesSchema(String options) throws Exception {
     JsonNode document = ours(options);
 
     assertThat(schema.validate(document)).isEmpty();
@@ -82,7 +84,7 @@ class IopingJsonIT {
   }
 
   @Test
-  void shouldRefuseWhatIsMissingAndWhatIsUnheardOf() throws Exception {
+  void schemaRejectsMissingAndUnknownFields() throws Exception {
     ObjectNode last =
         (ObjectNode)
             ours("-J -c 4 -i 0 -q --percentiles --histogram --verdict --threshold 1ns").get(0);
@@ -102,7 +104,7 @@ class IopingJsonIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"-J -c 3 -i 0", "-J -c 4 -i 0 -q -p 1", "-J -c 1 -i 0"})
-  void shouldHaveASchemaThatIopingsOwnOutputFits(String options) throws Exception {
+  void schemaAcceptsOutputOfOriginalIoping(String options) throws Exception {
     Require.programs("ioping");
     directory = Files.createDirectory(scratch.resolve("plain"));
 

@@ -20,10 +20,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** ioping's own program and ours print the same for the same arguments. */
+/**
+ * Tests that the original ioping and {@code etcd-probe ioping} print the same output for the same arguments.
+ */
 class IopingMatrixIT {
 
-  /** Arguments that say how requests are made. */
+  /**
+   * Arguments that control how requests are made.
+   */
   private static final List<String> REQUESTS =
       List.of(
           "",
@@ -57,7 +61,9 @@ class IopingMatrixIT {
           "-o 128k -S 128k -e 7",
           "-R -S 1m -w 10");
 
-  /** Arguments that say what is printed. */
+  /**
+   * Arguments that control the output.
+   */
   private static final List<String> OUTPUTS =
       List.of(
           "-c 4 -i 0",
@@ -99,21 +105,21 @@ class IopingMatrixIT {
 
   @Concurrent
   @Test
-  void shouldSayTheSameOfADirectory(@TempDir Path own) throws Exception {
+  void matchesIopingOnDirectory(@TempDir Path own) throws Exception {
     assertThat(compare(own.toString(), REQUESTS, OUTPUTS)).isGreaterThan(400);
     assertThat(own).isEmptyDirectory();
   }
 
   @Concurrent
   @Test
-  void shouldSayTheSameOfAFile() throws Exception {
+  void matchesIopingOnFile() throws Exception {
     assertThat(compare(file.toString(), REQUESTS, SOME_OUTPUTS)).isGreaterThan(150);
     assertThat(file).hasSize(1 << 20);
   }
 
   @Concurrent
   @Test
-  void shouldSayTheSameOfABlockDevice() throws Exception {
+  void matchesIopingOnBlockDevice() throws Exception {
     try (LoopDisk disk = LoopDisk.create(scratch, 1 << 20)) {
       Require.that(disk != null, "root and a loop device");
       // With -N the result depends on how busy the loop device is at that moment.
@@ -123,9 +129,8 @@ class IopingMatrixIT {
   }
 
   @Test
-  void shouldWarnThatARequestWithoutCacheAlwaysWaits() throws Exception {
-    // Whether a request really waits depends on the cache, page by page. So the output is not
-    // compared.
+  void warnsAboutNowaitWithoutCachedOrDirect() throws Exception {
+    // Do not compare the output, because whether a request waits depends on which pages are cached.
     List<String> arguments = words("-N -c 4 -i 0 " + directory);
 
     IopingPair.Said theirs = IopingPair.theirs(scratch, arguments);
@@ -137,7 +142,7 @@ class IopingMatrixIT {
 
   @Concurrent
   @Test
-  void shouldSayTheSameOfACharacterDevice() throws Exception {
+  void matchesIopingOnCharacterDevice() throws Exception {
     assertThat(compare("/dev/zero", List.of("", "-C", "-L -s 4k", "-S 64k"), OUTPUTS))
         .isGreaterThan(50);
   }
@@ -169,7 +174,9 @@ class IopingMatrixIT {
     return compared;
   }
 
-  /** Fills the cache, because a request waits for what is not in it. */
+  /**
+   * Loads the file into the page cache, because a request for an uncached page has to wait.
+   */
   private static void fillCache(String target) throws IOException {
     if (Files.isRegularFile(Path.of(target))) {
       try (FileChannel channel = FileChannel.open(Path.of(target), StandardOpenOption.WRITE)) {
@@ -216,7 +223,7 @@ class IopingMatrixIT {
         "-c 2 -i 0 -s 3m DIR",
         "-warmup 3 -c 5 -i 0 DIR"
       })
-  void shouldReadArgumentsAsTheirsDoes(String line) throws Exception {
+  void parsesArgumentsLikeIoping(String line) throws Exception {
     List<String> arguments = words(line.replace("DIR", directory.toString()));
 
     IopingPair.Said theirs = IopingPair.theirs(scratch, arguments);
@@ -241,7 +248,7 @@ class IopingMatrixIT {
         "-c 1 -v",
         "-v -h"
       })
-  void shouldSayItsVersionToTheByte(String line) throws Exception {
+  void printsExactlyTheSameVersionAsIoping(String line) throws Exception {
     assertThat(IopingPair.ours(words(line)))
         .isEqualTo(IopingPair.theirs(scratch, words(line)))
         .isEqualTo(new IopingPair.Said(0, "ioping 1.3\n", ""));
@@ -289,7 +296,7 @@ class IopingMatrixIT {
         "-c 1 -W /proc|failed to create temporary file at \"/proc\"",
         "-c 1 -D /proc/version|No such"
       })
-  void shouldRefuseWhatTheirsRefuses(String line, String reason) throws Exception {
+  void rejectsSameArgumentsAsIoping(String line, String reason) throws Exception {
     List<String> arguments =
         words(line.replace("DIR", directory.toString()).replace("FILE", file.toString()));
 
@@ -311,7 +318,7 @@ class IopingMatrixIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "-L -s 4k", "-s 3000 -S 100000", "-y", "-D", "-G", "-A -C"})
-  void shouldMakeTheSameRequestsFromTheSameSeed(String request) throws Exception {
+  void writesSameDataAsIopingForSameSeed(String request) throws Exception {
     Path own = Files.createDirectories(scratch.resolve("own"));
     Path other = Files.createDirectories(scratch.resolve("other"));
     Files.deleteIfExists(own.resolve("ioping.tmp"));

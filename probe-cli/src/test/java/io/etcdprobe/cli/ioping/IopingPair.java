@@ -12,10 +12,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Runs ioping's own program and ours with the same arguments. */
+/**
+ * Runs the original ioping and {@code etcd-probe ioping} with the same arguments.
+ */
 final class IopingPair {
 
-  /** The output and status of one of them. */
+  /**
+   * The exit status and output of one run.
+   */
   record Said(int status, String out, String err) {}
 
   private static final Pattern NOTICE = Pattern.compile(" \\((slow|fast)\\)");
@@ -68,7 +72,9 @@ final class IopingPair {
         status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }
 
-  /** The output with only the measured numbers replaced. */
+  /**
+   * Returns the output with the measured numbers replaced by {@code #}.
+   */
   static String masked(String out) {
     if (out.startsWith("[")) {
       return MEASURED_JSON.matcher(out).replaceAll("#");
@@ -82,7 +88,7 @@ final class IopingPair {
 
   private static String maskedLine(String line) {
     if (line.matches("[0-9]+( [0-9]+){9}")) {
-      // Keep the numbers of valid requests and of requests made; mask what was measured.
+      // Keep the counts of valid and total requests, and mask the measured values.
       String[] columns = line.split(" ", -1);
       return columns[0] + " # # # # # # # " + columns[8] + " #";
     }

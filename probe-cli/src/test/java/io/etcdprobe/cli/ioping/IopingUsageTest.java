@@ -11,12 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Properties that each flag of {@code etcd-probe ioping} has. */
+/**
+ * Tests the help text and documentation of each {@code etcd-probe ioping} flag.
+ */
 class IopingUsageTest {
 
   @ParameterizedTest
   @EnumSource(Flag.class)
-  void shouldExplainEveryFlagOnce(Flag flag) {
+  void describesEveryFlagOnce(Flag flag) {
     assertThat(
             IopingUsage.text()
                 .lines()
@@ -26,7 +28,7 @@ class IopingUsageTest {
   }
 
   @Test
-  void shouldExplainThemInColumnsUnderTheirTitles() {
+  void alignsFlagsInColumnsUnderHeadings() {
     assertThat(IopingUsage.text())
         .contains(
             """
@@ -62,7 +64,7 @@ class IopingUsageTest {
   }
 
   @Test
-  void shouldHaveEveryFlagOfOursInTheDocument() throws Exception {
+  void documentsEveryAddedFlag() throws Exception {
     String document = Files.readString(Path.of("../docs/reference/ioping.md"));
     List<String> ours =
         Arrays.stream(Flag.values())
@@ -75,7 +77,7 @@ class IopingUsageTest {
   }
 
   @Test
-  void shouldNameInIopingsOrderWhatAShortenedNameMayMean() {
+  void listsAmbiguousCandidatesInSameOrderAsIoping() {
     assertThat(IopingPair.ours(List.of("-w=", "target")).err())
         .contains(
             "option '-w=' is ambiguous; possibilities: '-write' '-work-size' '-work-offset'"

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code preflight listen} as a process of its own. */
+/**
+ * Tests {@code preflight listen} in a separate process.
+ */
 class PreflightListenIT {
 
   @TempDir private Path scratch;
@@ -29,7 +31,7 @@ class PreflightListenIT {
 
   @Smoke
   @Test
-  void shouldListenAndEndByItselfOrWhenItIsAskedTo() throws Exception {
+  void listensUntilIdleTimeoutOrSignal() throws Exception {
     String[] listen = {"preflight", "listen", "--listen=127.0.0.1:0", "--token-file=" + token};
     ProbeProcess asked = ProbeProcess.start(scratch, List.of(), listen);
     asked.until(

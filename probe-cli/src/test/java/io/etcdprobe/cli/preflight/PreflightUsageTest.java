@@ -66,7 +66,7 @@ class PreflightUsageTest {
         "listen --listen no-such-host.invalid:1|cannot resolve 'no-such-host.invalid'",
         "listen --duration soon|'soon' is not a duration"
       })
-  void shouldSayInOneLineWhatIsWrong(String words, String line) {
+  void reportsUsageErrorInOneLine(String words, String line) {
     List<String> arguments = new ArrayList<>(List.of("preflight"));
     arguments.addAll(List.of(words.split(" ", -1)));
     arguments.add("--token-file=" + token);
@@ -75,7 +75,7 @@ class PreflightUsageTest {
   }
 
   @Test
-  void shouldSayThatAPairIsIgnoredByTheProbeThatItsFirstMemberMakes() {
+  void helpExplainsDirectionOfIgnoredPair() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
 
@@ -85,7 +85,7 @@ class PreflightUsageTest {
   }
 
   @Test
-  void shouldSayHowToMakeAToken() throws Exception {
+  void explainsHowToCreateAToken() throws Exception {
     oneLine(
         "does not exist. Create it with: head -c 24 /dev/urandom | base64 > ",
         "preflight",
@@ -105,7 +105,7 @@ class PreflightUsageTest {
   }
 
   @Test
-  void shouldRefuseAResultOfSomethingElseAsThatOfADisk() throws Exception {
+  void rejectsDiskFileThatIsNotADiskResult() throws Exception {
     Path other = Files.writeString(scratch.resolve("other.json"), "{\"schema\":\"x\",\"a\":[{}]}");
     oneLine(
         "is not a result of etcd-probe disk. Create one with disk --output FILE",
@@ -117,7 +117,7 @@ class PreflightUsageTest {
   }
 
   @Test
-  void shouldSayWhoCannotBeReached() throws Exception {
+  void reportsUnreachableListener() throws Exception {
     String port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = String.valueOf(free.getLocalPort());

@@ -20,7 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Completion in real shells, and manual pages that man reads. */
+/**
+ * Tests the completion scripts in real shells and the man pages with man.
+ */
 class ReferenceIT {
 
   @TempDir Path directory;
@@ -59,7 +61,7 @@ class ReferenceIT {
     "explain fl, fleet.yaml",
     "completion z, zsh",
   })
-  void shouldCompleteInBash(String words, String expected) throws Exception {
+  void completesInBash(String words, String expected) throws Exception {
     Path script = Files.writeString(directory.resolve("script"), printed("completion", "bash"));
     Files.createFile(directory.resolve("fleet.yaml"));
 
@@ -84,7 +86,7 @@ class ReferenceIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"zsh", "fish"})
-  void shouldBeAScriptThatTheShellUnderstands(String shell) throws Exception {
+  void generatesScriptWithValidShellSyntax(String shell) throws Exception {
     String text = printed("completion", shell);
     assertThat(text).contains("fleet").contains("percentiles").contains("nagios");
     Require.programs(shell);
@@ -94,7 +96,7 @@ class ReferenceIT {
   }
 
   @Test
-  void shouldHaveAManualPageForEachCommand() throws Exception {
+  void writesValidManPageForEachCommand() throws Exception {
     Require.programs("man");
     Path pages = directory.resolve("man1");
 

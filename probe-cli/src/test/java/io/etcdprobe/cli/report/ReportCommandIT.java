@@ -16,14 +16,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code report} on the result of a real measurement. */
+/**
+ * Tests {@code report} on the result of a real measurement.
+ */
 class ReportCommandIT {
 
   @TempDir private Path scratch;
 
   @Smoke
   @Test
-  void shouldMakeAPageAndATextOfAMeasurement() throws Exception {
+  void rendersMeasurementAsHtmlAndMarkdown() throws Exception {
     Path result = scratch.resolve("node1.json");
     ProbeProcess.inside(
         "disk",
@@ -49,7 +51,7 @@ class ReportCommandIT {
   }
 
   @Test
-  void shouldSayThatItsReportWasLost() throws Exception {
+  void reportsErrorWhenStandardOutputIsFull() throws Exception {
     assumeTrue(Files.exists(Path.of("/dev/full")), "needs /dev/full");
     Path result = scratch.resolve("node1.json");
     ProbeProcess.inside(

@@ -32,7 +32,7 @@ class ReportCommandTest {
         "{\"schema\": \"etcd-probe/disk/v2\"}|a newer etcd-probe wrote it (etcd-probe/disk/v2, but",
         "{\"schema\": \"etcd-probe/disk/v1\"}|tool is missing"
       })
-  void shouldSayInOneLineWhatIsWrongWithAFile(String content, String line) throws Exception {
+  void reportsInvalidFileInOneLine(String content, String line) throws Exception {
     Path file = scratch.resolve("result.json");
     Files.writeString(file, content == null ? "" : content);
 
@@ -40,7 +40,7 @@ class ReportCommandTest {
   }
 
   @Test
-  void shouldSayInOneLineWhatIsWrongWithTheArguments() {
+  void reportsInvalidArgumentsInOneLine() {
     oneLine("/no/such does not exist", "/no/such");
     oneLine(scratch + " is a directory", scratch.toString());
     oneLine("missing FILE. Example: etcd-probe report");

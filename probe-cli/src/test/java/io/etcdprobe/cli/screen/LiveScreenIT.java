@@ -11,7 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Drives the live screen in tmux, with the demo's recording in place of a cluster. */
+/**
+ * Tests the live screen in tmux, using the demo recording instead of a cluster.
+ */
 class LiveScreenIT {
 
   private static final String VERDICT = "CRITICAL  m2: disk stalls";

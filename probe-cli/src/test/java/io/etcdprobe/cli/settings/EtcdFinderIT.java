@@ -22,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Finds etcd in a root directory and a /proc that the test writes. {@link Layout} has sources. */
+/**
+ * Tests etcd discovery in a fake root directory with a fake /proc. {@link Layout} cites the sources of the layouts.
+ */
 class EtcdFinderIT {
 
   private static final String KUBEADM_PKI = "/etc/kubernetes/pki/etcd/";
@@ -32,7 +34,9 @@ class EtcdFinderIT {
           + " --cert-file=%1$sserver.crt --key-file=%1$sserver.key --trusted-ca-file=%1$sca.crt"
               .formatted(KUBEADM_PKI);
 
-  /** A user that owns none of the test's files. */
+  /**
+   * The ID of a user who owns none of the test's files.
+   */
   private static final int STRANGER = 54321;
 
   @TempDir static Path issued;
@@ -174,7 +178,7 @@ class EtcdFinderIT {
   }
 
   @Test
-  void findsADockerContainerAtItsOwnAddress() throws Exception {
+  void findsDockerContainerAtItsContainerIp() throws Exception {
     container(50);
 
     assertThat(find())
@@ -192,7 +196,7 @@ class EtcdFinderIT {
     "Red Hat package, /etc/etcd/etcd.conf, /var/lib/etcd/default.etcd",
     "Debian package, /etc/default/etcd, /var/lib/etcd/default"
   })
-  void tellsAStoppedMemberFromAFutureOne(String name, String file, String data) throws Exception {
+  void distinguishesStoppedMemberFromNotYetCreatedMember(String name, String file, String data) throws Exception {
     write(file, "");
     assertThat(new EtcdFinder(root).find()).isEmpty();
     assertThat(new EtcdFinder(root).futureDataDirectory()).isEqualTo(at(data));
@@ -206,7 +210,7 @@ class EtcdFinderIT {
   }
 
   @Test
-  void doesNotTakeAContainerForTheNodesCrashedMember() throws Exception {
+  void doesNotMistakeUnrelatedContainerForCrashedMember() throws Exception {
     kubeadmFiles();
     write("/etc/kubernetes/manifests/etcd.yaml", "    - etcd\n    - --data-dir=/mnt/etcd\n");
     Files.createDirectories(at("/mnt/etcd/member"));
@@ -232,7 +236,7 @@ class EtcdFinderIT {
   }
 
   @Test
-  void asksForSudoIfItMayNotInspectTheProcess() throws Exception {
+  void suggestsSudoWhenProcessCannotBeInspected() throws Exception {
     process(50, 0, KUBEADM, "", "");
     Files.delete(at("/proc/50/exe"));
     Files.delete(at("/proc/50/environ"));
@@ -243,7 +247,7 @@ class EtcdFinderIT {
   }
 
   @Test
-  void usesNoKeyThatTheOwnerOfTheProcessCannotRead() throws Exception {
+  void rejectsKeyThatEtcdProcessOwnerCannotRead() throws Exception {
     kubeadmFiles();
     process(50, STRANGER, KUBEADM, "", "/var/lib/etcd");
     assertThatThrownBy(this::find).hasMessageContaining("none of its own can be used");
@@ -265,7 +269,7 @@ class EtcdFinderIT {
   }
 
   @Test
-  void writesOnlyWhereTheOwnerOfTheProcessCanAndCannotRedirect() throws Exception {
+  void usesOnlyDirectoriesThatProcessOwnerCanWriteButNotRedirect() throws Exception {
     process(50, STRANGER, "etcd", "", "/srv/home/data");
     assertThat(find().usableWalDirectory()).isNull();
 
@@ -288,14 +292,14 @@ class EtcdFinderIT {
   }
 
   @Test
-  void followsNoUrlToAnotherMachine() throws Exception {
+  void rejectsClientUrlOfAnotherMachine() throws Exception {
     process(50, 0, "etcd --listen-client-urls=http://192.0.2.9:2379", "", "/a");
 
     assertThatThrownBy(this::find).hasMessageContaining("no client URL that we can reach");
   }
 
   @Test
-  void letsEachGivenOptionWin() throws Exception {
+  void prefersExplicitOptionsOverDiscoveredValues() throws Exception {
     kubeadmFiles();
     process(50, 0, KUBEADM, "", "/var/lib/etcd");
 
@@ -311,7 +315,7 @@ class EtcdFinderIT {
   }
 
   @Test
-  void sendsNoPasswordInClearTextToAMemberThatItFound() throws Exception {
+  void sendsNoClearTextPasswordToDiscoveredMember() throws Exception {
     process(50, 0, "etcd", "", "/a");
 
     assertThatThrownBy(() -> complete(Map.of(ClusterOptions.USER, "me")))
@@ -351,7 +355,7 @@ class EtcdFinderIT {
   }
 
   /**
-   * Writes a process that shares our root, and has a database open unless {@code data} is empty.
+   * Writes the /proc entry of a fake process that shares the test's root directory. The process has a database open unless {@code data} is empty.
    */
   private void process(int pid, int uid, String line, String environment, String data)
       throws IOException {
@@ -384,7 +388,9 @@ class EtcdFinderIT {
     Files.createSymbolicLink(prepared(file), Path.of(target));
   }
 
-  /** Creates the directory of a file, and returns the file. */
+  /**
+   * Creates the parent directory of a file, and returns the file's path.
+   */
   private Path prepared(String file) throws IOException {
     Files.createDirectories(at(file.substring(0, file.lastIndexOf('/'))));
     return at(file);

@@ -20,7 +20,7 @@ class LocalEndpointTest {
         "http://localhost:2379",
         "http://0.0.0.0:2379"
       })
-  void theMemberHereComesFirst(String here) {
+  void putsLocalEndpointFirst(String here) {
     List<URI> endpoints = List.of(ELSEWHERE, COMPOSE, URI.create(here));
 
     assertThat(LocalEndpoint.first(endpoints))

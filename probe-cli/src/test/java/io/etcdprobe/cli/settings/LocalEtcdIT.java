@@ -17,7 +17,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs commands without options next to a real member, in namespaces that hide all others. */
+/**
+ * Runs commands without connection options next to a real member, in namespaces that hide all other members.
+ */
 class LocalEtcdIT {
 
   private static final String MACHINE =
@@ -34,7 +36,9 @@ class LocalEtcdIT {
       }
       """;
 
-  /** As Debian's etcd.service: a system account, and only two variables. */
+  /**
+   * A script that starts etcd like Debian's etcd.service, with a system account and only two variables.
+   */
   private static final String DEBIAN =
       """
       install -d -m 700 -o 123 -g 123 /var/lib/etcd
@@ -133,7 +137,7 @@ class LocalEtcdIT {
 
   @Concurrent
   @Test
-  void namesAPeerPort() throws Exception {
+  void reportsThatEndpointIsAPeerPort() throws Exception {
     String peer = EtcdCluster.shared(EtcdBuild.onPath()).member(0).flag("--listen-peer-urls");
 
     Result result = ProbeProcess.inside("top", "--endpoints=" + peer);
@@ -142,7 +146,9 @@ class LocalEtcdIT {
     assertThat(result.errLines()).singleElement().asString().contains("peer port");
   }
 
-  /** Returns the script for RKE2's layout: only a configuration file, TLS and a metrics port. */
+  /**
+   * Returns a script that starts etcd with RKE2's layout, which uses only a configuration file, TLS and a metrics port.
+   */
   private String rke2() throws IOException, InterruptedException {
     Path files = Files.createTempDirectory(scratch, "rke2");
     TestCa ca = new TestCa(files.resolve("tls/etcd"), "server-ca");

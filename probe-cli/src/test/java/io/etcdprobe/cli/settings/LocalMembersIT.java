@@ -14,11 +14,13 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Finds the process of a real member, and its settings. */
+/**
+ * Tests finding the process and the settings of a real local member.
+ */
 class LocalMembersIT {
 
   @Test
-  void shouldFindTheDataDirectoryOfAMemberOnThisMachine() throws Exception {
+  void findsDataDirectoryOfLocalMember() throws Exception {
     URI endpoint = URI.create(EtcdCluster.shared(EtcdBuild.onPath()).url(1));
 
     EtcdProcess process = Objects.requireNonNull(LocalMembers.serving(endpoint));
@@ -33,7 +35,7 @@ class LocalMembersIT {
   }
 
   @Test
-  void shouldReadTheSettingsAnewOnlyAfterARestart(
+  void rereadsSettingsOnlyAfterMemberRestarts(
       @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     EtcdBuild.onPath().require();
     try (EtcdMember etcd = EtcdMember.launch(EtcdBuild.onPath(), data)) {

@@ -7,11 +7,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** etcd's configuration file, whoever wrote it. */
+/**
+ * Tests the parsing of etcd's configuration file, including malformed and malicious files.
+ */
 class LocalMembersTest {
 
   @Test
-  void shouldReadTheKeysThatHaveASingleValue() {
+  void readsOnlyKeysWithASingleValue() {
     String file =
         """
         # as k3s writes it
@@ -39,7 +41,7 @@ class LocalMembersTest {
   }
 
   @Test
-  void shouldReadJsonAndNothing() {
+  void readsJsonAndEmptyFiles() {
     assertThat(LocalMembers.keys("{\"heartbeat-interval\": 500}"))
         .isEqualTo(Map.of("heartbeat-interval", "500"));
     assertThat(LocalMembers.keys("")).isEmpty();
@@ -58,12 +60,12 @@ class LocalMembersTest {
         "a: \u0001\n",
         "\u0000\u0000"
       })
-  void shouldTakeNothingFromWhatIsNoConfiguration(String file) {
+  void returnsNullForInvalidConfiguration(String file) {
     assertThat(LocalMembers.keys(file)).isNull();
   }
 
   @Test
-  void shouldTakeNothingFromAFileThatIsNestedWithoutEnd() {
+  void returnsNullForExtremelyDeepNesting() {
     assertThat(LocalMembers.keys("[".repeat(100_000))).isNull();
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class SettingsTableTest {
 
   @Test
-  void shouldBeInTheDocumentation() throws IOException {
+  void documentationListsEverySetting() throws IOException {
     Generated.assertPart(
         Path.of("../docs/reference/configuration.md"),
         "settings, made by SettingsTableTest",

@@ -31,7 +31,7 @@ class SidecarOptionsTest {
   @TempDir Path scratch;
 
   @Test
-  void shouldHaveTheseDefaults() throws Exception {
+  void usesExpectedDefaults() throws Exception {
     SidecarOptions options = SidecarOptions.of(Settings.of(null, Map.of(), Map.of()));
 
     assertThat(options.cluster())
@@ -62,9 +62,11 @@ class SidecarOptionsTest {
         .returns(Duration.ofSeconds(15), FleetOptions::interval);
   }
 
-  /** A setting that is declared but missing from the list could not be given. */
+  /**
+   * A setting that is declared but missing from the list could not be set by users.
+   */
   @Test
-  void shouldListEverySettingThatIsDeclared() throws Exception {
+  void listsEveryDeclaredSetting() throws Exception {
     List<Object> declared = new ArrayList<>();
     for (Class<?> group :
         List.of(
@@ -89,7 +91,7 @@ class SidecarOptionsTest {
 
   @ParameterizedTest
   @MethodSource("all")
-  void shouldTakeEveryKeyFromFileEnvironmentAndFlagInThisOrder(Setting<?> key) throws Exception {
+  void flagOverridesVariableAndVariableOverridesFile(Setting<?> key) throws Exception {
     String leaf = key.key().replaceFirst("^probe\\.", "");
     Path file = write((leaf.equals(key.key()) ? "" : "probe:\n  ") + leaf + ": of-file\n");
 
@@ -107,7 +109,7 @@ class SidecarOptionsTest {
   }
 
   @Test
-  void shouldPrintWhatItReadsAgain() throws Exception {
+  void printedConfigurationParsesToTheSameOptions() throws Exception {
     Path file = write("endpoints: [10.0.0.1:2379, 10.0.0.2:2379]\nprobe:\n  interval: 2s\n");
     Map<String, String> environment = Map.of("ETCD_PROBE_CANARY_KEY", "a \"b\" \\ #c");
     Settings settings =
@@ -123,7 +125,7 @@ class SidecarOptionsTest {
   }
 
   @Test
-  void shouldAssumeATimingUnlessItIsGivenBeItAsTheDefault() throws Exception {
+  void marksTimingAsAssumedUnlessExplicitlySet() throws Exception {
     Settings silent = Settings.of(null, Map.of(), Map.of());
     Settings given = Settings.of(null, Map.of("ETCD_PROBE_ELECTION_TIMEOUT", "1s"), Map.of());
 
@@ -182,7 +184,7 @@ class SidecarOptionsTest {
         "just text|1: expected keys and values",
         "'interval: \"hunter2|1: is not YAML: "
       })
-  void shouldSayWhatIsWrongAndWhere(String yaml, String fault) throws Exception {
+  void reportsEachConfigurationErrorWithItsLocation(String yaml, String fault) throws Exception {
     Path file = write(yaml + "\n");
 
     List<String> faults = faults(Settings.of(file, Map.of(), Map.of()));
@@ -192,7 +194,7 @@ class SidecarOptionsTest {
   }
 
   @Test
-  void shouldTellEveryFaultAtOnceWithItsLine() throws Exception {
+  void reportsAllErrorsAtOnceWithLineNumbers() throws Exception {
     Path file = write("# a comment\n\ninterval: 1s\nprobe:\n  size: no\ninterval: 2s\nuser: me\n");
 
     assertThat(faults(Settings.of(file, Map.of("ETCD_PROBE_TIMEOUT", "2"), Map.of())))
@@ -204,7 +206,7 @@ class SidecarOptionsTest {
   }
 
   @Test
-  void shouldRefuseWhatNoConfigurationLooksLike() throws Exception {
+  void rejectsOversizedMalformedAndMissingFiles() throws Exception {
     Path bomb = write("a: &a [x,x]\nb: &b [*a,*a]\nc: [*b,*b]\n");
     assertThat(faults(Settings.of(bomb, Map.of(), Map.of()))).hasSize(1);
     Path deep = write("probe: " + "[".repeat(30_000));
@@ -224,7 +226,7 @@ class SidecarOptionsTest {
   }
 
   @Test
-  void shouldTakeAnEmptyFileAndOneOfComments() throws Exception {
+  void acceptsEmptyAndCommentOnlyFiles() throws Exception {
     for (String text : List.of("", "# nothing\n", "\uFEFFinterval: 2s\n", "{}\n")) {
       Settings settings = Settings.of(write(text), Map.of(), Map.of());
       assertThat(ClusterOptions.of(settings).interval()).isEqualTo(Duration.ofSeconds(2));
@@ -232,7 +234,7 @@ class SidecarOptionsTest {
   }
 
   @Test
-  void shouldRefuseUnknownVariablesButNotThoseThatKubernetesSets() {
+  void rejectsUnknownVariablesExceptThoseSetByKubernetes() {
     Map<String, String> environment = new HashMap<>();
     environment.put("ETCD_PROBE_INTERVALL", "1s");
     environment.put("ETCD_PROBE_PASSWORD", "hunter2");
@@ -254,7 +256,7 @@ class SidecarOptionsTest {
   }
 
   @Test
-  void shouldTakeEtcdctlsVariablesBelowItsOwn() throws Exception {
+  void usesEtcdctlVariablesWithLowestPrecedence() throws Exception {
     Map<String, String> environment = new HashMap<>();
     environment.put("ETCDCTL_ENDPOINTS", "10.0.0.1:2379, [2001:db8::1]:2379");
     environment.put("ETCDCTL_CACERT", "/etc/etcd/ca.crt");
@@ -282,7 +284,7 @@ class SidecarOptionsTest {
   }
 
   @Test
-  void shouldTakeThePasswordOfAFileBeforeEtcdctls() throws Exception {
+  void prefersPasswordFileOverEtcdctlPassword() throws Exception {
     Map<String, String> environment =
         Map.of("ETCDCTL_USER", "me:hunter2", "ETCD_PROBE_PASSWORD_FILE", "/p");
 
@@ -294,7 +296,7 @@ class SidecarOptionsTest {
   }
 
   @Test
-  void shouldNotMixAUserOfItsOwnWithEtcdctlsPassword() throws Exception {
+  void doesNotCombineUserOptionWithEtcdctlPassword() throws Exception {
     Map<String, String> environment =
         Map.of("ETCDCTL_USER", "they:hunter2", "ETCDCTL_PASSWORD", "hunter2");
 
@@ -314,7 +316,7 @@ class SidecarOptionsTest {
         "KEY=/a|ETCDCTL_KEY: also needs ETCDCTL_CERT",
         "ENDPOINTS=,|ETCDCTL_ENDPOINTS: no endpoint is given. Use a value such as 127.0.0.1:2379."
       })
-  void shouldNameTheVariableOfEtcdctlThatCannotBeUsed(String variables, String fault) {
+  void namesTheInvalidEtcdctlVariable(String variables, String fault) {
     Map<String, String> environment = new HashMap<>();
     for (String variable : variables.split(" ")) {
       String[] parts = variable.split("=");
@@ -325,7 +327,7 @@ class SidecarOptionsTest {
   }
 
   @Test
-  void shouldTakeAnEmptyVariableOfEtcdctlAsNone() throws Exception {
+  void treatsEmptyEtcdctlVariablesAsUnset() throws Exception {
     Map<String, String> environment =
         Map.of(
             "ETCDCTL_ENDPOINTS", "",
@@ -339,7 +341,7 @@ class SidecarOptionsTest {
   }
 
   @Test
-  void shouldReadAddresses() throws Exception {
+  void parsesListenAddresses() throws Exception {
     assertThat(ListenAddress.parse(":9579")).isEqualTo(new ListenAddress("", 9579));
     assertThat(ListenAddress.parse("[::1]:0")).isEqualTo(new ListenAddress("::1", 0));
     assertThat(ListenAddress.parse("[::]:9579").toString()).isEqualTo("[::]:9579");

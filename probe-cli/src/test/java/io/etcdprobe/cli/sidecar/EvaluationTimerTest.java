@@ -15,26 +15,26 @@ class EvaluationTimerTest {
   private final EvaluationTimer evaluationTimer = new EvaluationTimer(System::nanoTime);
 
   @Test
-  void shouldEndAWaitWhenWoken() throws InterruptedException {
+  void stopsWaitingWhenWoken() throws InterruptedException {
     Thread waker = Thread.ofPlatform().start(evaluationTimer::wake);
     evaluationTimer.await(HOUR);
     waker.join();
   }
 
   @Test
-  void shouldWaitAfterAWakingAsAfterALook() throws InterruptedException {
+  void waitsFullIntervalAfterEarlyWakeUp() throws InterruptedException {
     evaluationTimer.wake();
     evaluationTimer.wake();
     long before = System.nanoTime();
     evaluationTimer.await(HOUR);
     evaluationTimer.await(
-        SHORT); // ends after SHORT, not after HOUR; both calls of wake ended one wait
+        SHORT); // Waits for SHORT, because the first wait consumed both wake calls.
     long waited = System.nanoTime() - before;
     assertTrue(waited >= SHORT, () -> waited + " ns");
   }
 
   @Test
-  void shouldNotMakeUpForWhatIsLate() throws InterruptedException {
+  void doesNotCatchUpOnMissedIntervals() throws InterruptedException {
     long before = System.nanoTime();
     evaluationTimer.await(-HOUR);
     evaluationTimer.await(SHORT);

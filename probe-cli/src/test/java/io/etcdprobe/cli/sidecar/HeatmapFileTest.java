@@ -38,7 +38,9 @@ class HeatmapFileTest {
     return written;
   }
 
-  /** What the next process has after it has read the file. */
+  /**
+   * Returns the heat map that a restarted process would load from the file.
+   */
   private Heatmap restored() {
     HeatmapRecorder next = recorder();
     HeatmapFile file = new HeatmapFile(directory.resolve("record"));
@@ -48,7 +50,7 @@ class HeatmapFileTest {
   }
 
   @Test
-  void shouldKeepTheDayOverARestart() {
+  void restoresHeatmapAfterRestart() {
     assertThat(written()).isRegularFile();
 
     assertThat(restored().columns()).hasSize(1).allMatch(column -> column.total() == 1);
@@ -56,7 +58,7 @@ class HeatmapFileTest {
   }
 
   @Test
-  void shouldCountNothingTwice() {
+  void doesNotCountRestoredSamplesTwice() {
     written();
     HeatmapRecorder next = recorder();
     HeatmapFile file = new HeatmapFile(directory.resolve("record"));
@@ -76,7 +78,7 @@ class HeatmapFileTest {
   }
 
   @Test
-  void shouldBeginAnewIfTheFileIsNoHeatMap() throws Exception {
+  void startsEmptyIfFileIsInvalid() throws Exception {
     Path file = written();
     String good = Files.readString(file);
     for (String bad :
@@ -98,7 +100,7 @@ class HeatmapFileTest {
   }
 
   @Test
-  void shouldWriteNothingWithoutARecord() {
+  void writesNothingWithoutARecordFile() {
     HeatmapFile file = new HeatmapFile(null);
     file.keep(() -> shown(recorder()));
     file.close();

@@ -11,11 +11,11 @@ class NoticeLogTest {
 
   private final List<String> lines = new ArrayList<>();
   private Instant now = Instant.parse("2026-11-01T10:00:00Z");
-  private long nanos = Long.MAX_VALUE - 5_000_000_000L; // a clock may begin anywhere, and wrap
+  private long nanos = Long.MAX_VALUE - 5_000_000_000L; // Starts near overflow, because a monotonic clock can start at any value and wrap around.
   private final NoticeLog log = new NoticeLog(lines::add, () -> now, () -> nanos);
 
   @Test
-  void shouldSayEachTopicAtOnce() {
+  void logsFirstMessageOfEachTopicImmediately() {
     log.write("a", "one");
     log.write("b", "two\nlines");
 
@@ -25,7 +25,7 @@ class NoticeLogTest {
   }
 
   @Test
-  void shouldHoldBackOneChangeAndSayItWithItsTime() {
+  void logsDeferredMessageWithItsOriginalTime() {
     log.write("a", "down");
     pass(3);
     log.write("a", "up");
@@ -36,7 +36,7 @@ class NoticeLogTest {
   }
 
   @Test
-  void shouldBecomeQuieterTheLongerItGoesOn() {
+  void logsLessOftenWhileATopicKeepsFlapping() {
     for (int second = 0; second < 3600; second++) {
       log.write("a", second % 2 == 0 ? "down" : "up");
       pass(1);
@@ -48,7 +48,7 @@ class NoticeLogTest {
   }
 
   @Test
-  void shouldSpeakAtOnceAgainAfterALongQuiet() {
+  void resetsSuppressionAfterLongSilence() {
     for (int second = 0; second < 120; second++) {
       log.write("a", "flap");
       pass(1);
@@ -63,7 +63,7 @@ class NoticeLogTest {
   }
 
   @Test
-  void shouldNotBeSilencedByAClockThatIsPutBack() {
+  void keepsLoggingWhenWallClockIsSetBack() {
     log.write("a", "down");
     now = now.minusSeconds(7200);
     log.write("a", "up");

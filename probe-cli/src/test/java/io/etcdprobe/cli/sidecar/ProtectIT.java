@@ -17,7 +17,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code --protect} on real members, one of which has delayed fdatasyncs. */
+/**
+ * Tests {@code --protect} on real members, one of which has delayed fdatasync calls.
+ */
 class ProtectIT {
 
   @TempDir(factory = MemoryDirectory.class)
@@ -75,7 +77,7 @@ class ProtectIT {
   }
 
   @Test
-  void theLeadersSidecarMovesItAndRemembersThatAfterARestart() throws Exception {
+  void leaderSidecarMovesLeadershipAndRemembersItAfterRestart() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(directory, 3, "--election-timeout=3000")) {
       cluster.lead(0);
       ProbeProcess own = sidecar(cluster.member(0));
@@ -107,7 +109,7 @@ class ProtectIT {
   }
 
   @Test
-  void aDryRunOfWatchMovesNothingAndRespectsAHold() throws Exception {
+  void dryRunKeepsLeadershipAndRespectsAHold() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(directory, 3, "--election-timeout=3000")) {
       cluster.lead(0);
       cluster.member(0).ctl("put", "etcd-probe/hold", "somebody");
@@ -129,7 +131,7 @@ class ProtectIT {
   }
 
   @Test
-  void saysWhyItCannotActWithoutTheRootRole() throws Exception {
+  void reportsWhyItCannotMoveLeadershipWithoutRootRole() throws Exception {
     try (EtcdCluster cluster =
         new EtcdCluster(
             EtcdBuild.all().getLast(),
@@ -164,7 +166,8 @@ class ProtectIT {
               directory.resolve("state").toString());
       try {
         slowDown(cluster.member(0));
-        // Depending on the release, it is refused the member list or the move.
+        // Depending on the etcd version, either the member list request or the leadership move is
+        // denied.
         watch.until(
             "the reason",
             () ->
@@ -178,7 +181,7 @@ class ProtectIT {
   }
 
   @Test
-  void refusesOptionsThatCannotWork() throws IOException, InterruptedException {
+  void rejectsInvalidProtectOptions() throws IOException, InterruptedException {
     String url = EtcdCluster.shared(EtcdBuild.onPath()).url(0);
     Path file = Files.createFile(directory.resolve("file"));
 

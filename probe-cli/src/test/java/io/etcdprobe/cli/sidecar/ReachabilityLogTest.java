@@ -44,7 +44,7 @@ class ReachabilityLogTest {
   }
 
   @Test
-  void shouldSayOnceWhatAMemberLeavesUnansweredForLong() {
+  void logsPersistentRequestFailureOnce() {
     look(1, true, Map.of());
     look(ReachabilityLog.OFTEN - 1, true, NO_PUT);
     assertThat(lines).containsExactly("m1 (http://127.0.0.1:2379) is reachable");
@@ -60,7 +60,7 @@ class ReachabilityLogTest {
   }
 
   @Test
-  void shouldForgetAFailureThatPasses() {
+  void doesNotLogTransientRequestFailure() {
     for (int i = 0; i < 3; i++) {
       look(ReachabilityLog.OFTEN - 1, true, NO_PUT);
       look(1, true, Map.of());
@@ -70,7 +70,7 @@ class ReachabilityLogTest {
   }
 
   @Test
-  void shouldSayNothingOfTheQuestionsToAMemberThatIsDown() {
+  void doesNotLogRequestFailuresOfUnreachableMember() {
     look(1, true, Map.of());
     look(4 * ReachabilityLog.OFTEN, false, NOTHING);
     look(3, true, Map.of());

@@ -19,10 +19,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member with {@code --wal-dir}, whose database volume is nearly full. */
+/**
+ * Tests a member that uses {@code --wal-dir} and whose database volume is nearly full.
+ */
 class SeparateVolumesIT {
 
-  /** Hides the member's process, as a container does. */
+  /**
+   * A command prefix that hides the member's process from the sidecar, as a container does.
+   */
   private static final List<String> CONTAINER =
       List.of("unshare", "--pid", "--fork", "--kill-child", "--mount-proc");
 
@@ -99,7 +103,9 @@ class SeparateVolumesIT {
         });
   }
 
-  /** Its own mount of the volume is read-only, as under systemd's ProtectSystem. */
+  /**
+   * The sidecar sees the volume as a read-only mount, as it would under systemd's ProtectSystem.
+   */
   @Concurrent
   @Test
   void sidecarFindsTheDatabaseVolumeThroughTheProcess() throws Exception {
@@ -119,7 +125,7 @@ class SeparateVolumesIT {
 
   @Concurrent
   @Test
-  void sidecarInAContainerDoesNotTakeTheWalVolumeForTheDatabaseVolume() throws Exception {
+  void sidecarInContainerDoesNotMistakeWalVolumeForDatabaseVolume() throws Exception {
     ProbeProcess sidecar = sidecar(CONTAINER);
 
     sidecar.until(

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ServiceLoopTest {
   @Test
-  void shouldReloadOnceAndOutliveADefect() throws InterruptedException {
+  void reloadsOnceAndSurvivesAnUnexpectedException() throws InterruptedException {
     List<String> lines = new ArrayList<>();
     List<Boolean> reloads = new ArrayList<>();
     ServiceLoop loop = new ServiceLoop();

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The heat map of a sidecar that reaches nobody and has not begun to probe. */
+/**
+ * Tests the heat map of a sidecar that reaches no member and has not started its disk probe.
+ */
 class SidecarComponentsTest {
 
   @TempDir Path scratch;
@@ -57,7 +59,9 @@ class SidecarComponentsTest {
         new EvaluationTimer(System::nanoTime));
   }
 
-  /** A report in which a write of the probe has not ended for a while. */
+  /**
+   * Returns a report in which a probe write has been pending for the given time.
+   */
   private SidecarReport report(Watch watch, Duration underWay) {
     DiskProbeReport probe =
         RecordBuilder.from(DiskProbeReport.off())
@@ -77,7 +81,7 @@ class SidecarComponentsTest {
   }
 
   @Test
-  void shouldShowADiskThatHangsNow() throws Exception {
+  void showsOngoingDiskHangInHeatmap() throws Exception {
     Duration hangs = Duration.ofMinutes(20);
     try (SidecarComponents components = open(options("ETCD_PROBE_PROBE_DIR", scratch.toString()))) {
       assertThat(components.heatmap(report(components.cluster().watch(), hangs)).columns())
@@ -88,7 +92,7 @@ class SidecarComponentsTest {
   }
 
   @Test
-  void shouldGoOnAfterAReloadUnlessItWatchesOthers() throws Exception {
+  void keepsHeatmapAfterReloadUnlessEndpointsChange() throws Exception {
     try (SidecarComponents components = open(options("ETCD_PROBE_TIMEOUT", "2s"))) {
       Watch first = components.cluster().watch();
       first.heatmap().add(Instant.now().toEpochMilli(), 3_000_000);
@@ -109,7 +113,7 @@ class SidecarComponentsTest {
   }
 
   @Test
-  void shouldGoOnAfterARestartUnlessItWatchesOthers() throws Exception {
+  void keepsHeatmapAfterRestartUnlessEndpointsChange() throws Exception {
     String record = scratch.resolve("record").toString();
     SidecarOptions options = options("ETCD_PROBE_RECORD", record);
     try (SidecarComponents components = open(options)) {

@@ -33,7 +33,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code sidecar} as a process of its own. */
+/**
+ * Tests {@code sidecar} as a separate process.
+ */
 class SidecarIT {
 
   private static final String NOBODY = "--endpoints=http://127.0.0.1:1";
@@ -46,7 +48,9 @@ class SidecarIT {
     disk = Files.createDirectory(scratch.resolve("disk"));
   }
 
-  /** The launcher starts it that way. */
+  /**
+   * The launcher starts the sidecar with SIGHUP ignored.
+   */
   @Concurrent
   @Test
   void reloadsAlthoughItWasStartedWithSighupIgnored() throws Exception {
@@ -63,10 +67,12 @@ class SidecarIT {
     assertThat(sidecar.await().status()).isZero();
   }
 
-  /** As at boot: a volume with all its files is mounted late, and somebody reloads too early. */
+  /**
+   * Simulates a boot in which the volume with all of the sidecar's files is mounted late, and a reload arrives too early.
+   */
   @Concurrent
   @Test
-  void shouldWaitForWhatComesByItselfAndServeWhatItCan() throws Exception {
+  void waitsForMissingFilesWhileRunningWhatItCan() throws Exception {
     Path volume = scratch.resolve("volume");
     Path config = volume.resolve("probe.yaml");
     ProbeProcess sidecar = ProbeProcess.start(scratch, List.of(), "sidecar", "--config=" + config);
@@ -103,12 +109,12 @@ class SidecarIT {
 
   @Concurrent
   @Test
-  void shouldLeaveNoPasswordInACoreDump() throws Exception {
+  void leavesNoPasswordInCoreDump() throws Exception {
     assumeTrue(
         Files.readString(Path.of("/proc/sys/kernel/core_pattern")).startsWith("core"),
         "needs core dumps in the working directory");
     Path password = Files.writeString(scratch.resolve("password"), "hunter2-hunter2");
-    // As in an image, where nothing limits them.
+    // Removes the core size limit, because container images do not set one.
     List<String> unlimited =
         List.of("sh", "-c", "cd \"$0\" && ulimit -c unlimited && exec \"$@\"", disk.toString());
     ProbeProcess sidecar =
@@ -135,7 +141,7 @@ class SidecarIT {
 
   @Concurrent
   @Test
-  void shouldTakeANewConfigurationKeepTheOldOneIfItIsBrokenAndLeaveNothingBehind()
+  void reloadsValidConfigRejectsInvalidConfigAndCleansUpOnExit()
       throws Exception {
     Path file = scratch.resolve("probe.yaml");
     Path events = scratch.resolve("events");
@@ -183,17 +189,17 @@ class SidecarIT {
     assertThat(entries(other)).isEmpty();
     assertThat(result.out()).isEmpty();
     assertThat(status(url + "/-/healthy")).isZero();
-    // The time of the finding decides which of the two files contains it.
+    // The finding can be in either file, depending on whether it occurred before the rotation.
     assertThat(Files.readString(scratch.resolve("events.1")) + Files.readString(events))
         .contains("\"member-down\"");
   }
 
   @Concurrent
   @Test
-  void shouldRemoveItsFileInTimeWhileASyncHangs() throws Exception {
+  void removesProbeFilePromptlyWhileSyncHangs() throws Exception {
     ProbeProcess sidecar =
         startWithSlowSyncs(20_000_000, arguments("--probe-dir=" + disk, "--probe-interval=100ms"));
-    // The log reports several changes once in ten seconds, and the sync still hangs then.
+    // The log can defer this message by ten seconds, but the 20s sync is still hanging then.
     sidecar.until("a sync hangs", () -> sidecar.said().contains("has not responded for"));
 
     sidecar.signal("TERM");
@@ -201,19 +207,22 @@ class SidecarIT {
     sidecar.until("its file is gone", () -> entries(disk).isEmpty());
 
     assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(3));
-    // While the call hangs, a thread of the process remains, so the process cannot end earlier.
+    // The process cannot exit until the hanging call returns, because that thread stays alive.
     assertThat(sidecar.await().status()).isZero();
   }
 
-  /** Like a container that has used up its share of the processors, or is frozen. */
+  /**
+   * Simulates a container that is CPU-throttled or frozen.
+   */
   @ResourceLock(Concurrent.MACHINE)
   @Test
-  void shouldNotBlameTheDiskForItsOwnStandstills() throws Exception {
+  void doesNotBlameDiskForSidecarPauses() throws Exception {
     Path memory = Path.of("/dev/shm");
     assumeTrue(Files.isWritable(memory), "needs a disk that never stalls, /dev/shm");
     Path quick = Files.createTempDirectory(memory, "etcd-probe-test");
     try {
-      // A sample is under way most of the time, and none is a stall by itself.
+      // With 40ms syncs, a sample is often in progress, but no sample is slow enough to be a stall
+      // on its own.
       ProbeProcess sidecar =
           startWithSlowSyncs(
               40_000,
@@ -228,7 +237,8 @@ class SidecarIT {
 
       String said = "fdatasync of the WAL took ";
       String whose = ", while the whole host paused";
-      // The log holds back what changes often; the status always has the latest reason.
+      // Reads the status API, which always has the latest reason, because the log suppresses
+      // frequent changes.
       sidecar.until(
           "it is said",
           () ->
@@ -246,7 +256,7 @@ class SidecarIT {
   }
 
   /**
-   * Starts the process so that each fdatasync takes this much longer, except those of its practice.
+   * Starts the process under strace, which delays each fdatasync after the warm-up by the given microseconds.
    */
   private ProbeProcess startWithSlowSyncs(long micros, String... arguments) throws IOException {
     Require.programs("strace");
@@ -260,12 +270,14 @@ class SidecarIT {
             "-e",
             "trace=fdatasync",
             "-e",
-            // The probe first practises with 2,500 calls in memory.
+            // Skips the first calls, because the probe warms up with 2,500 in-memory calls.
             "inject=fdatasync:delay_enter=" + micros + ":when=2520+");
     return ProbeProcess.start(scratch, launcher, arguments);
   }
 
-  /** Stops the process for twice the heartbeat interval, then lets it take samples for a while. */
+  /**
+   * Pauses the process for twice the heartbeat interval, and then lets it take samples for a while.
+   */
   private static boolean standStill(ProbeProcess process) {
     try {
       process.signal("STOP");
@@ -278,7 +290,9 @@ class SidecarIT {
     }
   }
 
-  /** How many samples of these origins took longer than a heartbeat interval. */
+  /**
+   * Returns the number of samples with these origins that took longer than the heartbeat interval.
+   */
   private static double stalls(String url, String origins) {
     Pattern series =
         Pattern.compile(
@@ -304,7 +318,7 @@ class SidecarIT {
 
   @Concurrent
   @Test
-  void shouldWaitForADirectoryThatIsNotThereAndForOneThatVanishes() throws Exception {
+  void keepsRunningWhenProbeDirectoryIsMissingOrDisappears() throws Exception {
     Path later = scratch.resolve("later");
     ProbeProcess sidecar = start("--probe-dir=" + later);
     sidecar.until("it is missed", () -> sidecar.said().contains("failed: "));
@@ -323,18 +337,19 @@ class SidecarIT {
   @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void shouldSeeTheMemberGoAndComeBack(
+  void reportsMemberGoingDownAndComingBack(
       EtcdBuild build, @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(build, data, 1)) {
       ProbeProcess sidecar =
           ProbeProcess.start(
               scratch, List.of(), "sidecar", "--listen=127.0.0.1:0", "--endpoints", cluster.url(0));
-      // Its name comes with another answer than its figures.
+      // The log line may lack the member's name, because the name and the metrics arrive in
+      // different responses.
       sidecar.until(
           "it answers",
           () -> sidecar.said().matches("(?s).*\\Q" + cluster.url(0) + "\\E\\)? is reachable.*"));
       String[] canStop = {"can-stop", "--sidecar=" + url(sidecar), "--format=json"};
-      // Until the name is known, the answer has the member's ID.
+      // The can-stop result uses the member's ID until its name is known.
       sidecar.until(
           "it judged m1",
           () ->
@@ -352,7 +367,7 @@ class SidecarIT {
 
       Result result = sidecar.await();
       assertThat(result.status()).isZero();
-      // Its messages about a member keep quiet for a while after each; the end brings the last.
+      // The log rate-limits messages about a member, and writes the last deferred one at shutdown.
       assertThat(result.err()).contains("is reachable again");
       assertThat(result.out().lines()).allMatch(line -> line.startsWith("{") && line.endsWith("}"));
     }
@@ -378,7 +393,9 @@ class SidecarIT {
     return Stream.concat(first, Stream.of(options)).toArray(String[]::new);
   }
 
-  /** The HTTP status; zero if nobody listens. */
+  /**
+   * Returns the HTTP status, or zero if the connection fails.
+   */
   private static int status(String url) {
     try {
       return get(url).statusCode();

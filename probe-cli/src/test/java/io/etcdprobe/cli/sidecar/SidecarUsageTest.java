@@ -15,7 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code sidecar} refuses before it starts. */
+/**
+ * Tests the errors that {@code sidecar} reports before it starts.
+ */
 class SidecarUsageTest {
 
   private static final String NOBODY = "--endpoints=http://127.0.0.1:1";
@@ -29,7 +31,7 @@ class SidecarUsageTest {
   }
 
   @Test
-  void shouldPrintItsConfigurationAndTellEachFaultInALine() throws Exception {
+  void checkConfigPrintsConfigurationOrOneLinePerError() throws Exception {
     Path file = Files.writeString(scratch.resolve("probe.yaml"), "probe-dir: /x\nintervall: 1s\n");
     Result bad =
         ProbeProcess.inside("sidecar", "--check-config", "--config=" + file, "--timeout=3");
@@ -59,7 +61,7 @@ class SidecarUsageTest {
   }
 
   @Test
-  void shouldTellEveryFaultOfAWebConfigurationAtOnceWithItsLine() throws Exception {
+  void reportsAllWebConfigErrorsWithLineNumbers() throws Exception {
     Path web =
         Files.writeString(
             scratch.resolve("web.yml"), "tls_server_conf: {}\nbasic_auth_users:\n  bob: hunter2\n");
@@ -80,7 +82,7 @@ class SidecarUsageTest {
   }
 
   @Test
-  void shouldRefuseToStartInOneLineWhereAPersonHasToMend() throws Exception {
+  void failsWithOneLineWhenStartupNeedsAManualFix() throws Exception {
     Path noKey = Files.writeString(scratch.resolve("no.crt"), "-----BEGIN");
     Path web = Files.writeString(scratch.resolve("web.yml"), "tls_server_conf: {}\n");
     HttpServer taken =

@@ -13,7 +13,7 @@ class StartCacheTest {
       "7f0000000000-7f0000001000 r-xp 00000000 fe:00 7    /opt/runtime/lib/server/libjvm.so";
 
   @Test
-  void shouldSayNothingOfACacheThatIsMapped() {
+  void doesNotWarnWhenCacheIsMapped() {
     assertThat(
             StartCache.complaint(
                 ASKED,
@@ -23,7 +23,7 @@ class StartCacheTest {
   }
 
   @Test
-  void shouldNameACacheThatIsNotMappedAndHowToMendIt() {
+  void warnsAboutUnmappedCacheAndSuggestsRebuild() {
     assertThat(
             StartCache.complaint(
                 ASKED,
@@ -35,7 +35,7 @@ class StartCacheTest {
   }
 
   @Test
-  void shouldSayNothingWhereNoneWasAskedFor() {
+  void doesNotWarnWhenNoCacheIsConfigured() {
     assertThat(StartCache.complaint(List.of("-Xmx20m"), List.of(CODE))).isEmpty();
     assertThat(StartCache.complaint(List.of(), List.of())).isEmpty();
   }

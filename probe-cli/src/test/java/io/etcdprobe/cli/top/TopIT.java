@@ -30,7 +30,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The command on a real member to which somebody writes. */
+/**
+ * Tests {@code top} on a real member that receives a steady write load.
+ */
 class TopIT {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -56,7 +58,7 @@ class TopIT {
         etcd.put("/registry/configmaps/kube-system/auth", new byte[20_000]);
         etcd.put("/registry/leases/kube-node-lease/node1", new byte[100]);
         etcd.put("/registry/secrets/shop/signing-key", new byte[10]);
-        Thread.sleep(20); // the pace of the load, not a wait for anything
+        Thread.sleep(20); // Sets the write rate. This does not wait for any event.
       }
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
@@ -76,7 +78,7 @@ class TopIT {
 
   @Smoke
   @Test
-  void shouldNameTheKeyThatIsWrittenMost() throws Exception {
+  void reportsTheMostWrittenKey() throws Exception {
     Result result =
         ProbeProcess.inside("top", "--duration=1s", "--format=json", "--endpoints=" + etcd.url());
 
@@ -92,7 +94,7 @@ class TopIT {
   }
 
   @Test
-  void shouldCountOnlyTheKeysOfAPrefix() throws Exception {
+  void countsOnlyKeysWithThePrefix() throws Exception {
     Result result =
         ProbeProcess.inside(
             "top", "--duration=500ms", "--prefix=/registry/leases/", "--endpoints=" + etcd.url());
@@ -155,7 +157,7 @@ class TopIT {
         "--endpoints=ftp://a:1|--endpoints: ",
         "--format=xml|--format: invalid value 'xml'"
       })
-  void shouldSayInOneLineWhyItCannotCount(String option, String reason) throws Exception {
+  void reportsErrorsInOneLine(String option, String reason) throws Exception {
     Result result = ProbeProcess.inside("top", option);
 
     assertThat(result.status()).isEqualTo(3);

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code watch} on the kinds of clusters that people run, where not every member can be asked. */
+/**
+ * Tests {@code watch} on real-world cluster setups in which not every member can be queried.
+ */
 class ClusterKindsIT {
 
   @TempDir Path scratch;
@@ -38,8 +40,8 @@ class ClusterKindsIT {
 
   @Concurrent
   @Test
-  void shouldNotCallMembersDownThatOnlyWeCannotReach() throws Exception {
-    // The members listen only at 127.0.0.1. Nobody listens at the addresses that they advertise.
+  void doesNotReportMembersAsDownWhenOnlyTheProbeCannotReachThem() throws Exception {
+    // The members listen only on 127.0.0.1, so nothing listens on their advertised addresses.
     try (EtcdCluster cluster =
         new EtcdCluster(data, 3, "--advertise-client-urls=http://127.0.0.2:{port}")) {
       Result result = watchUntilHealthy(cluster.url(0), "--duration=8s");
@@ -53,8 +55,9 @@ class ClusterKindsIT {
 
   @Concurrent
   @Test
-  void shouldWarnOfAMemberThatWasAddedAndNeverStarted() throws Exception {
-    // The check refuses new members until the others have been connected for five seconds.
+  void warnsAboutMemberThatWasAddedButNeverStarted() throws Exception {
+    // etcd's strict reconfiguration check rejects new members until the others have been connected
+    // for five seconds.
     try (EtcdCluster cluster = new EtcdCluster(data, 3, "--strict-reconfig-check=false")) {
       cluster.member(0).ctl("member", "add", "u4", "--peer-urls=http://127.0.0.1:1");
 
@@ -78,11 +81,13 @@ class ClusterKindsIT {
     }
   }
 
-  /** Like k3s and RKE2: gRPC at one address, HTTP at another. */
+  /**
+   * Serves gRPC and HTTP on different addresses, as k3s and RKE2 do.
+   */
   @Concurrent
   @ParameterizedTest
   @MethodSource("builds")
-  void shouldFindHttpApartFromGrpc(EtcdBuild build) throws Exception {
+  void findsHttpListenerOnAnotherAddressThanGrpc(EtcdBuild build) throws Exception {
     assumeTrue(!build.toString().startsWith("etcd 3.4"), "3.4 has no --listen-client-http-urls");
     try (EtcdCluster cluster =
         new EtcdCluster(
@@ -115,11 +120,13 @@ class ClusterKindsIT {
     }
   }
 
-  /** As RKE2 starts members: only their configuration file tells the timing and where HTTP is. */
+  /**
+   * Starts a member as RKE2 does, so the timing and the HTTP address appear only in its configuration file.
+   */
   @Concurrent
   @ParameterizedTest
   @MethodSource("builds")
-  void shouldReadTheConfigurationFileOfAMemberBesideIt(EtcdBuild build) throws Exception {
+  void readsConfigurationFileOfLocalMember(EtcdBuild build) throws Exception {
     build.require();
     assumeTrue(!build.toString().startsWith("etcd 3.4"), "3.4 has no --listen-client-http-urls");
     List<Integer> ports = FreePorts.some(3);
@@ -166,7 +173,7 @@ class ClusterKindsIT {
   @Concurrent
   @ParameterizedTest
   @MethodSource("builds")
-  void shouldKnowAProxyAndAskForTheMembers(EtcdBuild build) throws Exception {
+  void detectsGrpcProxyAndSuggestsMemberUrls(EtcdBuild build) throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(build, data, 1)) {
       String address = "127.0.0.1:" + FreePorts.one();
       Process proxy =
@@ -180,7 +187,7 @@ class ClusterKindsIT {
               .redirectOutput(scratch.resolve("proxy.log").toFile())
               .start();
       try {
-        // Waits until it serves.
+        // This request blocks until the proxy is serving.
         Programs.run(
             new ProcessBuilder(
                 build.ctl().toString(),
@@ -206,7 +213,7 @@ class ClusterKindsIT {
 
   @Concurrent
   @Test
-  void shouldNotMixTwoClusters() throws Exception {
+  void doesNotMixMembersOfTwoClusters() throws Exception {
     Path other = Files.createDirectory(scratch.resolve("other"));
     try (EtcdCluster one = new EtcdCluster(data, 1);
         EtcdCluster two = new EtcdCluster(other, 1, "--initial-cluster-token=two")) {
@@ -220,7 +227,7 @@ class ClusterKindsIT {
 
   @Concurrent
   @Test
-  void shouldNotGuessTheSizeOfAClusterFromALearner() throws Exception {
+  void doesNotGuessClusterSizeFromALearner() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1);
         EtcdMember learner = cluster.member(0).add("l2", true, List.of())) {
       ProbeProcess watch =
@@ -259,7 +266,9 @@ class ClusterKindsIT {
     return new ObjectMapper().readTree(result.out()).at("/watch");
   }
 
-  /** The causes that were found, without the known defects of an old version. */
+  /**
+   * Returns the causes of the findings, except for known bugs of an old etcd version.
+   */
   private static List<String> causes(JsonNode report) {
     return StreamSupport.stream(report.at("/findings").spliterator(), false)
         .map(finding -> finding.at("/cause").asText())

@@ -13,7 +13,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The demo on the status page. LiveScreenIT runs it in a terminal and in a pipe. */
+/**
+ * Tests the demo on the status page. LiveScreenIT tests it in a terminal and in a pipe.
+ */
 class DemoIT {
 
   @Test
@@ -39,7 +41,9 @@ class DemoIT {
     assertThat(result.out()).contains("sudo etcd-probe check");
   }
 
-  /** Returns the page, or the error while there is none yet. */
+  /**
+   * Returns the page, or the error text if the page is not available yet.
+   */
   private static String get(String url) {
     try (InputStream page = URI.create(url).toURL().openStream()) {
       return new String(page.readAllBytes(), StandardCharsets.UTF_8);

@@ -15,7 +15,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One key is written until the quota is reached. */
+/**
+ * Tests {@code watch} while a client writes one key repeatedly until the quota is reached.
+ */
 class FloodIT {
 
   private static final String KEY = "configmaps/kube-system/extension-apiserver-authentication";
@@ -26,7 +28,7 @@ class FloodIT {
   Path data;
 
   @Test
-  void shouldNameTheKeyLongBeforeTheQuotaIsReached() throws Exception {
+  void namesTheFloodedKeyLongBeforeTheQuotaIsReached() throws Exception {
     EtcdBuild build = EtcdBuild.onPath();
     build.require();
     try (EtcdMember etcd = EtcdMember.launch(build, data, "--quota-backend-bytes=120000000")) {
@@ -52,15 +54,17 @@ class FloodIT {
     }
   }
 
-  /** 3 MB a second. */
+  /**
+   * Writes 3 MB per second to one key until the quota is reached.
+   */
   private static void flood(EtcdMember etcd) {
     try {
       for (long due = System.nanoTime(); ; due += 100_000_000) {
         etcd.put("/registry/" + KEY, new byte[300_000]);
-        TimeUnit.NANOSECONDS.sleep(due - System.nanoTime()); // the pace of the load
+        TimeUnit.NANOSECONDS.sleep(due - System.nanoTime()); // Sets the write rate.
       }
     } catch (IOException full) {
-      // The quota is reached.
+      // The write failed because the quota was reached.
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
     }

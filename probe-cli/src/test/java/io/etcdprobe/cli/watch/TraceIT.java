@@ -19,7 +19,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code watch --trace}, {@code --replay} and {@code --why} with real members. */
+/**
+ * Tests {@code watch --trace}, {@code --replay} and {@code --why} with real members.
+ */
 class TraceIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -31,7 +33,7 @@ class TraceIT {
 
   @Concurrent
   @Test
-  void aReplayReportsWhatTheLiveWatchReported() throws Exception {
+  void replayGivesSameVerdictsAsLiveWatch() throws Exception {
     Path trace = scratch.resolve("trace");
     Result live;
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
@@ -92,7 +94,7 @@ class TraceIT {
 
   @Concurrent
   @Test
-  void aTraceHasNoPasswordAndNoKeyNames() throws Exception {
+  void traceContainsNoPasswordOrKeyNames() throws Exception {
     Path trace = scratch.resolve("trace");
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
       EtcdMember member = cluster.member(0);
@@ -117,11 +119,12 @@ class TraceIT {
 
   @Concurrent
   @Test
-  void aFailedWriteStopsTheTraceButNotTheWatch() throws Exception {
+  void failedWriteStopsTheTraceButNotTheWatch() throws Exception {
     Require.programs("prlimit");
     Path trace = scratch.resolve("trace");
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
-      // Writes beyond this size fail, as they do on a full disk. The output stays smaller.
+      // The file size limit makes trace writes fail, as on a full disk. Standard output stays below
+      // the limit.
       ProbeProcess watch =
           ProbeProcess.start(
               scratch,

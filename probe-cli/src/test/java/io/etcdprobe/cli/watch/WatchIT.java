@@ -28,7 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code watch} on real clusters. */
+/**
+ * Tests {@code watch} on real clusters.
+ */
 class WatchIT {
 
   @TempDir Path scratch;
@@ -45,7 +47,7 @@ class WatchIT {
   @ResourceLock(Concurrent.MACHINE)
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void shouldSeeAHealthyClusterNameItsMembersAndEndSoon(EtcdBuild build) throws Exception {
+  void reportsAllMembersOfHealthyClusterAndFinishesEarly(EtcdBuild build) throws Exception {
     EtcdCluster cluster = EtcdCluster.shared(build);
     ProbeProcess watch =
         ProbeProcess.start(
@@ -82,7 +84,7 @@ class WatchIT {
 
   @Concurrent
   @Test
-  void shouldNameTheMemberThatGoesDownAndTheOneThatIsPaused() throws Exception {
+  void identifiesKilledAndPausedMembers() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
       ProbeProcess watch =
           ProbeProcess.start(
@@ -110,7 +112,9 @@ class WatchIT {
                 && finding.at("/cause").asText().equals(cause));
   }
 
-  /** Whether the last complete line has such a finding. */
+  /**
+   * Returns whether the last complete output line has a matching finding.
+   */
   private static boolean last(ProbeProcess watch, Predicate<JsonNode> wanted) {
     String printed = watch.printed();
     int end = printed.lastIndexOf('\n');
@@ -153,10 +157,12 @@ class WatchIT {
     }
   }
 
-  /** etcd's listener for metrics does not speak gRPC. */
+  /**
+   * etcd's metrics listener does not support gRPC.
+   */
   @Concurrent
   @Test
-  void shouldNotCallItWellWhereNobodyAnswersOverGrpc() throws Exception {
+  void rejectsMetricsPortAsEndpoint() throws Exception {
     String metrics = "http://127.0.0.1:" + FreePorts.one();
     try (EtcdCluster _ = new EtcdCluster(data, 1, "--listen-metrics-urls=" + metrics)) {
       Result result = ProbeProcess.inside("check", "--duration=8s", "--endpoints", metrics);
@@ -168,7 +174,7 @@ class WatchIT {
 
   @Concurrent
   @Test
-  void shouldWriteNothingWhenItIsToldTo() throws Exception {
+  void skipsTestWritesWithNoWritesAndNeverStoresKeys() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
       String[] common = {"check", "--duration=8s", "--format=json", "--endpoints"};
       List<String> readOnly = new ArrayList<>(List.of(common));
@@ -211,7 +217,7 @@ class WatchIT {
         "ETCDCTL_CACERT=/no/such|ETCDCTL_CACERT: ",
         "ETCDCTL_USER=:hunter2|ETCDCTL_USER: the user name is empty"
       })
-  void shouldNameTheVariableOfEtcdctlThatCannotBeUsed(String variable, String reason)
+  void namesTheInvalidEtcdctlVariable(String variable, String reason)
       throws Exception {
     Result result =
         ProbeProcess.start(
@@ -232,7 +238,7 @@ class WatchIT {
 
   @Concurrent
   @Test
-  void shouldFindMembersThatAdvertiseIpv6AndTakeEtcdctlsEndpoints() throws Exception {
+  void findsIpv6MembersThroughEtcdctlEndpoints() throws Exception {
     assumeTrue(ipv6(), "needs IPv6 on loopback");
     try (EtcdCluster cluster =
         new EtcdCluster(
@@ -268,7 +274,7 @@ class WatchIT {
 
   @Concurrent
   @Test
-  void shouldGoOnWhereAMemberAdvertisesANameThatHasNoAddress() throws Exception {
+  void continuesWhenMemberAdvertisesUnresolvableName() throws Exception {
     try (EtcdCluster cluster =
         new EtcdCluster(data, 2, "--advertise-client-urls=http://etcd_2:{port}")) {
       Result result =
@@ -283,9 +289,9 @@ class WatchIT {
 
   @Concurrent
   @Test
-  void shouldNotSayOkBeforeEachMemberHasAnsweredOrFailed() throws Exception {
+  void doesNotReportOkBeforeEveryMemberRespondsOrFails() throws Exception {
     String well = EtcdCluster.shared(EtcdBuild.onPath()).url(0);
-    // The kernel accepts connections, and nobody answers them.
+    // The kernel accepts connections on this socket, but nothing ever responds.
     try (ServerSocket hangs = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       String endpoints = "--endpoints=" + well + ",127.0.0.1:" + hangs.getLocalPort();
 

@@ -10,11 +10,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code watch} without a cluster. */
+/**
+ * Tests the errors of {@code watch} and {@code check} that need no cluster.
+ */
 class WatchUsageTest {
 
   @Test
-  void shouldBeUnknownWhenNobodyAnswers() {
+  void reportsUnknownWhenConnectionIsRefused() {
     Result result =
         ProbeProcess.inside("check", "--duration=3s", "--timeout=1s", "--endpoints=127.0.0.1:1");
 
@@ -49,7 +51,7 @@ class WatchUsageTest {
         "--endpoints=[fe80::1%eth0]:2379|an IPv6 address with a zone",
         "--endpoints=::1:2379|an IPv6 address is written in brackets, like http://[::1]:2379"
       })
-  void shouldRefuseInOneLine(String options, String reason) {
+  void rejectsInvalidOptionsInOneLine(String options, String reason) {
     List<String> words = new ArrayList<>(List.of("watch", "--duration=1s"));
     words.addAll(List.of(options.split(" ", -1)));
 

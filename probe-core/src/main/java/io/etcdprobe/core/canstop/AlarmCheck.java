@@ -5,8 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Refuses a stop while an alarm blocks writes (etcd's applierV3Capped and applierV3Corrupt), unless
- * the stop is part of the cure.
+ * Refuses a stop while an alarm blocks writes (etcd's applierV3Capped and applierV3Corrupt), unless the stop is part of the fix.
  */
 final class AlarmCheck {
 
@@ -49,7 +48,9 @@ final class AlarmCheck {
                 + " check`");
   }
 
-  /** The member in the alarm only differs from the leader, so the data decides which is corrupt. */
+  /**
+   * Checks a stop under the CORRUPT alarm. The alarm only shows that a member differs from the leader, so the members' data is compared to find the corrupt one.
+   */
   private static StopReason corrupt(ClusterAvailability cluster, MemberAvailability member) {
     String text = "the CORRUPT alarm blocks writes";
     return DataCheck.isOutlier(cluster, member)

@@ -13,21 +13,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that Kubernetes keeps a working API server. One that shares a node with a member is
- * assumed to stop working with it, because kubeadm gives it only that member's endpoint.
+ * Checks that Kubernetes keeps a working API server. An API server on the same node as a member is assumed to fail when that member stops, because kubeadm gives it only that member's endpoint.
  */
 final class ApiServerCheck {
 
   /**
-   * An API server has one gRPC connection for each resource, and each reconnects with its own
-   * backoff. After an outage of 30s, requests waited about this long once the member was back.
+   * The time that requests waited after a member returned from a 30s outage. An API server has one gRPC connection per resource, and each reconnects with its own backoff.
    */
   private static final Duration RECONNECT = Duration.ofSeconds(16);
 
   /** The backoff grows with the outage, up to 120s plus 20% (gRPC: doc/connection-backoff.md). */
   private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(144);
 
-  /** Writes are 10s apart, so the third one shows that a key is older than {@link #RECONNECT}. */
+  /**
+   * An API server writes its key every 10s, so the third write shows that the key is older than {@link #RECONNECT}.
+   */
   private static final int SETTLED_WRITES = 3;
 
   private ApiServerCheck() {}
@@ -35,14 +35,13 @@ final class ApiServerCheck {
   /**
    * Returns the reasons against the stop.
    *
-   * @param notBefore readings that were requested earlier prove nothing; {@link Instant#MIN} to
-   *     accept any
+   * @param notBefore readings requested before this time are not accepted as evidence. Pass {@link Instant#MIN} to accept any reading
    */
   static List<StopReason> check(
       Instant now, ClusterAvailability cluster, MemberAvailability member, Instant notBefore) {
     KubernetesState kubernetes = cluster.kubernetes();
-    // Under an alarm no API server can renew its key, and the stop may be the cure. The quorum
-    // check already says that a cluster of one is unavailable meanwhile.
+    // While an alarm is raised, no API server can renew its key, and the stop may be the fix. For a
+    // single-member cluster, the quorum check already reports the downtime.
     if (kubernetes == null || !cluster.alarms().isEmpty() || cluster.members().size() == 1) {
       return List.of();
     }
@@ -73,7 +72,9 @@ final class ApiServerCheck {
     return reasons;
   }
 
-  /** A key outlives a dead API server, so only a renewal proves that one is alive. */
+  /**
+   * Returns a reason if no other API server is proven to be alive. Only a renewal is proof, because the key remains for a while after its API server dies.
+   */
   private static Optional<StopReason> remaining(
       MemberAvailability member, List<ApiServer> servers, Instant notBefore) {
     List<ApiServer> others =
@@ -97,10 +98,9 @@ final class ApiServerCheck {
   }
 
   /**
-   * Returns a reason if the API server beside another member may still wait for its connections.
-   * After a long outage its key has expired, and the wait counts from the return of the key.
+   * Returns a reason if the API server on another member's node may still be reconnecting. After a long outage its key has expired, so the wait starts when the key reappears.
    *
-   * @param losesOne whether the stop takes an API server away
+   * @param losesOne whether the stop also takes down an API server
    */
   private static Optional<StopReason> reconnecting(
       Instant now, MemberAvailability other, KubernetesState kubernetes, boolean losesOne) {
@@ -109,7 +109,7 @@ final class ApiServerCheck {
     ApiServer server = on(other, kubernetes.apiServers());
     String advice = "Run this command again with --wait 3m.";
     if (server == null) {
-      // Its key may have expired before the watch began.
+      // The API server's key may have expired before the watch started.
       return restarted && losesOne
           ? Optional.of(
               StopReason.unknown(
@@ -135,7 +135,9 @@ final class ApiServerCheck {
     return Objects.requireNonNullElse(time, Instant.MIN).isBefore(notBefore);
   }
 
-  /** Prefers a live one, because an API server may have moved to another address of its node. */
+  /**
+   * Returns the API server on the member's node, or null. Prefers a live one, because an API server may have moved to another address of its node.
+   */
   private static @Nullable ApiServer on(MemberAvailability member, List<ApiServer> servers) {
     return servers.stream()
         .filter(server -> isOn(member, server))

@@ -21,7 +21,7 @@ final class CertificateCheck {
 
   static List<StopReason> check(
       Instant now, ClusterAvailability cluster, MemberAvailability member, StopPurpose purpose) {
-    // A member that is already out has no connections to lose.
+    // A member that is not serving has no connections to lose.
     if (!purpose.stops() || purpose.removes() || !member.serves()) {
       return List.of();
     }

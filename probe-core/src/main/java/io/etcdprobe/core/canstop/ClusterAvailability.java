@@ -9,18 +9,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What matters about a cluster if one of its members is to be stopped.
+ * The cluster state that decides whether a member can be stopped.
  *
- * @param listError why the cluster's member list could not be read; null if it was read. Without it
- *     there may be more members
- * @param members in the order of the cluster's list
- * @param alarmsSeen whether a raised alarm would be seen
- * @param alarms that are raised
- * @param version the minor version that the members have agreed on, such as 3.5; null if unknown
- * @param comparing whether the members' data is being compared by hash
- * @param hold the latest read of the hold; null unless a can-stop command has just asked
- * @param kubernetes its API servers; null if it has no Kubernetes data, or their keys may not be
- *     read
+ * @param listError the reason why the member list could not be read; null if it was read. Without the list, the cluster may have more members than are shown
+ * @param members the members, in the order of the cluster's member list
+ * @param alarmsSeen whether the alarms could be read
+ * @param alarms the active alarms
+ * @param version the cluster version, which is the minor version that the members agreed on, such as 3.5; null if unknown
+ * @param comparing whether a hash comparison of the members' data is in progress
+ * @param hold the latest read of the hold key; null unless a can-stop command has just requested it
+ * @param kubernetes the state of the API servers; null if the cluster has no Kubernetes data or reading their keys is not permitted
  */
 public record ClusterAvailability(
     @Nullable String listError,
@@ -35,12 +33,10 @@ public record ClusterAvailability(
   /**
    * The Kubernetes API servers that use the cluster.
    *
-   * @param time when the latest successful read of their keys was requested, UTC; null if there was
-   *     none
-   * @param error why the latest read failed; null if it did not
-   * @param apiServers those that have a key, and those on a member's node that had one
-   * @param started when each member's process started, UTC, by member ID; absent without its
-   *     metrics
+   * @param time when the latest successful read of their keys was requested, in UTC; null if no read has succeeded
+   * @param error the reason why the latest read failed; null if it did not fail
+   * @param apiServers the API servers that have a key, and those on a member's node that had a key earlier
+   * @param started the start time of each member's process in UTC, by member ID. Members whose metrics are unavailable are omitted
    */
   public record KubernetesState(
       @Nullable Instant time,
@@ -56,21 +52,25 @@ public record ClusterAvailability(
   }
 
   /**
-   * One read of the key behind can-stop --hold.
+   * One read of the key that can-stop --hold uses.
    *
-   * @param time when it was requested, UTC
-   * @param held the hold in force; null if there is none or the read failed
-   * @param error why the read failed; null if it did not
+   * @param time when the read was requested, in UTC
+   * @param held the active hold; null if there is none or the read failed
+   * @param error the reason why the read failed; null if it succeeded
    */
   public record HoldReading(Instant time, @Nullable StopHold held, @Nullable String error) {}
 
-  /** Takes copies of the lists. */
+  /**
+   * Copies the lists.
+   */
   public ClusterAvailability {
     members = List.copyOf(members);
     alarms = List.copyOf(alarms);
   }
 
-  /** Returns the same cluster with the free space of the member that has this identifier. */
+  /**
+   * Returns a copy in which the member with the given ID has the given free space.
+   */
   public ClusterAvailability with(String id, FreeSpace free) {
     List<MemberAvailability> all =
         members.stream().map(each -> id.equals(each.id()) ? each.with(free) : each).toList();
@@ -78,15 +78,15 @@ public record ClusterAvailability(
         listError, all, alarmsSeen, alarms, version, comparing, hold, kubernetes);
   }
 
-  /** The members that vote, also those that do not serve. */
+  /**
+   * Returns the voting members, including those that are not serving.
+   */
   List<MemberAvailability> voters() {
     return members.stream().filter(member -> !member.learner()).toList();
   }
 
   /**
-   * Whether the name of a member is not known yet. A member has none until it has started for the
-   * first time, and is then called by its address. While the cluster's list has not been read, a
-   * member is called by its address or identifier.
+   * Returns whether any member's name is still unknown. A member has no name until it first starts, so its address is used instead. Until the member list has been read, a member's address or ID is used as its name.
    */
   public boolean hasUnnamed() {
     return members.stream()
@@ -97,8 +97,7 @@ public record ClusterAvailability(
   }
 
   /**
-   * The members that a user may mean: those with this name, identifier or URL. Usually there is
-   * one; etcd allows several with the same name.
+   * Returns the members that match a name, ID or URL. There is usually one match, but etcd allows several members to have the same name.
    */
   public List<MemberAvailability> find(String text) {
     List<MemberAvailability> named =
@@ -115,12 +114,16 @@ public record ClusterAvailability(
         .toList();
   }
 
-  /** Host and port of a URL. */
+  /**
+   * Returns the host and port of a URL.
+   */
   private static String address(String url) {
     return url.toLowerCase(Locale.ROOT).replaceFirst("^[a-z]+://", "").replaceFirst("/$", "");
   }
 
-  /** Returns {@link MemberAvailability#etcdctl} for a member that serves, if there is one. */
+  /**
+   * Returns {@link MemberAvailability#etcdctl} for a serving member, or for the first member if none is serving.
+   */
   String etcdctl(String arguments) {
     return members.stream()
         .filter(MemberAvailability::serves)

@@ -3,8 +3,7 @@ package io.etcdprobe.core.canstop;
 import java.util.List;
 
 /**
- * Refuses a stop while members hold different data, because more clients would then read the wrong
- * copy, and the right one could be lost. Only a member that differs from a majority may be stopped.
+ * Refuses a stop while members hold different data, because more clients would then read the wrong copy, and the correct copy could be lost. Only a member that differs from the majority may be stopped.
  */
 final class DataCheck {
 
@@ -39,7 +38,9 @@ final class DataCheck {
         : List.of();
   }
 
-  /** Returns whether a majority of the voters differs from the member, and not from each other. */
+  /**
+   * Returns whether a majority of the voters agree with each other but have different data than this member.
+   */
   static boolean isOutlier(ClusterAvailability cluster, MemberAvailability member) {
     List<MemberAvailability> others = differing(cluster, member);
     return others.stream()

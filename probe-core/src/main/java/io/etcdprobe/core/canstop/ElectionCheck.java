@@ -5,9 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Checks that the remaining voters can elect a leader among themselves: one of them must reach
- * enough others for a quorum (Raft, section 5.2). That they serve now only proves their links to
- * the current leader.
+ * Checks that the remaining voters can elect a new leader. One of them must reach enough others to form a quorum (Raft, section 5.2). A voter that is serving now has only proven its link to the current leader.
  */
 final class ElectionCheck {
 
@@ -20,11 +18,11 @@ final class ElectionCheck {
   }
 
   /**
-   * Returns why the leader may not be stopped; empty if it may.
+   * Returns the reasons why the leader must not be stopped, or an empty list if there are none.
    *
-   * @param remaining the voters that stay and keep up
+   * @param remaining the voters that stay up and are fast enough
    * @param quorum the number of votes that a new leader needs
-   * @param notBefore readings that were requested earlier prove nothing
+   * @param notBefore readings requested before this time are not accepted as evidence
    */
   static List<StopReason> check(
       ClusterAvailability cluster,
@@ -47,13 +45,16 @@ final class ElectionCheck {
                     + cluster.etcdctl("member list")));
   }
 
-  /** Returns how many remaining voters a voter certainly reaches. */
+  /**
+   * Returns the number of remaining voters that the voter is proven to reach.
+   */
   private long proven(MemberAvailability voter, Instant notBefore) {
     Links links = voter.links();
     if (links == null || links.since().isBefore(notBefore)) {
       return 0;
     }
-    // Assume that it hears from every other running member that is of no use in the election.
+    // Assume the worst case: the voter's peer count includes every running member that cannot help
+    // in the election.
     long useless =
         cluster.members().stream()
             .filter(other -> !remaining.contains(other) && runs(other) && !down(voter, other))
@@ -61,14 +62,16 @@ final class ElectionCheck {
     return Math.clamp(links.atLeast() - useless, 0, possible(voter));
   }
 
-  /** Returns how many remaining voters a voter may reach. */
+  /**
+   * Returns the maximum number of remaining voters that the voter can reach.
+   */
   private long possible(MemberAvailability voter) {
     long others =
         remaining.stream()
             .filter(other -> !other.equals(voter) && !down(voter, other) && !down(other, voter))
             .count();
     Links links = voter.links();
-    // One of the peers that it hears from is the leader.
+    // Subtract the leader, which is one of the voter's connected peers.
     return links == null ? others : Math.clamp(links.atMost() - 1, 0, (int) others);
   }
 

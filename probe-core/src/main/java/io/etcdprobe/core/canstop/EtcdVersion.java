@@ -5,7 +5,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A version of etcd. What follows the patch, such as {@code -rc.1}, does not count. */
+/**
+ * An etcd version. Any suffix after the patch number, such as {@code -rc.1}, is ignored.
+ */
 public record EtcdVersion(int major, int minor, int patch) implements Comparable<EtcdVersion> {
 
   private static final Pattern FORM =
@@ -16,7 +18,9 @@ public record EtcdVersion(int major, int minor, int patch) implements Comparable
           .thenComparingInt(EtcdVersion::minor)
           .thenComparingInt(EtcdVersion::patch);
 
-  /** Reads a version such as {@code 3.5.26}; empty if it is none. */
+  /**
+   * Parses a version such as {@code 3.5.26}. Returns empty if the text is not a version.
+   */
   public static Optional<EtcdVersion> parse(String text) {
     Matcher matcher = FORM.matcher(text);
     return matcher.matches()
@@ -28,17 +32,23 @@ public record EtcdVersion(int major, int minor, int patch) implements Comparable
         : Optional.empty();
   }
 
-  /** Returns the major and minor part of a version, such as {@code 3.5}; empty if it is none. */
+  /**
+   * Returns the major and minor version, such as {@code 3.5}, or an empty string if the text is not a version.
+   */
   public static String seriesOf(String text) {
     return parse(text).map(EtcdVersion::series).orElse("");
   }
 
-  /** Returns the first release of its minor version, which determines the data format. */
+  /**
+   * Returns the first release of this minor version. The minor version determines the data format.
+   */
   EtcdVersion firstOfSeries() {
     return new EtcdVersion(major, minor, 0);
   }
 
-  /** {@code 3.5}. */
+  /**
+   * Returns the major and minor version, such as {@code 3.5}.
+   */
   String series() {
     return major + "." + minor;
   }

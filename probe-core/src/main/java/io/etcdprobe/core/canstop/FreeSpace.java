@@ -3,9 +3,9 @@ package io.etcdprobe.core.canstop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The space that a member can still use. A volume that is read-only or out of inodes has none.
+ * The disk space that a member can still use. A volume that is read-only or out of inodes counts as full.
  *
- * @param dataBytes free bytes on the volume of its database; null if unknown
- * @param walBytes free bytes on the volume of its WAL; null if that is the volume of its database
+ * @param dataBytes free bytes on the database volume; null if unknown
+ * @param walBytes free bytes on the WAL volume; null if the WAL is on the database volume
  */
 public record FreeSpace(@Nullable Long dataBytes, @Nullable Long walBytes) {}

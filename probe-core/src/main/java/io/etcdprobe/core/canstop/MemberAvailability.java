@@ -10,28 +10,26 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What matters about a member if one is to be stopped.
+ * The state of one member, as needed to decide whether a member can be stopped.
  *
- * @param name its etcd name; its address if it has none
- * @param id lower-case hexadecimal; null if unknown
- * @param urls where clients and peers reach it
- * @param learner whether it does not vote
- * @param leader whether it leads
- * @param service whether it takes part in the cluster's work
- * @param impairment what slows it down; null if nothing is known
- * @param links its links to the other members; null if unknown
- * @param differsFrom the IDs of the members whose data is proven to differ from its data
- * @param quotaTooSmall whether its database is nearly at its quota, or other members have a larger
- *     quota
- * @param peerTls whether its peer URL is https
- * @param certificate the certificate at its peer URL; null if there is none or it was not read
- * @param certificateError why the certificate could not be read; null if that did not fail
- * @param v2Store what its v2 API shows; null if unknown
- * @param version of its etcd; null if unknown
- * @param storageVersion of its data, from etcd 3.6 on; null if unknown
- * @param dbInUseBytes bytes of its database in use, which a defragmentation writes anew; null if
- *     unknown
- * @param freeSpace on the volumes of its database and WAL; null elsewhere than on its machine
+ * @param name the member's etcd name, or its address if it has no name
+ * @param id the member ID in lowercase hexadecimal; null if unknown
+ * @param urls the member's client and peer URLs
+ * @param learner whether the member is a learner, which does not vote
+ * @param leader whether the member is the leader
+ * @param service whether the member is serving as part of the cluster
+ * @param impairment the problem that slows the member down; null if none is known
+ * @param links the member's network links to the other members; null if unknown
+ * @param differsFrom the IDs of the members whose data is proven to differ from this member's data
+ * @param quotaTooSmall whether the member's database is nearly at its quota, or other members have a larger quota
+ * @param peerTls whether the member's peer URL uses https
+ * @param certificate the certificate served at the peer URL; null if there is none or it was not read
+ * @param certificateError the reason why the certificate could not be read; null if no read failed
+ * @param v2Store the state of the v2 store according to the member's v2 API; null if unknown
+ * @param version the member's etcd version; null if unknown
+ * @param storageVersion the version of the member's data format, reported since etcd 3.6; null if unknown
+ * @param dbInUseBytes database bytes in use, which a defragmentation has to copy; null if unknown
+ * @param freeSpace free space on the database and WAL volumes; null unless etcd-probe runs on the member's machine
  */
 public record MemberAvailability(
     String name,
@@ -54,30 +52,29 @@ public record MemberAvailability(
     @Nullable FreeSpace freeSpace) {
 
   /**
-   * Whether a member takes part in the cluster's work.
+   * Whether a member is serving as part of the cluster.
    *
-   * @param state what the readings show
-   * @param since when the oldest reading that proves that it serves was requested, UTC; null unless
-   *     it serves
-   * @param error why it could not be checked; null for other states
+   * @param state the member's state according to the readings
+   * @param since the request time of the oldest reading that proves the member is serving, in UTC; null if it is not serving
+   * @param error the reason why the member could not be checked; null in other states
    */
   public record Service(ServingState state, @Nullable Instant since, @Nullable String error) {}
 
   /**
-   * What slows a member down.
+   * A problem that slows a member down.
    *
-   * @param text a phrase, such as disk slow
+   * @param text a short description, such as "disk slow"
    * @param severe whether writes would fail if they depended on the member
    */
   public record Impairment(String text, boolean severe) {}
 
   /**
-   * A member's links to the other members.
+   * A member's network links to the other members.
    *
-   * @param atLeast the number of peers that it certainly hears from
-   * @param atMost the number of peers that it can hear from
-   * @param down the IDs of the peers that it is known not to hear from
-   * @param since when the oldest reading behind the two numbers was requested, UTC
+   * @param atLeast the minimum number of peers that the member receives messages from
+   * @param atMost the maximum number of peers that the member receives messages from
+   * @param down the IDs of the peers whose link to the member is known to be down
+   * @param since the request time of the oldest reading that the two numbers are based on, in UTC
    */
   public record Links(int atLeast, int atMost, List<String> down, Instant since) {
 
@@ -93,7 +90,9 @@ public record MemberAvailability(
     differsFrom = List.copyOf(differsFrom);
   }
 
-  /** Returns the same member with free space that was read on its machine. */
+  /**
+   * Returns a copy with the free space that was read on the member's machine.
+   */
   public MemberAvailability with(FreeSpace free) {
     return new MemberAvailability(
         name,
@@ -116,12 +115,16 @@ public record MemberAvailability(
         free);
   }
 
-  /** Returns whether it takes part in the cluster's work. */
+  /**
+   * Returns whether the member is serving as part of the cluster.
+   */
   boolean serves() {
     return service.state() == ServingState.SERVING;
   }
 
-  /** Returns the end of a sentence of advice: a colon and an etcdctl command for this member. */
+  /**
+   * Returns a colon and an etcdctl command for this member, to append to a sentence of advice.
+   */
   String etcdctl(String arguments) {
     return urls.isEmpty()
         ? ": `etcdctl " + arguments + "`"
@@ -132,12 +135,16 @@ public record MemberAvailability(
                 arguments);
   }
 
-  /** Returns whether it votes and serves. */
+  /**
+   * Returns whether the member is a voter and is serving.
+   */
   boolean votes() {
     return !learner && serves();
   }
 
-  /** Returns whether it votes, serves, and is fast enough for writes to depend on it. */
+  /**
+   * Returns whether the member is a serving voter that is fast enough for writes to depend on it.
+   */
   boolean keepsUp() {
     return votes() && (impairment == null || !impairment.severe());
   }

@@ -10,8 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Checks that enough voting members remain without this one. A majority of all listed voters has to
- * confirm each write, including those that are down or were never started (Raft, section 5.3).
+ * Checks that enough voting members remain without this member. Each write needs a majority of all listed voters, and that list includes voters that are down or were never started (Raft, section 5.3).
  */
 final class QuorumCheck {
 
@@ -20,18 +19,24 @@ final class QuorumCheck {
   private final StopPurpose purpose;
   private final Instant notBefore;
 
-  /** The voters, including the member if it votes. */
+  /**
+   * All voters, including the member to stop if it is a voter.
+   */
   private final List<MemberAvailability> voters;
 
   private final List<MemberAvailability> others;
 
-  /** The quorum now, and after the member was stopped or removed. */
+  /**
+   * The current quorum size. {@code neededThen} is the quorum size after the member is stopped or removed.
+   */
   private final int needed;
 
   private final int neededThen;
 
   /**
-   * @param notBefore readings that were requested earlier prove nothing
+   * Creates the check for one member.
+   *
+   * @param notBefore readings requested before this time are not accepted as evidence
    */
   QuorumCheck(
       ClusterAvailability cluster,
@@ -126,7 +131,9 @@ final class QuorumCheck {
     return reasons;
   }
 
-  /** Returns a reason if fewer than a quorum of these voters are proven by recent readings. */
+  /**
+   * Returns a reason if fewer than a quorum of the given voters have recent readings.
+   */
   private List<StopReason> stale(List<MemberAvailability> them, int quorum) {
     List<MemberAvailability> stale =
         where(
@@ -139,7 +146,9 @@ final class QuorumCheck {
         : List.of(StopReason.unknown("there are no current readings of " + names(stale), null));
   }
 
-  /** Returns why these voters are not enough; empty if they are. */
+  /**
+   * Returns a reason if too few of the given voters are serving to form a quorum.
+   */
   private List<StopReason> lacking(List<MemberAvailability> them, int quorum, String prefix) {
     int serving = serving(them);
     if (serving >= quorum) {
@@ -156,7 +165,9 @@ final class QuorumCheck {
             : StopReason.no(text, null));
   }
 
-  /** Returns why the member may be stopped. */
+  /**
+   * Explains why the cluster keeps its quorum if the member is stopped.
+   */
   String margin() {
     if (member.learner()) {
       return "it does not vote";

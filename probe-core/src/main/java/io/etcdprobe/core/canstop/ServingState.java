@@ -2,23 +2,41 @@ package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.common.json.Keyed;
 
-/** Whether a member takes part in the cluster's work. */
+/**
+ * Whether a member is serving as part of the cluster, and if not, why.
+ */
 public enum ServingState implements Keyed {
-  /** It answers requests that need the quorum, or writes what the leader commits. */
+  /**
+   * The member responds to requests that need a quorum, or it writes the entries that the leader commits.
+   */
   SERVING(""),
-  /** It lacks entries that were committed seconds ago. */
+  /**
+   * The member lacks entries that were committed seconds ago.
+   */
   BEHIND("is behind or stuck"),
-  /** Another member sends it the whole database. */
+  /**
+   * The member is receiving the whole database from another member.
+   */
   RECEIVING_SNAPSHOT("is receiving a snapshot"),
-  /** It rewrites its database and applies nothing meanwhile. */
+  /**
+   * The member is rewriting its database and applies no entries until it finishes.
+   */
   DEFRAGMENTING("is being defragmented"),
-  /** It runs, but follows no leader. */
+  /**
+   * The member is running but has no leader.
+   */
   NO_LEADER("has no leader"),
-  /** It does not answer. */
+  /**
+   * The member does not respond.
+   */
   DOWN("is not responding"),
-  /** It was added and has never been started. */
+  /**
+   * The member was added to the cluster but has never been started.
+   */
   NEVER_STARTED("has never been started"),
-  /** Nothing proves that it serves. */
+  /**
+   * No reading proves that the member is serving.
+   */
   UNKNOWN("could not be checked");
 
   private final String text;
@@ -27,7 +45,9 @@ public enum ServingState implements Keyed {
     this.text = text;
   }
 
-  /** What follows the member's name in a sentence about why it does not count; else empty. */
+  /**
+   * Returns the phrase that follows a member's name to explain why it is not serving. The phrase is empty for a serving member.
+   */
   String text() {
     return text;
   }

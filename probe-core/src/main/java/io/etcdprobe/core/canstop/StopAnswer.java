@@ -7,20 +7,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a member may be stopped now.
+ * The decision whether a member may be stopped now.
  *
- * @param time when it was judged, UTC
- * @param cluster as the user calls it; null if only one is asked about
- * @param member its etcd name; its address if it has none
- * @param id lower-case hexadecimal; null if unknown
- * @param purpose what it is to be stopped for: restart, defrag, remove or upgrade
- * @param version to upgrade to; null for another purpose
- * @param verdict the worst of the reasons
- * @param reasons at least one, worst first
- * @param successor the member to move the leadership to; null if it does not lead or none can take
- *     it
- * @param hold who holds the cluster's only permission to stop a member; null if nobody does or it
- *     is unknown
+ * @param time when the decision was made, in UTC
+ * @param cluster the user's name for the cluster; null if only one cluster was checked
+ * @param member the member's etcd name, or its address if it has no name
+ * @param id the member ID in lowercase hexadecimal; null if unknown
+ * @param purpose the purpose of the stop: restart, defrag, remove or upgrade
+ * @param version the target version of an upgrade; null for other purposes
+ * @param verdict the worst verdict among the reasons
+ * @param reasons at least one reason, worst first
+ * @param successor the member to move the leadership to; null if the member to stop is not the leader or no other member can take over
+ * @param hold the active hold, which is the exclusive permission to stop a member of the cluster; null if there is none or it is unknown
  */
 public record StopAnswer(
     Instant time,
@@ -34,13 +32,17 @@ public record StopAnswer(
     @Nullable String successor,
     @Nullable StopHold hold) {
 
-  /** Sorts the reasons. */
+  /**
+   * Sorts the reasons, worst first.
+   */
   public StopAnswer {
     reasons =
         reasons.stream().sorted(Comparator.comparing(StopReason::verdict).reversed()).toList();
   }
 
-  /** An answer for lack of facts. */
+  /**
+   * Returns an UNKNOWN answer for a case where the required data is missing.
+   */
   public static StopAnswer unknown(Instant time, String member, StopPurpose purpose, String why) {
     return new StopAnswer(
         time,
@@ -60,19 +62,25 @@ public record StopAnswer(
     return verdict == StopVerdict.YES;
   }
 
-  /** The same for one of many clusters. */
+  /**
+   * Returns a copy with the cluster's name, for use when several clusters are checked.
+   */
   public StopAnswer of(String name) {
     return new StopAnswer(
         time, name, member, id, purpose, version, verdict, reasons, successor, hold);
   }
 
-  /** The same with the permission that is in force; null for none. */
+  /**
+   * Returns a copy with the active hold, or with no hold if the argument is null.
+   */
   public StopAnswer held(@Nullable StopHold present) {
     return new StopAnswer(
         time, cluster, member, id, purpose, version, verdict, reasons, successor, present);
   }
 
-  /** The same if another caller holds the permission: then no other member may be stopped. */
+  /**
+   * Returns a copy that refuses the stop because another caller has a hold for a different member.
+   */
   public StopAnswer refused(StopHold other) {
     return with(StopReason.no(
             other.text(),
@@ -80,7 +88,9 @@ public record StopAnswer(
         .held(other);
   }
 
-  /** The same with one more reason. */
+  /**
+   * Returns a copy with one more reason, and with that reason's verdict if it is worse.
+   */
   public StopAnswer with(StopReason reason) {
     List<StopReason> all = new ArrayList<>(reasons);
     all.add(reason);

@@ -3,16 +3,18 @@ package io.etcdprobe.core.canstop;
 import java.time.Instant;
 
 /**
- * The permission to stop a member of a cluster. Only one can be held at a time.
+ * The exclusive permission to stop one member. A cluster has at most one hold at a time.
  *
- * @param member the identifier of the member that may be stopped, lower-case hexadecimal
+ * @param member the ID of the member that may be stopped, in lowercase hexadecimal
  * @param name that member's name
- * @param holder who holds it
- * @param until when it ends by itself, by the holder's clock
+ * @param holder the owner of the hold
+ * @param until when the hold expires, according to the holder's clock
  */
 public record StopHold(String member, String name, String holder, Instant until) {
 
-  /** Returns who holds it, for which member and how long, as part of a sentence. */
+  /**
+   * Describes the holder, the member and the expiry time, as part of a sentence.
+   */
   public String text() {
     return member.isEmpty()
         ? "the hold key has a value that etcd-probe did not write"

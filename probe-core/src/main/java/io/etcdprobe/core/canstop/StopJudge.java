@@ -6,23 +6,27 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a member may be stopped, so that the cluster keeps accepting writes. */
+/**
+ * Decides whether the cluster will keep accepting writes if a member is stopped.
+ */
 public final class StopJudge {
 
   private StopJudge() {}
 
   /**
-   * Returns the answer by the latest readings, whatever their age, and without regard to a hold.
+   * Returns the answer based on the latest readings. Ignores the age of the readings and any hold.
    *
-   * @param time of the facts
-   * @param member one of the cluster's
+   * @param time the time of the cluster state
+   * @param member a member of the cluster
    */
   public static StopAnswer judge(
       Instant time, ClusterAvailability cluster, MemberAvailability member, StopPurpose purpose) {
     return judge(time, cluster, member, purpose, Instant.MIN);
   }
 
-  /** Returns the answer for each member as if it alone were stopped; none if nothing is known. */
+  /**
+   * Returns one answer per member, each assuming that only that member is stopped. Returns an empty list if the cluster state is unknown.
+   */
   public static List<StopAnswer> all(
       Instant time, @Nullable ClusterAvailability cluster, StopPurpose purpose) {
     return cluster == null
@@ -31,10 +35,9 @@ public final class StopJudge {
   }
 
   /**
-   * Returns an answer that a caller may act on. It is a yes only if readings from after the
-   * question prove it, and if nobody has a hold for another member.
+   * Returns an answer that a caller may act on. The answer is yes only if readings taken after the request prove that the stop is safe, and there is no hold for another member.
    *
-   * @param question when the caller asked, by the same clock as {@code time}
+   * @param question the time of the caller's request, on the same clock as {@code time}
    */
   public static StopAnswer confirm(
       Instant time,
@@ -106,8 +109,7 @@ public final class StopJudge {
   }
 
   /**
-   * Returns the member that is best able to take the leadership; null if none can. It prefers the
-   * voter that can reach the most peers, and then one without an impairment.
+   * Returns the best member to take over the leadership, or null if none can. Prefers the voter that reaches the most peers, and then a voter without an impairment.
    */
   public static @Nullable MemberAvailability successor(
       ClusterAvailability cluster, MemberAvailability leader) {

@@ -4,35 +4,46 @@ import io.etcdprobe.core.common.json.Keyed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member is to be stopped for.
+ * The purpose for which a member is stopped.
  *
- * @param kind what is done with it
- * @param version to upgrade to; null for another purpose
+ * @param kind the maintenance operation
+ * @param version the target version of an upgrade; null for other purposes
  */
 public record StopPurpose(Kind kind, @Nullable EtcdVersion version) {
 
-  /** Its process or its machine is stopped and started again. */
+  /**
+   * A restart of the member's process or machine.
+   */
   public static final StopPurpose RESTART = new StopPurpose(Kind.RESTART, null);
 
   private static final String UPGRADE = "upgrade=";
 
-  /** What is done with a member. */
+  /**
+   * The maintenance operation that is performed on a member.
+   */
   public enum Kind implements Keyed {
-    /** Its process or its machine is stopped and started again. */
+    /**
+     * The member's process or machine is restarted.
+     */
     RESTART,
-    /** Its database is rewritten; it answers no requests meanwhile, but still votes. */
+    /**
+     * The member's database is rewritten. During that time, the member serves no requests but still votes.
+     */
     DEFRAG,
-    /** It leaves the cluster for good. */
+    /**
+     * The member leaves the cluster permanently.
+     */
     REMOVE,
-    /** It is started again with another version. */
+    /**
+     * The member is restarted with a different etcd version.
+     */
     UPGRADE;
   }
 
   /**
-   * Reads {@code restart}, {@code reboot} (the same), {@code defrag}, {@code remove} or {@code
-   * upgrade=3.5.26}.
+   * Parses {@code restart}, its alias {@code reboot}, {@code defrag}, {@code remove} or {@code upgrade=3.5.26}.
    *
-   * @throws IllegalArgumentException if it is none of them; the message is for the user
+   * @throws IllegalArgumentException with a message for the user, if the text is none of these
    */
   public static StopPurpose parse(String text) {
     if (text.startsWith(UPGRADE)) {
@@ -60,12 +71,16 @@ public record StopPurpose(Kind kind, @Nullable EtcdVersion version) {
     return version == null ? null : version.toString();
   }
 
-  /** Whether the member does not vote while this is done. */
+  /**
+   * Returns whether the member stops voting during the operation.
+   */
   boolean stops() {
     return kind != Kind.DEFRAG;
   }
 
-  /** Whether the member leaves the cluster. */
+  /**
+   * Returns whether the member leaves the cluster.
+   */
   boolean removes() {
     return kind == Kind.REMOVE;
   }

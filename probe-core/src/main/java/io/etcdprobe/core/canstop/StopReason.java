@@ -3,11 +3,11 @@ package io.etcdprobe.core.canstop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reason for an answer.
+ * One reason for the decision whether a member may be stopped.
  *
- * @param verdict what follows from it alone
- * @param text one sentence, in lower case and without a full stop
- * @param advice what to do first; null if there is nothing to do but wait
+ * @param verdict the verdict that this reason alone leads to
+ * @param text one sentence, in lowercase and without a final period
+ * @param advice the action to take first; null if the only option is to wait
  */
 public record StopReason(StopVerdict verdict, String text, @Nullable String advice) {
 
@@ -16,7 +16,9 @@ public record StopReason(StopVerdict verdict, String text, @Nullable String advi
     return new StopReason(StopVerdict.YES, text, advice);
   }
 
-  /** Returns a reason for which the stop cannot be proven safe. */
+  /**
+   * Returns a reason why the stop cannot be proven safe.
+   */
   public static StopReason unknown(String text, @Nullable String advice) {
     return new StopReason(StopVerdict.UNKNOWN, text, advice);
   }

@@ -2,12 +2,20 @@ package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.common.json.Keyed;
 
-/** Whether a member may be stopped, from good to bad. */
+/**
+ * Whether a member may be stopped, ordered from best to worst.
+ */
 public enum StopVerdict implements Keyed {
-  /** Yes. A reason with this verdict is a note. */
+  /**
+   * The member may be stopped. A reason with this verdict is only a note.
+   */
   YES,
-  /** It cannot be known. */
+  /**
+   * The stop cannot be proven safe or unsafe.
+   */
   UNKNOWN,
-  /** No. */
+  /**
+   * The member must not be stopped.
+   */
   NO
 }

@@ -11,16 +11,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the target version of an upgrade or rollback starts on the member's data and can join
- * the others.
+ * Checks that the target version of an upgrade or rollback can start with the member's data and join the other members.
  *
- * <p>etcd compares its own minor version with the cluster version, which rises only once all
- * members run the new one (membership/cluster.go, mustDetectDowngrade). Until then a member can be
- * rolled back. The other rules are from etcd's upgrade and downgrade guides.
+ * <p>etcd compares its own minor version with the cluster version, which increases only after all members run the new version (membership/cluster.go, mustDetectDowngrade). Until then, a member can be rolled back. The other rules come from etcd's upgrade and downgrade guides.
  */
 final class VersionCheck {
 
-  /** The release that all members need before the upgrade to a minor version. */
+  /**
+   * For each target minor version, the minimum release that all members must run before the upgrade.
+   */
   private static final Map<String, EtcdVersion> REQUIRED_BEFORE =
       Map.of("3.6", new EtcdVersion(3, 5, 26), "3.7", new EtcdVersion(3, 6, 11));
 
@@ -85,7 +84,9 @@ final class VersionCheck {
     return version == null ? null : EtcdVersion.parse(version).orElse(null);
   }
 
-  /** Returns why the target may not follow the version that these members run. */
+  /**
+   * Returns the reasons why members that run {@code version} cannot be upgraded to {@code target}.
+   */
   private static List<StopReason> follows(
       EtcdVersion version, List<MemberAvailability> members, EtcdVersion target) {
     String run =
@@ -106,7 +107,9 @@ final class VersionCheck {
         : List.of();
   }
 
-  /** Returns the reason for a target below the cluster version. */
+  /**
+   * Returns the reason against a target version that is older than the cluster version.
+   */
   private static StopReason downgrade(
       ClusterAvailability cluster, EtcdVersion agreed, EtcdVersion target) {
     String version = "the cluster version is " + agreed.series();
@@ -123,7 +126,9 @@ final class VersionCheck {
             : "Restore a snapshot from before the upgrade instead.");
   }
 
-  /** All members hold the same v2 store, so any member's v2 API shows it. */
+  /**
+   * Checks whether the v2 store is in use. All members hold the same v2 store, so the v2 API of any member is enough.
+   */
   private static List<StopReason> v2Store(ClusterAvailability cluster, MemberAvailability member) {
     Set<V2Store> seen = EnumSet.noneOf(V2Store.class);
     cluster.members().stream()

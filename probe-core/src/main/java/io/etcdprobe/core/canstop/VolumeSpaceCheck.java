@@ -3,13 +3,19 @@ package io.etcdprobe.core.canstop;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks that a member's volumes have room for its start or its defragmentation. */
+/**
+ * Checks that a member's volumes have enough free space for a restart or a defragmentation.
+ */
 final class VolumeSpaceCheck {
 
-  /** etcd reserves the next segment of its log when it starts (wal.go, SegmentSizeBytes). */
+  /**
+   * The size of the WAL segment that etcd preallocates at startup (wal.go, SegmentSizeBytes).
+   */
   private static final long SEGMENT_BYTES = 64_000_000;
 
-  /** The database file grows in steps of about this size (bbolt, DefaultAllocSize). */
+  /**
+   * The database file grows in steps of about this size (bbolt, DefaultAllocSize).
+   */
   private static final long GROWTH_BYTES = 17_000_000;
 
   private static final double MEGABYTE = 1e6;
@@ -24,7 +30,7 @@ final class VolumeSpaceCheck {
     Long data = free == null ? null : free.dataBytes();
     Long wal = free == null ? null : free.walBytes();
     Long inUse = member.dbInUseBytes();
-    // A defragmentation writes all that is in use to a new file before it deletes the old one.
+    // A defragmentation copies all data in use to a new file before it deletes the old file.
     long copied = purpose.stops() || inUse == null ? 0 : inUse;
     long needed = copied + (wal == null ? SEGMENT_BYTES : GROWTH_BYTES);
     String volume = wal == null ? "its volume" : "its database volume";
@@ -38,7 +44,8 @@ final class VolumeSpaceCheck {
       reasons.add(StopReason.unknown("the size of its database is unknown", null));
     } else if (data == null) {
       String advice = "To check it, run this command with sudo on " + member.name() + ".";
-      // A running member needs room for a WAL segment at any time, but not for a large copy.
+      // Unknown free space only matters for a large copy, because a running member normally has
+      // room for one WAL segment.
       reasons.add(
           copied > SEGMENT_BYTES
               ? StopReason.unknown(

@@ -1,6 +1,5 @@
 /**
- * Whether a member may be stopped: a function from facts about its cluster to an answer with
- * reasons. A fact that is not seen leads to "unknown", never to "yes".
+ * Decides whether a member may be stopped. The input is the cluster state, and the output is an answer with reasons. Missing data leads to "unknown", never to "yes".
  */
 @NullMarked
 package io.etcdprobe.core.canstop;

@@ -10,18 +10,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of etcd-probe check.
+ * The result of one run of etcd-probe check.
  *
- * @param tool the program that made the result
- * @param time when the check ended, UTC
+ * @param tool the program that produced the result
+ * @param time when the check ended, in UTC
  * @param status ok, warning, critical, or unknown if the measurements allow no verdict
- * @param headline the member and the reason, in a few words
- * @param subject what was checked, as a sentence
+ * @param headline the affected member and the reason, in a few words
+ * @param subject a sentence that describes what was checked
  * @param items the checklist
- * @param impact what clients feel now, or will feel if the problem lasts; null if there is none
- * @param next what to do, with commands in backticks; null if there is nothing to do
- * @param watch the cluster's state, as watch prints it; null on a machine without etcd
- * @param disk the disk test, as disk prints it; null unless this machine has no etcd
+ * @param impact the effect on clients, now or if the problem continues; null if there is none
+ * @param next the recommended action, with commands in backticks; null if there is nothing to do
+ * @param watch the cluster's state, as the watch command prints it; null on a machine without etcd
+ * @param disk the disk test, as the disk command prints it; null unless this machine has no etcd
  */
 public record CheckReport(
     Tool tool,
@@ -43,8 +43,8 @@ public record CheckReport(
   /**
    * A row of the checklist.
    *
-   * @param topic what was checked
-   * @param status ok, warning, critical, or unknown if it was not measured or is not confirmed
+   * @param topic the area that was checked
+   * @param status ok, warning, critical, or unknown if the area was not measured or a problem is not confirmed
    * @param text the measurements or the problems, worst first
    */
   public record Item(Topic topic, WatchStatus status, String text) {}

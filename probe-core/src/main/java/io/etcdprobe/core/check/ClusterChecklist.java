@@ -36,12 +36,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts a watch's findings into the checklist. It adds no rules of its own, so {@code check} and
- * {@code watch} always agree. A row is OK only if its values were measured.
+ * Builds the checklist from the findings of a watch. It adds no rules of its own, so {@code check} and {@code watch} always agree. A row is OK only if its values were measured.
  *
  * @param watch the last report of the watch
- * @param unconfirmed what rules suspected, but had not seen for long enough to report
- * @param machine the local member's machine; null if the cluster was checked from elsewhere
+ * @param unconfirmed suspected problems that have not lasted long enough to be reported
+ * @param machine measurements of the local member's machine; null if the cluster was checked remotely
  */
 public record ClusterChecklist(
     WatchReport watch, List<Finding> unconfirmed, @Nullable MachineReading machine) {
@@ -56,15 +55,17 @@ public record ClusterChecklist(
           Topic.CERTIFICATES,
           Topic.SETTINGS);
 
-  /** Creates the checklist of a report alone, such as a sidecar's or a saved one. */
+  /**
+   * Creates a checklist from only a report, such as a sidecar's report or a saved one.
+   */
   public ClusterChecklist(WatchReport watch) {
     this(watch, List.of(), null);
   }
 
   /**
-   * Returns the result.
+   * Builds the check report.
    *
-   * @param place follows the version in the subject, such as " at 10.0.0.1:2379"; may be empty
+   * @param place text that follows the version in the subject, such as " at 10.0.0.1:2379"; may be empty
    */
   public CheckReport report(Tool tool, String place) {
     List<Item> items = TOPICS.stream().map(this::item).toList();
@@ -83,7 +84,9 @@ public record ClusterChecklist(
         null);
   }
 
-  /** Names the lead finding's cause with all its members, and then one more cause. */
+  /**
+   * Returns a headline with the main finding's cause and all affected members, followed by at most one more cause.
+   */
   private String problems(Finding lead) {
     List<Finding> problems =
         watch.findings().stream().filter(found -> found.severity() != Severity.INFO).toList();
@@ -112,7 +115,9 @@ public record ClusterChecklist(
             .values());
   }
 
-  /** Returns the text of the first finding of each cause, and names the other members with it. */
+  /**
+   * Returns the text of the first finding for each cause, plus the names of the other members with that cause.
+   */
   private static String texts(List<Finding> findings) {
     return byCause(findings).stream().map(ClusterChecklist::text).collect(Collectors.joining("; "));
   }
@@ -132,7 +137,9 @@ public record ClusterChecklist(
         : members(same) + ": " + first.text();
   }
 
-  /** Calls the members healthy only if every row was measured. */
+  /**
+   * Returns the headline for a report without problems. It calls the members healthy only if every row was measured.
+   */
   private String withoutProblem(Headline headline, List<Item> items) {
     List<String> unknown =
         items.stream()
@@ -188,7 +195,7 @@ public record ClusterChecklist(
       return new Item(topic, UNKNOWN, "not confirmed: " + texts(suspected));
     }
     Item measured = measured(topic);
-    // Notices would distract from a problem elsewhere.
+    // Hide notices if the cluster has a problem, because they would distract from it.
     return all.isEmpty() || watch.status() != OK
         ? measured
         : new Item(topic, measured.status(), measured.text() + ". Note: " + texts(all));
@@ -277,7 +284,9 @@ public record ClusterChecklist(
             + (unseen.isEmpty() ? "" : "; not visible from here: " + String.join(", ", unseen)));
   }
 
-  /** Returns whether a p99 is over etcd's limit, which alone is too little for a finding. */
+  /**
+   * Returns whether any member's fsync p99 exceeds etcd's limit. This alone is not enough for a finding.
+   */
   private boolean slowFsync() {
     return responding()
         .anyMatch(member ->
@@ -321,14 +330,15 @@ public record ClusterChecklist(
                   FigureText.nanos((double) roundTrip.getAsLong()),
                   lost == 0 ? "no packet loss" : lost + " of " + sent + " packets lost"));
     }
-    // A linearizable read takes a round trip from the leader to a quorum.
+    // A linearizable read includes one round trip from the leader to a quorum, so its latency is an
+    // upper limit for the round trip.
     OptionalLong read =
         responding()
             .map(member -> member.latency().get("linearizable-read"))
             .filter(Objects::nonNull)
             .mapToLong(Long::longValue)
             .max();
-    // A slow read may be due to a disk or a CPU, so it says nothing about the network.
+    // A slow read may be caused by a disk or a CPU, so it says nothing about the network.
     return read.isPresent() && read.getAsLong() < ElectionTiming.DEFAULT.heartbeatNanos()
         ? new Item(
             Topic.NETWORK,
@@ -406,7 +416,9 @@ public record ClusterChecklist(
     };
   }
 
-  /** Returns each member's value if there are few, else the highest. Empty if there is none. */
+  /**
+   * Formats each member's latency if the list is short, or else only the highest. Returns an empty string if there are no values.
+   */
   private String latencies(String source) {
     Map<String, Long> values = new TreeMap<>();
     responding()

@@ -21,35 +21,36 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a machine as a future etcd member, from a disk test of a few seconds.
+ * Checks whether a machine is suitable for etcd, based on a disk test of a few seconds.
  *
- * <p>That is enough for the p99 of the WAL's fdatasync. It is too short for the database's commits,
- * and does not measure the write rate, so those two count only if they already fail.
+ * <p>The test is long enough for the p99 of the WAL fdatasync. It is too short for database commits and does not measure the write rate, so those two results count only if they already fail.
  *
- * @param disk the disk test
+ * @param disk the result of the disk test
  * @param clockSynchronized whether a time service sets the clock; null if unknown
  */
 public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchronized) {
 
-  /** etcd's default quota of 2 GiB, and six WAL segments of 64 MB. */
+  /**
+   * The free space that etcd needs: its default quota of 2 GiB plus six WAL segments of 64 MB.
+   */
   private static final long NEEDED_BYTES = (2L << 30) + 6 * 64_000_000L;
 
   /**
-   * What a result means, and what to do.
+   * The impact of a result and the recommended action.
    *
-   * @param impact what clients would notice; may be empty
-   * @param next with commands in backticks
+   * @param impact the effect on clients; may be empty
+   * @param next the recommended action, with commands in backticks
    */
   public record Advice(String impact, String next) {}
 
   private record Row(Item item, String headline, Advice advice) {}
 
   /**
-   * Returns the result.
+   * Builds the check report.
    *
-   * @param subject says what was checked
+   * @param subject a description of what was checked
    * @param ofDisk the advice for the disk test's own verdict
-   * @param fullTest the command that qualifies the disk fully
+   * @param fullTest the command that runs the full disk test
    */
   public CheckReport report(String subject, Advice ofDisk, String fullTest) {
     Advice qualify =

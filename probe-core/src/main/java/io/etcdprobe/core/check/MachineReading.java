@@ -5,15 +5,17 @@ import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a check measured on the machine that it ran on.
+ * The values that a check measured on the local machine.
  *
  * @param cpus the number of CPUs
- * @param stealRatio the share of CPU time that the hypervisor took, 0 to 1; null if unknown
- * @param freeBytes the free space on etcd's volume; null if unknown
+ * @param stealRatio the fraction of CPU time that the hypervisor took, 0 to 1; null if unknown
+ * @param freeBytes the free space on etcd's volume, in bytes; null if unknown
  */
 public record MachineReading(int cpus, @Nullable Double stealRatio, @Nullable Long freeBytes) {
 
-  /** Returns the values between two readings that were taken {@code nanos} apart. */
+  /**
+   * Computes the values from two host readings that were taken {@code nanos} apart.
+   */
   public static MachineReading between(HostReading first, HostReading last, long nanos) {
     Long before = first.stealNanos();
     Long after = last.stealNanos();

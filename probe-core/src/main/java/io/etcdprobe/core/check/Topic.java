@@ -3,7 +3,9 @@ package io.etcdprobe.core.check;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.finding.Cause;
 
-/** A row of the checklist. */
+/**
+ * The topic of a row in the checklist.
+ */
 public enum Topic implements Keyed {
   QUORUM("Quorum"),
   DISK("Disk"),
@@ -21,7 +23,9 @@ public enum Topic implements Keyed {
     this.title = title;
   }
 
-  /** Returns the name for people. */
+  /**
+   * Returns the display name.
+   */
   public String title() {
     return title;
   }

@@ -4,37 +4,35 @@ import io.etcdprobe.core.common.limit.Limits;
 import io.etcdprobe.core.common.limit.Status;
 
 /**
- * How long the burst at the end of a paced run lasts: writes back to back, which show how many of
- * them the disk makes durable in a second.
+ * Limits the length of the burst at the end of a rate-limited run. The burst writes back to back to measure how many durable writes the disk completes per second.
  */
 public final class Burst {
 
-  /** No burst is longer. */
+  /**
+   * The maximum duration of a burst.
+   */
   public static final long MOST_NANOS = 10_000_000_000L;
 
   /**
-   * No burst writes more: half a segment of etcd's write-ahead log, for which the segments of the
-   * paced run have room.
+   * The maximum size of a burst, which is half an etcd WAL segment. The segments of the rate-limited run have room for this much.
    */
   public static final long MOST_BYTES = 32_000_000;
 
   private Burst() {}
 
   /**
-   * Returns the longest burst after a run, nanoseconds: a fifth of the run, as a user who gives a
-   * short {@code --duration} wants a short run.
+   * Returns the maximum duration of the burst after a run, in nanoseconds. It is at most a fifth of the run, because a user who passes a short {@code --duration} wants a short run.
    *
-   * @param durationNanos longest paced time; 0 for no limit
+   * @param durationNanos the maximum duration of the rate-limited run, or 0 for no limit
    */
   public static long mostNanos(long durationNanos) {
     return durationNanos == 0 ? MOST_NANOS : Math.min(MOST_NANOS, durationNanos / 5);
   }
 
   /**
-   * Whether more writes would not change the judgement. A moment proves little, and a disk may let
-   * a burst through for some seconds, so no burst ends before {@link EarlyEnd#LEAST_TO_PASS_NANOS}.
+   * Returns whether more writes would leave the verdict unchanged. A burst lasts at least {@link EarlyEnd#LEAST_TO_PASS_NANOS}, because a short sample proves little and a disk may allow a higher rate for a few seconds.
    *
-   * @param rate of the burst so far
+   * @param rate the write rate of the burst so far
    */
   public static boolean isDecided(SequentialIops rate, Limits limits) {
     return rate.nanos() >= EarlyEnd.LEAST_TO_PASS_NANOS

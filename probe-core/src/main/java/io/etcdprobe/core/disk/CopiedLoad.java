@@ -4,19 +4,18 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The load of a live member that a run copies.
+ * The load of a live member, which a run reproduces.
  *
  * @param endpoint the address of the member
- * @param version its version of etcd; null if it is unknown
- * @param watchedNanos how long it was read, nanoseconds
- * @param proposalsPerSecond proposals that were applied
- * @param walBytesPerProposal bytes that its WAL grew by for each of them; null if it has no such
- *     metric (old versions)
- * @param syncsPerSecond fdatasyncs of its WAL
- * @param commitsPerSecond commits of its database
- * @param timing its timing, from its own flags; null if they are unknown
- * @param voters voting members of its cluster; null if they are unknown
- * @param scale by how much the run multiplies the rate
+ * @param version the member's etcd version; null if unknown
+ * @param watchedNanos how long the member was observed, in nanoseconds
+ * @param proposalsPerSecond proposals applied per second
+ * @param walBytesPerProposal WAL growth per proposal, in bytes; null if the member has no such metric (old versions)
+ * @param syncsPerSecond WAL fdatasync calls per second
+ * @param commitsPerSecond database commits per second
+ * @param timing the heartbeat interval and election timeout from the member's flags; null if unknown
+ * @param voters the number of voting members in the cluster; null if unknown
+ * @param scale the factor by which the run multiplies the proposal rate
  */
 public record CopiedLoad(
     String endpoint,
@@ -31,22 +30,22 @@ public record CopiedLoad(
     double scale) {
 
   /**
-   * What etcd's WAL holds of a proposal besides its payload: the frames and headers of the entry
-   * (34 bytes) and of the hard state that records that it is committed (40), as the encoder writes
-   * them (etcd: wal/encoder.go).
+   * The WAL bytes per proposal in addition to the payload. These are the frames and headers of the entry (34 bytes) and of the hard state that marks it as committed (40 bytes). See wal/encoder.go in etcd.
    */
   private static final int OVERHEAD_BYTES = 74;
 
-  /** Proposals a second that the run makes. */
+  /**
+   * Returns the number of proposals per second that the run generates.
+   */
   public double ratePerSecond() {
     return proposalsPerSecond * scale;
   }
 
   /**
-   * The payload of a proposal that makes the WAL grow by as much.
+   * Returns the payload size that makes the WAL grow as much per proposal as the member's WAL does.
    *
-   * @param otherwise if the member does not report it
-   * @param most the largest payload
+   * @param otherwise the size to return if the member does not report its WAL growth
+   * @param most the maximum payload size
    */
   public int sizeBytes(int otherwise, int most) {
     return walBytesPerProposal == null

@@ -4,18 +4,12 @@ import io.etcdprobe.core.common.limit.Limits;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 
 /**
- * The limits that a disk is judged by. Every limit can be overridden. The {@link #defaults} are
- * etcd's documented limits where etcd documents any.
+ * The limits that a disk is judged by. Every limit can be overridden. The {@link #defaults} are etcd's documented limits, where such limits exist.
  *
- * @param walFsyncP99 p99 of the WAL's fdatasync, nanoseconds. Soft 10 ms: etcd FAQ ("p99 duration
- *     should be less than 10ms"). Hard 50 ms: where OpenShift's fleet data puts the warning of an
- *     alert (etcd pull request 20917)
- * @param backendCommitP99 p99 of bbolt's commit, nanoseconds. Soft 25 ms: etcd FAQ. Hard 100 ms:
- *     the same fleet data's critical alert
- * @param sequentialIops durable sequential writes per second, one after the other. Soft 500, hard
- *     50: etcd hardware guide (500 for heavily loaded clusters, 50 the minimum)
- * @param stall the longest stall of the raft loop, nanoseconds. Soft: one heartbeat interval. Hard:
- *     long enough to trigger an election (see {@link ElectionTiming})
+ * @param walFsyncP99 limits for the p99 of WAL fdatasync, in nanoseconds. The soft limit of 10ms comes from the etcd FAQ ("p99 duration should be less than 10ms"). The hard limit of 50ms is the warning alert threshold derived from OpenShift's fleet data (etcd pull request 20917)
+ * @param backendCommitP99 limits for the p99 of bbolt commits, in nanoseconds. The soft limit of 25ms comes from the etcd FAQ. The hard limit of 100ms is the critical alert threshold derived from the same fleet data
+ * @param sequentialIops limits for durable sequential writes per second. The etcd hardware guide gives the soft limit of 500 (for heavily loaded clusters) and the hard limit of 50 (the minimum)
+ * @param stall limits for the longest stall of the Raft loop, in nanoseconds. The soft limit is one heartbeat interval. The hard limit is long enough to trigger an election (see {@link ElectionTiming})
  */
 public record DiskBounds(
     Limits walFsyncP99, Limits backendCommitP99, Limits sequentialIops, Limits stall) {
@@ -30,7 +24,9 @@ public record DiskBounds(
     requireOrder("stall", stall, true);
   }
 
-  /** The default limits for a cluster of this timing. */
+  /**
+   * Returns the default limits for a cluster with the given timing.
+   */
   public static DiskBounds defaults(ElectionTiming timing) {
     return new DiskBounds(
         new Limits(10e6, 50e6),

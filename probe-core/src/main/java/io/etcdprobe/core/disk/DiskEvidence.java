@@ -11,24 +11,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The measurements that a disk is judged by.
  *
- * @param walFsync the durable call of the pattern: fdatasync, or the write itself if the file is
- *     opened O_DSYNC
- * @param backendCommit bbolt's commits
- * @param commits whether the pattern has bbolt commits at all
- * @param writes how many writes a second it makes durable back to back; null if that was not
- *     measured
- * @param judgesWrites whether that is judged; false if the user left the burst out
- * @param stalls the longest stalls beyond the heartbeat interval, or beyond the soft limit if that
- *     is less
- * @param history the first stalls beyond the heartbeat interval, without those that the probe
- *     itself caused, for the forecast
- * @param measuredNanos measured time, warm-up left out
- * @param targetWarnings what is wrong with the target at any speed, one phrase each
- * @param ioError the error that the disk answered with, for people; null if there was none
- * @param certain what was certain when the run ended because of it, for each bound; empty if it
- *     ended for another reason. Such a judgement stands, whatever the last samples were
- * @param throttled the largest part of the time in which etcd-probe can have stood still, as its
- *     control group had used up its processor time, 0 to 1, for each bound that this makes worse
+ * @param walFsync the latency of the call that makes a write durable: fdatasync, or the write itself if the file is opened with O_DSYNC
+ * @param backendCommit the latency of bbolt commits
+ * @param commits whether the write pattern includes bbolt commits
+ * @param writes the rate of back-to-back durable writes; null if it was not measured
+ * @param judgesWrites whether the write rate is judged; false if the user skipped the burst
+ * @param stalls the longest stalls above the heartbeat interval, or above the soft limit if that is lower
+ * @param history the first stalls above the heartbeat interval, for the forecast. Stalls that etcd-probe caused itself are excluded
+ * @param measuredNanos the duration of the measurement, without the warm-up
+ * @param targetWarnings problems of the target that do not depend on its speed, one phrase each
+ * @param ioError a readable description of the error that the disk returned; null if there was none
+ * @param certain the status of each criterion that was decided when the run stopped early; empty if the run stopped for another reason. These statuses apply regardless of the last samples
+ * @param throttled for each criterion that CPU throttling makes worse, the largest fraction of the time for which the cgroup's CPU limit may have paused etcd-probe, 0 to 1
  */
 public record DiskEvidence(
     LatencyProfile walFsync,
@@ -44,7 +38,9 @@ public record DiskEvidence(
     Map<Bound, Status> certain,
     Map<Bound, Double> throttled) {
 
-  /** The evidence of a run without a limit of processor time. */
+  /**
+   * Creates the evidence for a run without a CPU limit.
+   */
   public DiskEvidence(
       LatencyProfile walFsync,
       LatencyProfile backendCommit,
@@ -80,7 +76,9 @@ public record DiskEvidence(
     throttled = Map.copyOf(throttled);
   }
 
-  /** What was certain of a bound before the end, inconclusive if nothing was. */
+  /**
+   * Returns the status that was decided for a criterion before the run ended, or UNKNOWN if none was.
+   */
   Status certain(Bound bound) {
     return certain.getOrDefault(bound, Status.UNKNOWN);
   }

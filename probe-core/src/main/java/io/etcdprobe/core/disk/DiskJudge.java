@@ -13,12 +13,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges a disk: first every bound by itself, then the verdict. Pure: equal evidence gives an equal
- * verdict.
+ * Judges a disk on each criterion and then combines the results into a verdict. The same evidence always gives the same verdict.
  */
 public final class DiskJudge {
 
-  /** From here on throttling can raise a p99, which one in a hundred samples reaches. */
+  /**
+   * The throttled fraction of the time at which CPU throttling can raise a p99, because 1% of the samples determine the p99.
+   */
   public static final double THROTTLED = 0.01;
 
   private static final String FSYNC = "fsync";
@@ -27,9 +28,9 @@ public final class DiskJudge {
   private DiskJudge() {}
 
   /**
-   * Judges the evidence by the bounds. Stalls are judged in the units of the timing.
+   * Judges the evidence against the limits. Stalls are compared with the heartbeat interval and the election timeout.
    *
-   * @param members voting members of the cluster, 1 to {@value ElectionLaw#MOST_MEMBERS}
+   * @param members the number of voting members, 1 to {@value ElectionLaw#MOST_MEMBERS}
    */
   public static Verdict judge(
       DiskEvidence evidence, DiskBounds bounds, ElectionTiming timing, int members) {
@@ -44,9 +45,9 @@ public final class DiskJudge {
   }
 
   /**
-   * What the stalls mean for a day; null if nothing was measured.
+   * Returns a one-day forecast based on the observed stalls, or null if nothing was measured.
    *
-   * @param members voting members of the cluster, 1 to {@value ElectionLaw#MOST_MEMBERS}
+   * @param members the number of voting members, 1 to {@value ElectionLaw#MOST_MEMBERS}
    */
   public static @Nullable Forecast forecast(
       DiskEvidence evidence, ElectionTiming timing, int members) {
@@ -100,7 +101,9 @@ public final class DiskJudge {
     return reasons;
   }
 
-  /** A figure that is bad is no evidence against the disk if etcd-probe stood still itself. */
+  /**
+   * Changes a bad result to UNKNOWN if CPU throttling of etcd-probe, rather than the disk, could explain it.
+   */
   private static Reason unlessThrottled(Reason reason, DiskEvidence evidence) {
     Reason.Decision decision = reason.decision();
     double part = evidence.throttled().getOrDefault(reason.bound(), 0.0);
@@ -122,7 +125,9 @@ public final class DiskJudge {
             decision.measured(), decision.ci95(), decision.limits(), 0, decision.samples(), 0));
   }
 
-  /** Whether a figure is certainly bad even if the disk is to blame for none of the lost time. */
+  /**
+   * Returns whether a value still violates its limit after all of the throttled time is subtracted.
+   */
   private static boolean isBadAnyway(
       Reason reason, Reason.Decision decision, double part, DiskEvidence evidence) {
     if (reason.status() == Status.UNKNOWN) {
@@ -140,15 +145,14 @@ public final class DiskJudge {
   }
 
   /**
-   * How much time at least would have to be taken off, nanoseconds, before all but one in a hundred
-   * are within a limit. They come one after the other, and half of them took the median or more.
+   * Returns the minimum total time, in nanoseconds, that must be subtracted to bring 99% of the samples within a limit. The estimate relies on the operations being sequential, and on half of them taking at least the median.
    */
   private static double excessNanos(LatencyProfile profile, double limit) {
     return (0.5 - 0.01) * profile.count() * (profile.quantileNanos(0.5) - limit);
   }
 
   /**
-   * The order of bad news, the most costly first: an error, then a stall, then what is only slow.
+   * Returns the sort order of a problem. I/O errors come first, then stalls, then all other problems.
    */
   private static int urgency(Reason reason) {
     if (reason.status().compareTo(Status.WARNING) < 0) {

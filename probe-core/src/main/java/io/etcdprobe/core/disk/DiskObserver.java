@@ -5,23 +5,24 @@ import java.time.Instant;
 import org.HdrHistogram.Histogram;
 
 /**
- * Follows a run of {@code disk} while it goes on. One thread calls it about once a second; the
- * measuring thread never does. The histograms are valid only during the call.
+ * Receives updates during a {@code disk} run. A single thread, which is never the measuring thread, calls the observer about once per second. The histograms are valid only during the call.
  */
 public interface DiskObserver {
 
   /** An observer that ignores everything. */
   DiskObserver NONE = new DiskObserver() {};
 
-  /** Reports how far the run is. */
+  /**
+   * Receives the progress of the run.
+   */
   default void progress(DiskProgress progress) {}
 
   /**
-   * Hands over what one phase recorded in one interval of the measured time (never of the warm-up).
+   * Receives the latencies of one phase in one interval of the measurement. It is not called for the warm-up or for an empty histogram.
    *
-   * @param start beginning of the interval, wall clock
-   * @param end its end
-   * @param histogram latencies in nanoseconds; not called when empty
+   * @param start the wall-clock start of the interval
+   * @param end the wall-clock end of the interval
+   * @param histogram latencies in nanoseconds
    */
   default void interval(Phase phase, Instant start, Instant end, Histogram histogram) {}
 }

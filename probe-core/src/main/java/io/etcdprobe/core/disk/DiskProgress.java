@@ -3,15 +3,15 @@ package io.etcdprobe.core.disk;
 import org.HdrHistogram.Histogram;
 
 /**
- * One second of a run under way, for a live display.
+ * The progress of a run, reported every second for a live display.
  *
- * @param part which part of the run it is
- * @param elapsedNanos since this part began
- * @param plannedNanos planned length; 0 when a count ends the run
- * @param batches write-and-fdatasync pairs so far
- * @param intervalFsync fdatasyncs of this interval, nanoseconds; valid only during the call
- * @param totalFsync fdatasyncs so far, nanoseconds; valid only during the call
- * @param stalls stalls beyond the heartbeat interval so far
+ * @param part the current stage of the run
+ * @param elapsedNanos the time since this stage started
+ * @param plannedNanos the planned duration; 0 if the run stops after a fixed count
+ * @param batches the number of write-and-fdatasync pairs so far
+ * @param intervalFsync fdatasync latencies in this interval, in nanoseconds; valid only during the call
+ * @param totalFsync all fdatasync latencies so far, in nanoseconds; valid only during the call
+ * @param stalls the number of stalls longer than the heartbeat interval so far
  */
 public record DiskProgress(
     Part part,
@@ -22,13 +22,21 @@ public record DiskProgress(
     Histogram totalFsync,
     long stalls) {
 
-  /** The parts of a run, in their order. */
+  /**
+   * The stages of a run, in order.
+   */
   public enum Part {
-    /** What it records is forgotten. */
+    /**
+     * The warm-up, whose samples are discarded.
+     */
     WARM_UP,
-    /** The measured time. */
+    /**
+     * The main measurement, whose samples are kept.
+     */
     MEASURED,
-    /** Writes back to back after a paced measurement; see {@link Burst}. */
+    /**
+     * Back-to-back writes after a rate-limited measurement. See {@link Burst}.
+     */
     BURST
   }
 }

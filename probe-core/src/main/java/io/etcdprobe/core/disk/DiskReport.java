@@ -21,27 +21,22 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of etcd-probe disk. Latencies are nanoseconds; null means that the system does not show
- * the value.
+ * The result of one run of etcd-probe disk. Latencies are in nanoseconds. Null means that the system does not report the value.
  *
- * @param tool what made the result
- * @param start when the measured time began, UTC
- * @param verdict whether the disk is good enough
- * @param forecast what to expect of a day; null when nothing was measured
- * @param target what was measured
- * @param warnings what is wrong with the target or worth knowing about it
- * @param host what else happened on the host
- * @param workload what was done to the disk
- * @param latency how long each part took, in nanoseconds
- * @param stalls stalls beyond the heartbeat interval, in order of time; of very many the longest
- *     1000
- * @param stallCount how many there were in all
- * @param backToBack how many writes a second were made durable where each began when the one before
- *     it was done; null if that was not measured
- * @param timeline how the measured time went: a point for about each second, for several seconds in
- *     a long run; an object with a column for each figure
- * @param samplesPerIndependent how many samples carry as much information about another run as one
- *     independent sample would; compare needs it
+ * @param tool the program that produced the result
+ * @param start when the measurement started, in UTC
+ * @param verdict whether the disk is good enough for etcd
+ * @param forecast the expected effect of stalls over one day; null if nothing was measured
+ * @param target the storage that was measured
+ * @param warnings problems with the target, and other notes about it
+ * @param host other activity on the host during the run
+ * @param workload the load that the run put on the disk
+ * @param latency the latency of each phase, in nanoseconds
+ * @param stalls stalls longer than the heartbeat interval, in time order; only the longest 1000 are kept
+ * @param stallCount the total number of stalls
+ * @param backToBack the rate of durable writes when each write starts as soon as the previous one completes; null if it was not measured
+ * @param timeline the measurements over time, as an object with one column per metric. Each point covers about one second, or several seconds in a long run
+ * @param samplesPerIndependent how many samples carry as much information about another run as one independent sample. The compare command needs this value
  */
 public record DiskReport(
     Tool tool,
@@ -60,14 +55,16 @@ public record DiskReport(
     Dependence samplesPerIndependent) {
 
   /**
-   * How much the samples of a run resemble each other.
+   * How strongly the samples of a run are correlated.
    *
-   * @param walFsync fdatasyncs of the WAL
-   * @param backendCommit commits of bbolt
+   * @param walFsync the correlation of WAL fdatasync latencies
+   * @param backendCommit the correlation of bbolt commit latencies
    */
   public record Dependence(SampleDependence walFsync, SampleDependence backendCommit) {}
 
-  /** How many stalls are kept with their time. */
+  /**
+   * The maximum number of stalls that a report lists individually.
+   */
   public static final int MAX_STALLS = 1000;
 
   /** Copies the collections; a phase that was not measured gets an empty profile. */
@@ -82,9 +79,7 @@ public record DiskReport(
   }
 
   /**
-   * The other processes that may be why the disk was too slow, most bytes first. They wrote at
-   * least as much to it as this run did, and did so during a stall if there was one. Empty if the
-   * disk is quick enough.
+   * Returns the other processes that may have slowed the disk, largest writer first. Each wrote at least as much as this run and, if there were stalls, wrote during one of them. The list is empty if the disk is fast enough.
    */
   public List<HostNoise.OtherWriter> neighbours() {
     boolean slow =
@@ -97,7 +92,9 @@ public record DiskReport(
         .toList();
   }
 
-  /** The longest stalls, in order of time. */
+  /**
+   * Returns the longest stalls, in time order.
+   */
   public List<Stall> longestStalls(int most) {
     return stalls.stream()
         .sorted(Comparator.comparingLong(Stall::nanos).reversed())
@@ -106,7 +103,9 @@ public record DiskReport(
         .toList();
   }
 
-  /** The profile of a phase, empty when the pattern has no such part. */
+  /**
+   * Returns the latency profile of a phase, which is empty if the write pattern has no such phase.
+   */
   public LatencyProfile latency(Phase phase) {
     LatencyProfile profile = latency.get(phase);
     return profile == null ? LatencyProfile.empty() : profile;

@@ -6,37 +6,42 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A burst before the measured time: commits back to back, then the log's writes back to back. It
- * shows whether the disk is far within its limits. Then few commits at etcd's pace decide the rest
- * ({@link EarlyEnd#allowFewCommits}).
+ * Runs a burst of back-to-back commits and then WAL writes before the measurement, to find out whether the disk is well within its limits. If it is, a few commits at etcd's normal rate can decide the verdict ({@link EarlyEnd#allowFewCommits}).
  *
- * <p>Back to back a disk is up to seven times as quick as when etcd writes to it, so no latency
- * passes here. But a disk that is slow even here, or after as many writes as etcd makes in half a
- * minute, is not far within its limits.
+ * <p>A disk is up to seven times faster back to back than under etcd's load, so the burst alone never passes a latency check. However, a disk is not well within its limits if it is slow even in the burst, or after as many writes as etcd makes in 30s.
  *
- * <p>One thread adds commits. What was written may be added and looked at by any thread.
+ * <p>Only one thread may add commits. Any thread may add and read writes.
  */
 public final class EarlyBurst {
 
-  /** Number of commits back to back, enough to decide on their p99. */
+  /**
+   * The number of back-to-back commits, which is enough to judge their p99.
+   */
   public static final int COMMITS = 1_000;
 
-  /** A commit is slow if it takes this part of the limit of its p99. */
+  /**
+   * A commit counts as slow if it takes at least this fraction of the p99 limit.
+   */
   private static final double SLOW = 0.25;
 
-  /** With more slow commits than this, the disk is not far within its limits. */
+  /**
+   * The maximum number of slow commits on a disk that is well within its limits.
+   */
   private static final int MOST_SLOW = 1;
 
   /**
-   * No early burst writes more. It is more than {@link Burst#MOST_BYTES}, as the measured time will
-   * be shorter: a credit of writes has to run out as in a long run.
+   * The maximum size of an early burst. It exceeds {@link Burst#MOST_BYTES} because the measurement will be shorter, and the disk's burst credits must still run out as they would in a long run.
    */
   public static final long MOST_BYTES = 48_000_000;
 
-  /** In this time a disk finishes what the burst left behind. */
+  /**
+   * The pause that lets the disk finish the work left over from the burst.
+   */
   private static final long REST_NANOS = 500_000_000;
 
-  /** In this time a disk whose credit of writes ran out saves up enough for etcd's next ones. */
+  /**
+   * The pause that lets a disk that ran out of burst credits earn enough for the next etcd writes.
+   */
   private static final long REST_AFTER_FALL_NANOS = 5_000_000_000L;
 
   private final DiskBounds bounds;
@@ -52,10 +57,9 @@ public final class EarlyBurst {
   }
 
   /**
-   * Whether a disk may be far within its limits, by the fdatasyncs of a warm-up: half of them are
-   * quick enough for the rate that it would need.
+   * Returns whether the warm-up suggests that the disk may be well within its limits. The median fdatasync must be fast enough for the required write rate.
    *
-   * @param warmup nanoseconds
+   * @param warmup the fdatasync latencies of the warm-up, in nanoseconds
    */
   public static boolean isWorthwhile(Histogram warmup, DiskBounds bounds) {
     return warmup.getTotalCount() > 0
@@ -63,7 +67,9 @@ public final class EarlyBurst {
             <= 1e9 / FewCommitsJudge.demanded(bounds).sequentialIops().soft();
   }
 
-  /** Adds a commit that took this many nanoseconds; {@value #COMMITS} at most. */
+  /**
+   * Records the latency of a commit, in nanoseconds. At most {@value #COMMITS} commits may be recorded.
+   */
   public void commit(long nanos) {
     commits[committed++] = nanos;
     double limit = bounds.backendCommitP99().soft();
@@ -71,38 +77,44 @@ public final class EarlyBurst {
   }
 
   /**
-   * Whether another commit may still show that commits are far within their limit. One that reached
-   * the limit itself excludes that.
+   * Returns whether more commits could still show that commit latency is well within its limit. A single commit that reaches the limit rules this out.
    */
   public boolean wantsCommits() {
     return committed < COMMITS && slow <= MOST_SLOW;
   }
 
-  /** Whether all commits were made, and are far within their limit. */
+  /**
+   * Returns whether all commits are done and their latency is well within the limit.
+   */
   public boolean commitsAreQuick() {
     return committed == COMMITS && slow <= MOST_SLOW;
   }
 
-  /** How long the commits took, nanoseconds. */
+  /**
+   * Returns the commit latencies in nanoseconds.
+   */
   long[] commits() {
     return commits;
   }
 
-  /** Receives how long the fdatasyncs of the writes took. */
+  /**
+   * Returns the object that collects the fdatasync latencies of the burst.
+   */
   public EarlyEnd end() {
     return end;
   }
 
-  /** Receives the writes. */
+  /**
+   * Returns the counter for the writes of the burst.
+   */
   public WriteCounter writes() {
     return writes;
   }
 
   /**
-   * Whether more writes would change nothing: the disk is far within its limits, or is not. If the
-   * rate fell, it goes on until it is certain where the rate has settled.
+   * Returns whether the burst can stop because it is clear whether the disk is well within its limits. If the write rate has dropped, the burst continues until the new rate is known.
    *
-   * @param nanos since the first write began
+   * @param nanos the time since the first write started
    */
   public boolean due(long nanos) {
     return end.due(0, nanos)
@@ -111,9 +123,9 @@ public final class EarlyBurst {
   }
 
   /**
-   * Whether the writes are far within their limits, and none took as long as a slow commit.
+   * Returns whether the writes are well within their limits and each was faster than the soft limit for commits.
    *
-   * @param nanos since the first write began
+   * @param nanos the time since the first write started
    */
   public boolean writesAreQuick(long nanos) {
     end.due(0, nanos);
@@ -123,19 +135,18 @@ public final class EarlyBurst {
   }
 
   /**
-   * How long the disk should rest before it is measured, nanoseconds.
+   * Returns how long the disk should stay idle before the measurement, in nanoseconds.
    *
-   * @param nanos since the first write began; 0 if there was none
+   * @param nanos the time since the first write started, or 0 if there were no writes
    */
   public long restNanos(long nanos) {
     return nanos > 0 && writes.rate(nanos).faster() != null ? REST_AFTER_FALL_NANOS : REST_NANOS;
   }
 
   /**
-   * How many writes a second the disk makes durable; null if another burst has to show it. A rate
-   * near the limit may be beyond it some minutes later, so it does not pass here.
+   * Returns the rate of durable writes, or null if another burst must measure it. A rate close to the limit does not pass here, because it may fall below the limit a few minutes later.
    *
-   * @param nanos since the first write began
+   * @param nanos the time since the first write started
    */
   public @Nullable SequentialIops rate(long nanos) {
     SequentialIops rate = writes.rate(nanos);

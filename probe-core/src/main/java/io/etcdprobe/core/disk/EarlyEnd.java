@@ -7,33 +7,33 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a measurement and decides when it may end, because more of it would not change the
- * verdict. {@link #due} may be called at any time and any number of times, because its tests allow
- * that. The whole verdict is wrong in at most five of a hundred runs ({@link
- * QuantileInterval#ERROR_ABOVE}, {@link QuantileInterval#ERROR_BELOW}).
+ * Decides when a measurement can stop because more samples would not change the verdict. The statistical tests stay valid however often {@link #due} is called. The overall verdict is wrong in at most 5% of runs ({@link QuantileInterval#ERROR_ABOVE}, {@link QuantileInterval#ERROR_BELOW}).
  *
- * <p>One bound that is surely beyond its hard limit ends the measurement. Otherwise every bound
- * must be decided: surely within its soft limit, or surely between the two limits.
+ * <p>The measurement stops as soon as one metric is known to violate its hard limit. Otherwise, every metric must be known to be either within its soft limit or between the two limits.
  *
- * <p>A stall that was seen counts. A minute cannot decide whether a stall will come, so {@link
- * #due} does not wait for one.
+ * <p>Observed stalls count, but {@link #due} does not wait for one, because a one-minute run cannot predict whether a stall will occur.
  *
- * <p>Adding allocates nothing. Any thread may call it.
+ * <p>This class is thread-safe, and adding a sample does not allocate.
  */
 public final class EarlyEnd {
 
-  /** The fewest samples with which a p99 can pass, if all of them are within the limit. */
+  /**
+   * The minimum number of samples for a p99 to pass, if all of them are within the limit.
+   */
   public static final int FEWEST = 382;
 
-  /** No shorter measurement calls a bound broken, except for a stall that it saw. */
+  /**
+   * The minimum measurement time before a limit is reported as violated. An observed stall is reported regardless.
+   */
   public static final long LEAST_TO_FAIL_NANOS = 2_000_000_000L;
 
-  /** No shorter measurement ends early because it passes. */
+  /**
+   * The minimum measurement time before a run can stop early with a pass.
+   */
   public static final long LEAST_TO_PASS_NANOS = 5_000_000_000L;
 
   /**
-   * A commit of bbolt begins 100 ms after the end of the last one (etcd: backend.go), and takes
-   * some time itself.
+   * The approximate commit rate of etcd. A bbolt commit starts 100ms after the previous one ends (backend.go in etcd) and takes some time itself.
    */
   private static final double COMMITS_PER_SECOND = 9;
 
@@ -48,18 +48,19 @@ public final class EarlyEnd {
   private Status rate = Status.UNKNOWN;
 
   /**
-   * Follows a paced measurement. How many writes a second the disk makes durable is then left to
-   * the {@link Burst} after it.
+   * Creates an instance for a rate-limited measurement. The {@link Burst} that follows measures the rate of durable writes.
    *
-   * @param commits whether the pattern has bbolt's commits
+   * @param commits whether the write pattern includes bbolt commits
    */
   public EarlyEnd(DiskBounds bounds, boolean commits) {
     this(bounds, commits, null);
   }
 
   /**
-   * @param commits whether the pattern has bbolt's commits
-   * @param writes counts the writes if they are made back to back; null if they are paced
+   * Creates an instance for rate-limited or back-to-back writes.
+   *
+   * @param commits whether the write pattern includes bbolt commits
+   * @param writes the counter for back-to-back writes, or null if the writes are rate-limited
    */
   public EarlyEnd(DiskBounds bounds, boolean commits, @Nullable WriteCounter writes) {
     this.bounds = bounds;
@@ -71,20 +72,19 @@ public final class EarlyEnd {
   }
 
   /**
-   * Lets few commits decide, on a disk that is far within its limits.
+   * Allows a small number of commits to decide the commit p99 of a disk that is well within its limits.
    *
-   * @param burst showed that it is
+   * @param burst the burst that showed the disk to be well within its limits
    */
   public void allowFewCommits(EarlyBurst burst) {
     this.burst = burst;
   }
 
   /**
-   * Returns the shortest time in which {@value #FEWEST} samples of each kind are taken,
-   * nanoseconds; 0 if only the disk's speed limits it.
+   * Returns the minimum time to collect {@value #FEWEST} samples of each kind, in nanoseconds, or 0 if it depends only on the speed of the disk.
    *
-   * @param writesPerSecond rate of arrival, 0 for as fast as they complete
-   * @param commits whether the pattern has bbolt's commits
+   * @param writesPerSecond the write rate, or 0 for back-to-back writes
+   * @param commits whether the write pattern includes bbolt commits
    */
   public static long samplesNanos(double writesPerSecond, boolean commits) {
     double slowest = writesPerSecond == 0 ? Double.POSITIVE_INFINITY : writesPerSecond;
@@ -92,46 +92,50 @@ public final class EarlyEnd {
     return (long) Math.ceil(FEWEST * 1e9 / slowest);
   }
 
-  /** Adds a write that was made durable by a call that took this many nanoseconds. */
+  /**
+   * Records the latency of the call that made a write durable, in nanoseconds.
+   */
   public void durable(long fsyncNanos) {
     fsync.add(fsyncNanos);
     headroom.durable(fsyncNanos);
   }
 
-  /** Adds a commit of bbolt that took this many nanoseconds. */
+  /**
+   * Records the latency of a bbolt commit, in nanoseconds.
+   */
   public void commit(long nanos) {
     commit.add(nanos);
     headroom.commit(nanos);
   }
 
-  /** How many neighbouring fdatasyncs count as one independent one, 1 or more. */
+  /**
+   * Returns how many consecutive fdatasync calls count as one independent sample, 1 or more.
+   */
   public double fsyncAlike() {
     return fsync.alike();
   }
 
-  /** How many neighbouring commits count as one independent one, 1 or more. */
+  /**
+   * Returns how many consecutive commits count as one independent sample, 1 or more.
+   */
   public double commitAlike() {
     return commit.alike();
   }
 
   /**
-   * Looks at what was measured so far and returns whether the measurement may end.
+   * Evaluates the samples so far and returns whether the measurement can stop.
    *
-   * @param longestStallNanos the longest stall that etcd-probe did not cause itself, 0 if there is
-   *     none
-   * @param measuredNanos how long it has measured. No bound is called broken before {@link
-   *     #LEAST_TO_FAIL_NANOS}, and no disk passes before {@link #LEAST_TO_PASS_NANOS}: neighbouring
-   *     samples resemble each other, and a moment proves little however many they are
+   * @param longestStallNanos the longest stall that etcd-probe did not cause itself, or 0 if there was none
+   * @param measuredNanos the measurement time so far. No limit counts as violated before {@link #LEAST_TO_FAIL_NANOS}, and no disk passes before {@link #LEAST_TO_PASS_NANOS}. Consecutive samples are correlated, so a short period proves little even with many samples
    */
   public boolean due(long longestStallNanos, long measuredNanos) {
     return due(longestStallNanos, measuredNanos, 0);
   }
 
   /**
-   * The same after a warm-up in which a bound was already surely beyond its hard limit.
+   * Returns whether the measurement can stop, taking into account a warm-up that already violated a hard limit.
    *
-   * @param brokenBeforeNanos how long that warm-up took, 0 if it was no such one. It counts as time
-   *     for {@link #LEAST_TO_FAIL_NANOS}; its samples do not count
+   * @param brokenBeforeNanos the duration of that warm-up, or 0 if it violated no hard limit. Its time counts toward {@link #LEAST_TO_FAIL_NANOS}, but its samples are not used
    */
   public boolean due(long longestStallNanos, long measuredNanos, long brokenBeforeNanos) {
     look(measuredNanos + brokenBeforeNanos >= LEAST_TO_FAIL_NANOS, measuredNanos);
@@ -142,10 +146,10 @@ public final class EarlyEnd {
   }
 
   /**
-   * Whether the disk may still pass, by the last look: no bound is certainly beyond its soft limit.
+   * Returns whether the disk can still pass, which means that the last evaluation found no clear violation of a soft limit.
    *
-   * @param longestStallNanos as for {@link #due}
-   * @param burst how many writes a second a burst showed; null if none did
+   * @param longestStallNanos see {@link #due}
+   * @param burst the write rate that a burst measured, or null if there is none
    */
   public synchronized boolean mayPass(long longestStallNanos, @Nullable SequentialIops burst) {
     return (burst == null || RateJudge.certain(burst, bounds.sequentialIops()) == Status.OK)
@@ -155,18 +159,24 @@ public final class EarlyEnd {
         && (rate == Status.OK || rate == Status.UNKNOWN);
   }
 
-  /** How many bounds have to be decided. */
+  /**
+   * Returns the number of criteria that must be decided.
+   */
   private int bounds() {
     return 1 + (commits ? 1 : 0) + (writes == null ? 0 : 1);
   }
 
-  /** Returns whether a latency is surely beyond its hard limit. */
+  /**
+   * Returns whether a latency is known to exceed its hard limit.
+   */
   public boolean fails() {
     look(true, 0);
     return certain().containsValue(Status.CRITICAL);
   }
 
-  /** What was certain at the last look: pass, warn or fail. A bound that was open is missing. */
+  /**
+   * Returns the status of each criterion that the last evaluation decided. Undecided criteria are omitted.
+   */
   public synchronized Map<Bound, Status> certain() {
     Map<Bound, Status> certain = new EnumMap<>(Bound.class);
     certain.put(Bound.WAL_FSYNC_P99, fsync.certain());

@@ -3,14 +3,15 @@ package io.etcdprobe.core.disk;
 import io.etcdprobe.core.common.latency.QuantileInterval;
 
 /**
- * The evidence that is needed for a decision, on {@link
- * io.etcdprobe.core.common.stat.ShareEvidence}'s scale.
+ * The amount of evidence that a decision needs, on the scale of {@link io.etcdprobe.core.common.stat.ShareEvidence}.
  */
 final class EvidenceThresholds {
 
   static final double OF_KEPT = -Math.log(QuantileInterval.ERROR_ABOVE);
 
-  /** For commits, if few of them may decide as well: both errors together are that of a pass. */
+  /**
+   * The threshold for commits when {@code FewCommitsJudge} can also pass them. The error probabilities of the two tests add up to the error allowed for a pass.
+   */
   static final double OF_KEPT_BESIDE_FEW =
       -Math.log(QuantileInterval.ERROR_ABOVE - FewCommitsJudge.ERROR);
 

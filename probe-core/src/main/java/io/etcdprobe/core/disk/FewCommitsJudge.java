@@ -12,44 +12,39 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
- * Decides from few commits that their p99 is within its limit, on a disk that is far within all of
- * its limits. An {@link EarlyBurst} has to show first that it is. One commit that reached the limit
- * shows that it is not.
+ * Decides from a small number of commits that their p99 is within its limit. This applies only after an {@link EarlyBurst} has shown that the disk is well within all of its limits. A single commit that reaches the limit rules it out.
  *
- * <p>Three things have to hold at once:
- *
+ * <p>All three conditions must hold:
  * <ul>
- *   <li>Few of the commits at etcd's pace take an eighth of the limit. Long commits get rarer at
- *       least as fast as they get longer: if 1 % took the limit, 8 % would take an eighth of it.
- *       Some 60 commits exclude that. The same with a quarter takes some 160.
- *   <li>Where a disk is quick, and then slow for a moment, this is not so. Such moments show in the
- *       fdatasyncs of the log, of which there are many more. They have to be within their limit by
- *       a factor, and slow for {@link #SLOW_TIME} of the time at most.
- *   <li>Some disks may be slow at commits only. So the p99 of the commits back to back, as much
- *       longer as commits at etcd's pace are at the median, has to be within the limit. Both
- *       fdatasyncs of a commit may take the log's p99 besides, as what delays writes now and then
- *       is rare back to back.
+ * <li>Few commits at etcd's normal rate reach an eighth of the limit. The frequency of slow commits falls at least in proportion to their latency, so if 1% reached the limit, 8% would reach an eighth of it. About 60 commits rule that out. The same test with a quarter of the limit needs about 160.
+ * <li>The WAL fdatasync calls are within their limit by a safety factor, and are slow for at most {@link #SLOW_TIME} of the time. The assumption above fails on a fast disk with brief slow periods, and the far more frequent fdatasync calls reveal such periods.
+ * <li>The p99 of back-to-back commits is within the limit after scaling by the ratio of the medians (normal rate to back to back). This covers disks that are slow only for commits. The WAL p99 is added for each of the two fdatasync calls of a commit, because occasional delays are rare in back-to-back writes.
  * </ul>
  *
- * <p>Adding allocates nothing. Any thread may call it.
+ * <p>This class is thread-safe, and adding a sample does not allocate.
  */
 final class FewCommitsJudge {
 
   /**
-   * A bound with headroom is within its limit by this factor. A run of some seconds cannot see that
-   * a disk gets slower within minutes.
+   * The safety factor by which a metric must be within its limit. A run of a few seconds cannot detect that a disk slows down over minutes.
    */
   static final double FACTOR = 1.5;
 
-  /** Largest part of the time in which an fdatasync would take longer than it should. */
+  /**
+   * The maximum fraction of the time that fdatasync calls may spend above their limit.
+   */
   private static final double SLOW_TIME = 0.005;
 
-  /** Most commits that are kept. With more of them the usual test decides. */
+  /**
+   * The maximum number of commits to keep. With more commits, the regular test decides.
+   */
   private static final int MOST = 512;
 
   private static final ShareEvidence P99 = new ShareEvidence(0.01);
 
-  /** A limit that is so many times smaller, and the probability of a wrong pass by it. */
+  /**
+   * A test against the limit divided by {@code times}, and its probability of a false pass.
+   */
   private record Part(int times, double error) {
 
     ShareEvidence test() {
@@ -59,7 +54,9 @@ final class FewCommitsJudge {
 
   private static final List<Part> PARTS = List.of(new Part(8, 0.008), new Part(4, 0.002));
 
-  /** Probability of a wrong pass by few commits. */
+  /**
+   * The probability that this class passes a disk by mistake.
+   */
   static final double ERROR = 0.01;
 
   private final Limits fsyncLimits;
@@ -77,7 +74,9 @@ final class FewCommitsJudge {
     this.commitLimit = bounds.backendCommitP99().soft();
   }
 
-  /** The same bounds with stricter soft limits. */
+  /**
+   * Returns a copy of the limits with stricter soft limits for fdatasync latency and write rate.
+   */
   static DiskBounds demanded(DiskBounds bounds) {
     Limits fsync = bounds.walFsyncP99();
     Limits rate = bounds.sequentialIops();
@@ -88,7 +87,9 @@ final class FewCommitsJudge {
         bounds.stall());
   }
 
-  /** Adds an fdatasync of the log. */
+  /**
+   * Records the latency of a WAL fdatasync.
+   */
   void durable(long nanos) {
     fsync.add(nanos);
     synchronized (this) {
@@ -97,7 +98,9 @@ final class FewCommitsJudge {
     }
   }
 
-  /** Adds a commit at etcd's pace. */
+  /**
+   * Records the latency of a commit made at etcd's normal rate.
+   */
   synchronized void commit(long nanos) {
     reached |= nanos >= commitLimit;
     if (number < MOST) {
@@ -106,10 +109,10 @@ final class FewCommitsJudge {
   }
 
   /**
-   * Whether the p99 of the commits is certainly within its soft limit.
+   * Returns whether the commit p99 is known to be within its soft limit.
    *
-   * @param backToBack how long commits back to back took, nanoseconds
-   * @param measuredNanos how long it has measured
+   * @param backToBack the latencies of the back-to-back commits, in nanoseconds
+   * @param measuredNanos the measurement time so far
    */
   boolean decides(long[] backToBack, long measuredNanos) {
     long[] paced;
@@ -132,7 +135,7 @@ final class FewCommitsJudge {
   }
 
   /**
-   * The evidence of few commits that their p99 is below a limit, on {@link ShareEvidence}'s scale.
+   * Returns the evidence from a small number of commits that their p99 is below a limit, on the scale of {@link ShareEvidence}.
    */
   static double evidence(LatencyProfile commits, double limit) {
     double most = 0;
@@ -143,7 +146,9 @@ final class FewCommitsJudge {
     return most;
   }
 
-  /** The upper end of the 95 % interval of p99 that few commits give, nanoseconds. */
+  /**
+   * Returns the upper end of the 95% confidence interval of the p99 from a small number of commits, in nanoseconds.
+   */
   static double p99Below(LatencyProfile commits) {
     double least = Double.POSITIVE_INFINITY;
     for (Part part : PARTS) {

@@ -4,15 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a file system is set up, as far as that is known to hurt an etcd on it. All outputs take the
- * warnings from here. The figures were measured on Linux 6.18; docs/reference/disk.md has them.
+ * The file system settings that are known to harm etcd. All output formats take their warnings from this record. The numbers were measured on Linux 6.18 and are listed in docs/reference/disk.md.
  *
- * @param type as in /proc/self/mountinfo: {@code ext4}, {@code btrfs}
- * @param mountOptions of the mount and of the superblock
- * @param freeBytes bytes free to an unprivileged user
- * @param fastCommits whether ext4 has made fast commits since it was mounted. Also false if the
- *     kernel does not report it, or if nothing was made durable yet
- * @param limitedGroups control groups whose writes to the device are limited; empty if none is seen
+ * @param type the type as in /proc/self/mountinfo, such as {@code ext4} or {@code btrfs}
+ * @param mountOptions the options of the mount and of the superblock
+ * @param freeBytes the bytes available to an unprivileged user
+ * @param fastCommits whether ext4 has made fast commits since it was mounted. Also false if the kernel does not report it, or if nothing has been synced yet
+ * @param limitedGroups the cgroups with a write limit on the device; empty if none are visible
  */
 public record FileSystemState(
     String type,
@@ -21,7 +19,9 @@ public record FileSystemState(
     boolean fastCommits,
     List<String> limitedGroups) {
 
-  /** etcd: wal.go SegmentSizeBytes. */
+  /**
+   * The size of a WAL segment (SegmentSizeBytes in etcd's wal.go).
+   */
   private static final long SEGMENT_BYTES = 64L * 1000 * 1000;
 
   /** Copies the lists. */
@@ -30,7 +30,9 @@ public record FileSystemState(
     limitedGroups = List.copyOf(limitedGroups);
   }
 
-  /** The same file system at another moment. */
+  /**
+   * Returns a copy with a different amount of free space.
+   */
   public FileSystemState withFree(long bytes) {
     return new FileSystemState(type, mountOptions, bytes, fastCommits, limitedGroups);
   }

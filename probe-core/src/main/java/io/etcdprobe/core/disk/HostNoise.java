@@ -9,23 +9,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What else happened while we measured: in this process, on this host, on this device. Null means
- * that the system does not report it. Everything is for the measured time, without the warm-up.
+ * Other activity in this process, on the host and on the device during the measurement, excluding the warm-up. Null means that the system does not report the value.
  *
- * @param kernel release of the kernel
- * @param cpus processors this process may use
- * @param hiccups how late a thread that only sleeps woke up. These are the pauses that any thread
- *     of this process would have seen
- * @param gcCount garbage collections of this process
- * @param gcNanos time spent in them, nanoseconds (the JVM counts whole milliseconds)
- * @param runDelayNanos how long the measuring thread was ready to run but had no processor,
- *     nanoseconds (schedstat)
- * @param stealRatio part of the processors' time that the hypervisor gave to others, 0 to 1
- * @param pressure stall totals of /proc/pressure
- * @param device the device's own figures
- * @param otherWriters other processes that wrote to the same disk, most bytes first; only those
- *     that are known
- * @param outliers how many of the slowest operations coincide with noise
+ * @param kernel the kernel release
+ * @param cpus the number of CPUs that this process may use
+ * @param hiccups the wake-up delays of a thread that only sleeps. Any thread of this process would have seen these pauses
+ * @param gcCount the number of garbage collections in this process
+ * @param gcNanos the time spent in garbage collection, in nanoseconds (the JVM counts whole milliseconds)
+ * @param runDelayNanos how long the measuring thread waited for a CPU, in nanoseconds (schedstat)
+ * @param stealRatio the fraction of CPU time that the hypervisor gave to other guests, 0 to 1
+ * @param pressure the stall totals from /proc/pressure
+ * @param device the I/O statistics of the device
+ * @param otherWriters other processes known to have written to the same disk, largest writer first
+ * @param outliers how many of the slowest operations coincide with a pause or CPU steal
  */
 @JsonPropertyOrder("writtenPerDurableByte")
 public record HostNoise(
@@ -47,9 +43,7 @@ public record HostNoise(
   }
 
   /**
-   * Bytes that reached the device for each byte that was made durable: the rest is journal,
-   * metadata and copies; null if the device was not read, or if others wrote so much that the
-   * figure would be theirs.
+   * Returns the bytes written to the device per byte made durable. The excess is journal, metadata and copies. The result is null if the device statistics were not read, or if other processes wrote enough to dominate the value.
    */
   @JsonProperty(access = READ_ONLY)
   public @Nullable Double writtenPerDurableByte() {
@@ -64,15 +58,13 @@ public record HostNoise(
   }
 
   /**
-   * Pressure stall information: the part of the time in which some task, or every task, waited. 0
-   * to 1.
+   * Pressure stall information (PSI), which is the fraction of the time in which some or all tasks waited, 0 to 1.
    *
-   * @param cpuSomeRatio part of the time in which some task waited for a processor, 0 to 1
-   * @param ioSomeRatio part of the time in which some task waited for I/O, 0 to 1; our own
-   *     fdatasyncs count
-   * @param ioFullRatio part of the time in which every non-idle task waited for I/O, 0 to 1
-   * @param memorySomeRatio part of the time in which some task waited for memory, 0 to 1
-   * @param memoryFullRatio part of the time in which every non-idle task waited for memory, 0 to 1
+   * @param cpuSomeRatio the fraction of the time in which at least one task waited for a CPU, 0 to 1
+   * @param ioSomeRatio the fraction of the time in which at least one task waited for I/O, 0 to 1. This includes etcd-probe's own fdatasync calls
+   * @param ioFullRatio the fraction of the time in which all non-idle tasks waited for I/O, 0 to 1
+   * @param memorySomeRatio the fraction of the time in which at least one task waited for memory, 0 to 1
+   * @param memoryFullRatio the fraction of the time in which all non-idle tasks waited for memory, 0 to 1
    */
   public record Pressure(
       double cpuSomeRatio,
@@ -82,19 +74,17 @@ public record HostNoise(
       double memoryFullRatio) {}
 
   /**
-   * The device's own figures for the period (/sys/block/DEV/stat), with the operations of all
-   * processes.
+   * The I/O statistics of the device during the measurement (/sys/block/DEV/stat), for all processes.
    *
-   * @param name kernel name of the device
-   * @param writes writes completed
-   * @param writtenBytes bytes written
-   * @param writeNanos time of those writes, summed, nanoseconds
-   * @param reads reads completed
-   * @param flushes cache flushes completed; null before kernel 5.5
-   * @param flushNanos time of those flushes, summed, nanoseconds
-   * @param busyRatio part of the time with I/O under way, 0 to 1
-   * @param othersWrittenBytes bytes written beyond our own; an estimate that includes metadata and
-   *     journal
+   * @param name the kernel name of the device
+   * @param writes the number of completed writes
+   * @param writtenBytes the number of bytes written
+   * @param writeNanos the total time of all writes, in nanoseconds
+   * @param reads the number of completed reads
+   * @param flushes the number of completed cache flushes; null before kernel 5.5
+   * @param flushNanos the total time of all flushes, in nanoseconds
+   * @param busyRatio the fraction of the time with I/O in progress, 0 to 1
+   * @param othersWrittenBytes the estimated bytes written in addition to etcd-probe's own data, including metadata and journal
    */
   public record DeviceActivity(
       String name,
@@ -108,22 +98,22 @@ public record HostNoise(
       long othersWrittenBytes) {}
 
   /**
-   * Another process that wrote to the same disk while we measured.
+   * Another process that wrote to the same disk during the measurement.
    *
-   * @param pid process id
-   * @param command its name
-   * @param bytes bytes that it wrote there, as far as they are known to be its own
-   * @param stalls during how many of our stalls it wrote; of the 256 longest at most
+   * @param pid the process ID
+   * @param command the process name
+   * @param bytes the bytes written to the disk that could be attributed to the process
+   * @param stalls the number of stalls during which the process wrote. Only the 256 longest stalls are checked
    */
   public record OtherWriter(int pid, String command, long bytes, long stalls) {}
 
   /**
-   * The slowest operations compared with the noise at the same moments.
+   * How many of the slowest operations coincide with a pause of the process or the host.
    *
-   * @param thresholdNanos what counts as an outlier, in nanoseconds
-   * @param examined how many outliers were examined
-   * @param withProbe how many of them fell into a garbage collection of ours
-   * @param withHost how many of them fell into a pause of the whole process or a time of CPU steal
+   * @param thresholdNanos the latency at which an operation counts as an outlier, in nanoseconds
+   * @param examined the number of outliers examined
+   * @param withProbe the number of outliers during a garbage collection in etcd-probe
+   * @param withHost the number of outliers during a pause of the whole process or during CPU steal
    */
   public record Outliers(long thresholdNanos, long examined, long withProbe, long withHost) {}
 }

@@ -6,8 +6,7 @@ import io.etcdprobe.core.common.stat.Autocorrelation;
 import io.etcdprobe.core.common.stat.ShareEvidence;
 
 /**
- * Counts how many latencies reach each of two limits, for a p99 that may be judged at any time.
- * Adding allocates nothing. Any thread may call it.
+ * Counts the latencies that reach the soft and the hard limit, so that the p99 can be judged at any time. This class is thread-safe, and adding a sample does not allocate.
  */
 final class LimitTally {
 
@@ -20,7 +19,7 @@ final class LimitTally {
   private long reachedSoft;
   private long reachedHard;
 
-  // What the last look found to be certain.
+  // The conclusions of the last evaluation.
   private boolean withinSoft;
   private boolean withinHard;
   private boolean beyondSoft;
@@ -45,25 +44,26 @@ final class LimitTally {
     hard.add(hardly ? 1 : 0);
   }
 
-  /** How many neighbouring samples count as one independent sample, 1 or more. */
+  /**
+   * Returns how many consecutive samples count as one independent sample, 1 or more.
+   */
   synchronized double alike() {
     return Math.max(soft.time(), hard.time());
   }
 
   /**
-   * Looks at the samples so far, and remembers what is certain until the next look. A disk may get
-   * slower after it was certainly quick, so an earlier look does not count.
+   * Evaluates the samples so far and replaces the previous conclusions. Earlier conclusions do not count, because a disk that was fast may slow down.
    *
-   * @param blames whether the p99 may be found beyond a limit, and not only within
+   * @param blames whether the evaluation may also conclude that the p99 is above a limit
    */
   void look(boolean blames) {
     look(blames, EvidenceThresholds.OF_KEPT);
   }
 
   /**
-   * The same with another error.
+   * Evaluates the samples so far, with a custom threshold for a pass.
    *
-   * @param kept the evidence that is needed for a p99 within a limit
+   * @param kept the evidence needed to conclude that the p99 is within a limit
    */
   void look(boolean blames, double kept) {
     double n;
@@ -87,12 +87,16 @@ final class LimitTally {
     }
   }
 
-  /** Whether the p99 was certainly beyond the soft limit at the last look. */
+  /**
+   * Returns whether the last evaluation concluded that the p99 is above the soft limit.
+   */
   synchronized boolean isBeyondSoft() {
     return beyondSoft || beyondHard;
   }
 
-  /** What was certain at the last look; inconclusive if more samples may change it. */
+  /**
+   * Returns the status from the last evaluation, or UNKNOWN if more samples could change it.
+   */
   synchronized Status certain() {
     if (beyondHard) {
       return Status.CRITICAL;

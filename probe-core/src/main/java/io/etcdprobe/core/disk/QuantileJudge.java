@@ -9,29 +9,31 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stat.ShareEvidence;
 
 /**
- * Judges a p99 by its confidence interval. The p99 is within a limit only if the whole interval is,
- * and beyond it only if the whole interval is. Otherwise it is undecided.
+ * Judges a p99 by its confidence interval. The p99 counts as below or above a limit only if the whole interval is on that side. Otherwise, the result is undecided.
  */
 final class QuantileJudge {
 
   private static final double QUANTILE = 0.99;
   private static final double BEYOND = 1 - QUANTILE;
 
-  /** Two-sided 97.5 % point of the normal distribution. */
+  /**
+   * The 97.5th percentile of the standard normal distribution, for a two-sided 95% interval.
+   */
   private static final double Z = 1.959964;
 
   /**
-   * The number of samples to expect beyond the quantile. With fewer than this, the part of samples
-   * beyond the limit is not known well enough to conclude that it stays near the quantile's part.
+   * The minimum expected number of samples above the quantile. With fewer, the fraction of samples above the limit is too uncertain to conclude that the p99 is close to the limit.
    */
   private static final double ENOUGH_BEYOND = 10;
 
   /**
-   * A pass takes this many samples within the limit, and none beyond it; a few more than needed.
+   * The number of samples that a pass needs if none of them exceeds the limit, rounded up.
    */
   private static final double UNANIMOUS = 400;
 
-  /** We never advise a longer run than this. */
+  /**
+   * The longest run that etcd-probe recommends.
+   */
   private static final double LONGEST_ADVICE_NANOS = 24 * 3600e9;
 
   private static final ShareEvidence P99 = new ShareEvidence(BEYOND);
@@ -39,8 +41,9 @@ final class QuantileJudge {
   private QuantileJudge() {}
 
   /**
-   * @param certain what was certain while it was measured; inconclusive if nothing was, or nobody
-   *     looked. A pass does not count if the samples that came after it moved the p99 to the limit
+   * Judges the p99 of a latency profile against its limits.
+   *
+   * @param certain the status decided during the measurement, or UNKNOWN if none was decided. A pass is ignored if later samples raised the p99 to the limit
    */
   static Reason judge(
       Bound bound,
@@ -88,8 +91,7 @@ final class QuantileJudge {
   }
 
   /**
-   * The confidence that the quantile is below the limit. If it were at the limit or beyond, at most
-   * one minus this of all runs would ever look so sure.
+   * Returns the confidence that the quantile is below the limit. If the quantile were at or above the limit, the probability of ever seeing such strong evidence would be at most 1 minus this value.
    */
   private static double sureBelow(LatencyProfile profile, double limit) {
     double exceeding = profile.countAtLeast((long) limit) / profile.alike();
@@ -106,11 +108,9 @@ final class QuantileJudge {
   }
 
   /**
-   * The length of a run that would decide it, if the part of samples beyond the limit stays the
-   * same. This is the normal approximation of the binomial, plus two thirds for being looked at all
-   * the time. With few samples that part is uncertain. It is then taken to be as far from the
-   * quantile's part as the samples allow, and a longer run shows whether that is so. Few samples
-   * are also no reason to conclude that no run would decide.
+   * Estimates the run duration needed for a decision, assuming that the fraction of samples above the limit stays the same. The estimate uses the normal approximation of the binomial distribution, plus two thirds because the result is tested continuously.
+   *
+   * <p>With few samples, the fraction is uncertain, so the estimate assumes the plausible value farthest from 1%. A longer run then tests that assumption. A small sample never leads to the conclusion that no run can decide.
    */
   private static long runLonger(LatencyProfile profile, Limits limits, long measuredNanos) {
     long n = profile.count();
@@ -127,7 +127,9 @@ final class QuantileJudge {
     return nanos > LONGEST_ADVICE_NANOS && !few ? Reason.Decision.NEVER : (long) nanos;
   }
 
-  /** How far the part may be from the quantile's part, by Wilson's interval (1927). */
+  /**
+   * Returns the largest plausible distance between the fraction of slow samples and 1%, using the Wilson score interval (1927).
+   */
   private static double farthest(double part, long n) {
     double middle = (part + Z * Z / (2 * n)) / (1 + Z * Z / n);
     double half = Z / (1 + Z * Z / n) * Math.sqrt(part * (1 - part) / n + Z * Z / (4.0 * n * n));

@@ -8,9 +8,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges how many durable writes the disk completes per second, one after the other, by the
- * confidence interval of what was measured so. Latencies of paced writes do not show it: below its
- * cap, a disk with a cap on writes is as quick as one without.
+ * Judges the rate of back-to-back durable writes by its confidence interval. The latency of rate-limited writes cannot show this rate, because a disk with an IOPS cap is as fast as any other while it stays below the cap.
  */
 final class RateJudge {
 
@@ -19,10 +17,11 @@ final class RateJudge {
   private RateJudge() {}
 
   /**
-   * @param rate null if nothing was written back to back
-   * @param certain what was certain while it was measured; inconclusive if nothing was, or nobody
-   *     looked
-   * @param heartbeatNanos the cluster's heartbeat interval: a longer write is reported
+   * Judges a write rate against its limits.
+   *
+   * @param rate the measured rate, or null if there were no back-to-back writes
+   * @param certain the status decided during the measurement, or UNKNOWN if none was decided
+   * @param heartbeatNanos the cluster's heartbeat interval. A write that takes longer is reported
    */
   static Reason judge(
       @Nullable SequentialIops rate, Limits limits, Status certain, long heartbeatNanos) {
@@ -46,7 +45,9 @@ final class RateJudge {
         Bound.SEQUENTIAL_IOPS, status, text(status, decision, rate, heartbeatNanos), decision);
   }
 
-  /** A disk that let no write through hangs, which is judged as a stall. */
+  /**
+   * Returns the status of a write rate. It is UNKNOWN if no write completed, because a hung disk is judged as a stall.
+   */
   private static Status status(SequentialIops rate, Limits limits) {
     if (rate.writes() == 0) {
       return Status.UNKNOWN;
@@ -60,7 +61,9 @@ final class RateJudge {
     return rate.low() >= limits.soft() ? Status.OK : Status.UNKNOWN;
   }
 
-  /** The status that more writes will hardly change: a warning could still become a failure. */
+  /**
+   * Returns the status if more writes are unlikely to change it. Returns UNKNOWN for a warning that could still become critical.
+   */
   static Status certain(SequentialIops rate, Limits limits) {
     Status status = status(rate, limits);
     return status == Status.WARNING && rate.low() < limits.hard() ? Status.UNKNOWN : status;
@@ -71,7 +74,9 @@ final class RateJudge {
     return status == Status.UNKNOWN && rate.perSecond() < limits.soft() ? 1 - sure : sure;
   }
 
-  /** How long a run would decide it: the interval narrows with the square root of the time. */
+  /**
+   * Estimates the run duration needed for a decision. The confidence interval narrows with the square root of the duration.
+   */
   private static long runLonger(SequentialIops rate, Limits limits) {
     double half = rate.high() - rate.perSecond();
     double least = Math.max(2 * Burst.MOST_NANOS, 2.0 * rate.nanos());

@@ -6,14 +6,14 @@ import io.etcdprobe.core.common.limit.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The judgement of one bound, with everything that it is based on.
+ * The result for one criterion, with the data that it is based on.
  *
- * @param bound what was judged
+ * @param bound the criterion that was judged
  * @param status the outcome
- * @param text one sentence for people
- * @param unit the unit of the numbers in the decision; empty where there are none
+ * @param text a one-sentence explanation
+ * @param unit the unit of the numbers in the decision; empty if there are no numbers
  * @param source where the limit comes from
- * @param decision the numbers; null where the bound has none
+ * @param decision the numbers behind the result; null if the criterion has none
  */
 public record Reason(
     Bound bound,
@@ -23,7 +23,9 @@ public record Reason(
     String source,
     @Nullable Decision decision) {
 
-  /** The judgement of a bound, which has its unit and its source. */
+  /**
+   * Creates a reason with the unit and source of the given criterion.
+   */
   public Reason(Bound bound, Status status, String text, @Nullable Decision decision) {
     this(bound, status, text, bound.unit(), bound.source(), decision);
   }
@@ -44,17 +46,15 @@ public record Reason(
   }
 
   /**
-   * The numbers behind a reason, in its unit.
+   * The numbers that a reason is based on, in the unit of the reason.
    *
    * @param measured the point estimate
-   * @param ci95 its 95 % interval; the upper end is null if the samples do not bound it
+   * @param ci95 the 95% confidence interval; the upper end is null if the samples do not determine it
    * @param limits the limits that the value was compared with
-   * @param confidence how sure the status is, 0 to 1; for an unknown one, how sure the better
-   *     status is
-   * @param samples how many samples this is based on
-   * @param runLongerNanos how long a run would probably decide it, nanoseconds; null if it is
-   *     decided, or if that is not known
-   * @param decidable false if the value is so near the limit that no reasonable run will decide
+   * @param confidence the confidence in the status, 0 to 1. For an unknown status, this is the confidence in the better status
+   * @param samples the number of samples
+   * @param runLongerNanos the run duration that would probably give a decision, in nanoseconds; null if the result is already decided or the duration is unknown
+   * @param decidable false if the value is so close to the limit that no run of reasonable length can decide
    */
   public record Decision(
       double measured,
@@ -65,11 +65,15 @@ public record Reason(
       @Nullable Long runLongerNanos,
       boolean decidable) {
 
-    /** The value is at the limit: no run of reasonable length shows on which side. */
+    /**
+     * Marks a value so close to the limit that no run of reasonable length can decide.
+     */
     static final long NEVER = Long.MAX_VALUE;
 
     /**
-     * @param runLongerNanos as above, but 0 for null, and {@link #NEVER} if it is not decidable
+     * Creates a decision from a run duration that uses special values instead of null.
+     *
+     * @param runLongerNanos the run duration needed for a decision, 0 for null, or {@link #NEVER} if no run can decide
      */
     Decision(
         double measured,
@@ -88,12 +92,16 @@ public record Reason(
           runLongerNanos != NEVER);
     }
 
-    /** The lower end of the interval. */
+    /**
+     * Returns the lower end of the confidence interval.
+     */
     public double low() {
       return ci95.low();
     }
 
-    /** The upper end of the interval; positive infinity if the samples do not bound it. */
+    /**
+     * Returns the upper end of the confidence interval, or positive infinity if the samples do not determine it.
+     */
     public double high() {
       return ci95.high();
     }

@@ -7,18 +7,20 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a measured time went, from its beginning to its end without a gap. A point covers about a
- * second. In a run that is longer than {@link #MOST} seconds it covers several.
+ * The measurements of a run over time, without gaps. Each point covers about one second, or several seconds if the run is longer than {@link #MOST} seconds.
  *
- * @param points in the order of time, at most {@link #MOST}; none if nothing was measured, or if
- *     the run is of a version that kept no time line
+ * @param points at most {@link #MOST} points in time order; empty if nothing was measured, or if the run comes from a version that recorded no timeline
  */
 public record RunTimeline(List<Point> points) {
 
-  /** The largest number of points, however long a run is. */
+  /**
+   * The maximum number of points, regardless of the length of the run.
+   */
   public static final int MOST = 600;
 
-  /** A time line without points. */
+  /**
+   * An empty timeline.
+   */
   public static final RunTimeline NONE = new RunTimeline();
 
   /** Copies the list. */
@@ -42,17 +44,15 @@ public record RunTimeline(List<Point> points) {
   }
 
   /**
-   * What happened between two moments of the measured time.
+   * The measurements in one interval of the run.
    *
-   * @param startNanos when each point begins, nanoseconds since the measured time began
-   * @param endNanos when each point ends, nanoseconds since the measured time began
-   * @param walFsync fdatasyncs of the WAL that ended in it
-   * @param segmentCut segment cuts that ended in it
-   * @param backendCommit commits of bbolt that ended in it
-   * @param hiccupNanos the longest time by which a thread that only sleeps woke up late,
-   *     nanoseconds; 0 if that was always less than a millisecond
-   * @param stealRatio part of the processors' time that the hypervisor gave to others, 0 to 1; null
-   *     if the system does not report it
+   * @param startNanos the start of each point, in nanoseconds since the measurement started
+   * @param endNanos the end of each point, in nanoseconds since the measurement started
+   * @param walFsync the WAL fdatasync calls that completed in the interval
+   * @param segmentCut the WAL segment cuts that completed in the interval
+   * @param backendCommit the bbolt commits that completed in the interval
+   * @param hiccupNanos the longest wake-up delay of a thread that only sleeps, in nanoseconds; 0 if all delays were under 1ms
+   * @param stealRatio the fraction of CPU time that the hypervisor gave to other guests, 0 to 1; null if the system does not report it
    */
   public record Point(
       long startNanos,
@@ -63,12 +63,16 @@ public record RunTimeline(List<Point> points) {
       long hiccupNanos,
       @Nullable Double stealRatio) {
 
-    /** Rounds the ratio to a hundredth of a percent: a kernel counts no finer. */
+    /**
+     * Rounds the steal ratio to 0.01%, because the kernel's counters are no more precise.
+     */
     public Point {
       stealRatio = stealRatio == null ? null : (Double) (Math.round(stealRatio * 1e4) / 1e4);
     }
 
-    /** This point and the one after it as one. */
+    /**
+     * Merges this point with the next one.
+     */
     public Point with(Point next) {
       return new Point(
           startNanos,
@@ -93,19 +97,22 @@ public record RunTimeline(List<Point> points) {
   }
 
   /**
-   * The latencies of one phase in one point.
+   * The latencies of one phase in one timeline point.
    *
-   * @param count operations that ended in it
-   * @param p50 their median, nanoseconds; 0 without any. In a point of several seconds it is the
-   *     mean of the seconds' medians, each weighted by its count
-   * @param max the longest, nanoseconds; 0 without any
+   * @param count the number of operations that completed in the interval
+   * @param p50 the median latency in nanoseconds; 0 if there were no operations. For a point that covers several seconds, this is the mean of the per-second medians, weighted by count
+   * @param max the maximum latency in nanoseconds; 0 if there were no operations
    */
   public record Latencies(long count, long p50, long max) {
 
-    /** No operation ended. */
+    /**
+     * The value for an interval in which no operation completed.
+     */
     public static final Latencies NONE = new Latencies(0, 0, 0);
 
-    /** Reads a histogram of nanoseconds. */
+    /**
+     * Summarizes a histogram of latencies in nanoseconds.
+     */
     public static Latencies of(Histogram histogram) {
       long count = histogram.getTotalCount();
       return count == 0

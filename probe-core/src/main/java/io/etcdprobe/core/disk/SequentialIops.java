@@ -5,17 +5,15 @@ import io.etcdprobe.core.common.stat.SettledMean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many writes a disk makes durable in a second if each begins as soon as the one before it is
- * durable. If the rate fell meanwhile, this is the rate after the fall: a disk may let a burst
- * through before a cap on writes acts.
+ * The number of durable writes per second when each write starts as soon as the previous one is durable. If the rate dropped during the measurement, this is the rate after the drop, because a disk may allow a burst before its IOPS cap applies.
  *
- * @param perSecond where the rate has settled
- * @param ci95 its 95 % interval; the upper end is null if the writes do not bound it
- * @param parts number of equal parts of the time that the interval is made from
- * @param writes all writes that were made
- * @param nanos how long that took, nanoseconds
- * @param longestNanos the longest of them, nanoseconds
- * @param faster what was before the rate fell by half or more; null if it did not fall
+ * @param perSecond the steady-state rate, in writes per second
+ * @param ci95 the 95% confidence interval of the rate; the upper end is null if the samples do not determine it
+ * @param parts the number of equal time windows that the confidence interval is computed from
+ * @param writes the total number of writes
+ * @param nanos the total duration of the writes, in nanoseconds
+ * @param longestNanos the latency of the slowest write, in nanoseconds
+ * @param faster the initial period, before the rate dropped by half or more; null if it did not drop
  */
 public record SequentialIops(
     double perSecond,
@@ -27,27 +25,31 @@ public record SequentialIops(
     @Nullable Faster faster) {
 
   /**
-   * What a disk let through before its rate fell.
+   * The initial period before the write rate dropped.
    *
-   * @param perSecond writes per second
-   * @param nanos how long, nanoseconds
+   * @param perSecond writes per second in that period
+   * @param nanos the length of the period, in nanoseconds
    */
   public record Faster(double perSecond, long nanos) {}
 
-  /** The lower end of the interval. */
+  /**
+   * Returns the lower end of the confidence interval.
+   */
   public double low() {
     return ci95.low();
   }
 
-  /** The upper end of the interval; positive infinity if the writes do not bound it. */
+  /**
+   * Returns the upper end of the confidence interval, or positive infinity if the samples do not determine it.
+   */
   public double high() {
     return ci95.high();
   }
 
   /**
-   * Returns the same rate with another interval.
+   * Returns a copy whose confidence interval has a different error probability.
    *
-   * @param error how often it may miss the truth, above 0 and below 1
+   * @param error the probability that the interval misses the true rate, above 0 and below 1
    */
   public SequentialIops missing(double error) {
     if (!ci95.bounded() || parts < 2) {
@@ -66,7 +68,9 @@ public record SequentialIops(
         faster);
   }
 
-  /** How sure it is that the rate is on the same side of a limit as the estimate, 0.5 to 1. */
+  /**
+   * Returns the confidence, 0.5 to 1, that the true rate is on the same side of a limit as the estimate.
+   */
   double sure(double limit) {
     return SettledMean.sure(
         perSecond - limit, Math.max(ci95.high() - perSecond, perSecond - ci95.low()), parts);

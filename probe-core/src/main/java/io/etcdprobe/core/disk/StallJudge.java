@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Judges the stalls. A single one counts, as one is enough to lose a leadership. Stalls that the
- * probe itself caused are left out. Stalls of the whole host are not, since etcd would have stalled
- * too.
+ * Judges the stalls of a run. A single stall counts, because one is enough to lose the leadership. Stalls that etcd-probe caused itself are ignored. Pauses of the whole host count, because etcd would have stalled too.
  */
 final class StallJudge {
 
@@ -73,7 +71,7 @@ final class StallJudge {
     if (members == 1) {
       return ", which blocks all writes";
     }
-    // One other member is no quorum, so it cannot win an election.
+    // In a two-member cluster, the other member has no quorum and cannot win an election.
     return members > 2 && nanos >= timing.leadershipAtRiskNanos()
         ? ", long enough to trigger an election"
         : ", long enough to delay heartbeats";

@@ -4,13 +4,12 @@ import io.etcdprobe.core.common.limit.Status;
 import java.util.List;
 
 /**
- * The judgement of a disk.
+ * The overall result for a disk.
  *
- * @param status the worst status of the reasons
- * @param confidence the confidence of that status, 0 to 1: for a pass the lowest of all its bounds,
- *     else the highest of the bounds that led to it
+ * @param status the worst status of all reasons
+ * @param confidence the confidence in that status, 0 to 1. For a pass, this is the lowest confidence of all criteria. Otherwise, it is the highest confidence among the criteria that caused the status
  * @param summary the main reason, as a phrase without a final period
- * @param reasons one per bound that was judged, worst first
+ * @param reasons one entry per criterion, worst first
  */
 public record Verdict(Status status, double confidence, String summary, List<Reason> reasons) {
 

@@ -5,20 +5,20 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was done to the disk.
+ * The load that the run put on the disk.
  *
- * @param pattern how it was written
- * @param ratePerSecond intended proposals per second; null for as fast as they complete
- * @param sizeBytes bytes of one proposal's payload (etcd) or of one write (the other patterns)
- * @param plannedNanos planned duration, nanoseconds; null when only a count was given
- * @param measuredNanos measured time without the warm-up, nanoseconds
- * @param warmupNanos warm-up before it, nanoseconds
- * @param counts how much was written in the measured time
- * @param segments how the files of the WAL were made
- * @param interrupted whether a signal ended it early
- * @param decided whether it ended before its time because the verdict was certain
- * @param timing the cluster timing it is judged by
- * @param like the load of a live member that it copied, null if it copied none
+ * @param pattern the write pattern
+ * @param ratePerSecond the target rate in proposals per second; null for back-to-back writes
+ * @param sizeBytes the size in bytes of one proposal's payload (etcd pattern) or of one write (other patterns)
+ * @param plannedNanos the planned duration, in nanoseconds; null if only a count was given
+ * @param measuredNanos the duration of the measurement without the warm-up, in nanoseconds
+ * @param warmupNanos the duration of the warm-up, in nanoseconds
+ * @param counts how much was written during the measurement
+ * @param segments how the WAL files were created
+ * @param interrupted whether a signal stopped the run early
+ * @param decided whether the run stopped early because the verdict was certain
+ * @param timing the cluster timing that the run is judged by
+ * @param like the load of the live member that the run reproduced; null if there was none
  */
 public record WorkloadFacts(
     WritePattern pattern,
@@ -35,22 +35,20 @@ public record WorkloadFacts(
     @Nullable CopiedLoad like) {
 
   /**
-   * How much was written in the measured time.
+   * How much was written during the measurement.
    *
-   * @param proposals proposals (writes) measured
-   * @param batches write-and-fdatasync pairs that they made
-   * @param lateProposals proposals that could not start on time because an earlier batch was under
-   *     way
-   * @param writtenBytes bytes we wrote in the measured time, including frames and pages
+   * @param proposals the number of proposals (writes) measured
+   * @param batches the number of write-and-fdatasync pairs for these proposals
+   * @param lateProposals the number of proposals that started late because an earlier batch was still in progress
+   * @param writtenBytes the bytes that etcd-probe wrote, including WAL frames and database pages
    */
   public record WriteCounts(long proposals, long batches, long lateProposals, long writtenBytes) {}
 
   /**
-   * How the files of the WAL were made.
+   * How the WAL files were created.
    *
-   * @param segmentBytes size of a WAL segment; null for a pattern without segments
-   * @param preallocation {@code fallocate} or {@code ftruncate}; null for a pattern that does not
-   *     preallocate
+   * @param segmentBytes the size of a WAL segment, in bytes; null for a pattern without segments
+   * @param preallocation {@code fallocate} or {@code ftruncate}; null for a pattern that does not preallocate
    */
   public record SegmentFacts(@Nullable Long segmentBytes, @Nullable String preallocation) {}
 }

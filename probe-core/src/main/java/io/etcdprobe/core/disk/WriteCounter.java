@@ -6,28 +6,31 @@ import io.etcdprobe.core.disk.SequentialIops.Faster;
 import java.util.Arrays;
 
 /**
- * Counts writes that are made back to back, in parts of the time, and estimates how many of them a
- * second brings.
+ * Counts back-to-back writes in time windows and estimates the number of writes per second.
  *
- * <p>Latencies would not show it. A cap on writes lets some through at full speed and then none for
- * a while, up to the end of a second. So the parts are long: whole seconds from four seconds on,
- * and an eighth to a fifteenth of any other time.
+ * <p>Latencies would not show this rate, because an IOPS cap allows some writes at full speed and then blocks the rest for up to a second. The windows are therefore long. They are whole seconds once four seconds have passed, and otherwise between 1/15 and 1/8 of the elapsed time.
  *
- * <p>Adding allocates nothing. Any thread may call it.
+ * <p>This class is thread-safe, and adding a write does not allocate.
  */
 public final class WriteCounter {
 
-  /** Fewer parts hardly show how much they differ; with more of them each would be shorter. */
+  /**
+   * The minimum number of time windows. Fewer windows show the variance poorly, and more would make each window shorter.
+   */
   private static final int FEWEST_PARTS = 8;
 
   private static final int BLOCKS = 16 * FEWEST_PARTS;
 
   private static final long SECOND_NANOS = 1_000_000_000;
 
-  /** Too few seconds hardly show how much they differ. */
+  /**
+   * The minimum duration for one-second windows, because fewer windows show the variance poorly.
+   */
   private static final int FEWEST_SECONDS = 4;
 
-  /** A 512th of a second, so that parts can be whole seconds. */
+  /**
+   * The initial block length. It is 1/512 of a second, so that blocks can add up to whole seconds.
+   */
   private static final long FIRST_BLOCK_NANOS = 1_953_125;
 
   private final long[] blocks = new long[BLOCKS];
@@ -36,10 +39,10 @@ public final class WriteCounter {
   private long longestNanos;
 
   /**
-   * Adds a write that became durable.
+   * Records a write that became durable.
    *
-   * @param atNanos when, in nanoseconds since the first write began
-   * @param tookNanos how long it took
+   * @param atNanos the completion time, in nanoseconds since the first write started
+   * @param tookNanos the latency of the write
    */
   public synchronized void add(long atNanos, long tookNanos) {
     makeRoom(atNanos);
@@ -59,11 +62,9 @@ public final class WriteCounter {
   }
 
   /**
-   * Returns the rate so far. Its lower end is at least what it would be if no write followed until
-   * {@link EarlyEnd#LEAST_TO_PASS_NANOS}: a disk that lets many writes through at once has no cap
-   * that is low, however unevenly they came.
+   * Returns the write rate so far. The lower end of its confidence interval is at least the rate that would result if no more writes completed until {@link EarlyEnd#LEAST_TO_PASS_NANOS}. A disk that has accepted many writes cannot have a low cap, however unevenly they completed.
    *
-   * @param nanos how long it has been written, in nanoseconds since the first write began
+   * @param nanos the time since the first write started, in nanoseconds
    */
   public synchronized SequentialIops rate(long nanos) {
     makeRoom(nanos);
@@ -73,7 +74,7 @@ public final class WriteCounter {
       each = (int) (SECOND_NANOS / blockNanos);
     }
     double[] parts = new double[whole / each];
-    // What is left over is the beginning, which shows least where the rate has settled.
+    // Skip the leftover blocks at the start, which say the least about the steady-state rate.
     int skipped = whole - parts.length * each;
     for (int i = 0; i < parts.length * each; i++) {
       parts[i / each] += blocks[skipped + i];
@@ -81,7 +82,7 @@ public final class WriteCounter {
     SettledMean settled = SettledMean.of(parts);
     double seconds = each * blockNanos / 1e9;
     boolean bounded = Double.isFinite(settled.high());
-    // A steady stream can have one write more or less in a time than its rate gives.
+    // Even at a steady rate, the write count in a period can be off by one.
     double one = 1 / (Math.max(1, settled.values()) * seconds);
     double least =
         nanos < EarlyEnd.LEAST_TO_PASS_NANOS

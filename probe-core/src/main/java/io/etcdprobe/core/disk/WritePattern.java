@@ -2,23 +2,27 @@ package io.etcdprobe.core.disk;
 
 import io.etcdprobe.core.common.json.Keyed;
 
-/** How the disk is written. */
+/**
+ * The pattern of writes that a run sends to the disk.
+ */
 public enum WritePattern implements Keyed {
   /**
-   * As etcd does: paced appends to preallocated WAL segments, fdatasync, segment cuts, and bbolt
-   * commits at the same time.
+   * Imitates etcd, with rate-limited appends to preallocated WAL segments, fdatasync, segment cuts and concurrent bbolt commits.
    */
   ETCD,
 
   /**
-   * As the well-known fio recipe does: sequential writes of one small file, each followed by
-   * fdatasync.
+   * Imitates the well-known fio test, with sequential writes to one small file, each followed by fdatasync.
    */
   FIO,
 
-  /** Sequential writes of a file opened O_DSYNC: the write returns when the data is durable. */
+  /**
+   * Writes sequentially to a file opened with O_DSYNC, so each write returns when its data is durable.
+   */
   DSYNC,
 
-  /** As {@link #DSYNC}, but around the page cache: O_DIRECT and O_DSYNC, whole blocks. */
+  /**
+   * Works like {@link #DSYNC}, but bypasses the page cache by writing whole blocks with O_DIRECT and O_DSYNC.
+   */
   DIRECT
 }

@@ -1,10 +1,7 @@
 /**
- * One measurement of a disk: what was measured, on what, what else happened meanwhile, and the
- * judgement.
+ * Describes and judges one disk measurement, including its target, its workload and other activity on the host.
  *
- * <p>{@link io.etcdprobe.core.disk.DiskJudge} decides each {@link io.etcdprobe.core.disk.Bound} by
- * its confidence interval and never by the point estimate. If the samples do not decide, the result
- * is inconclusive.
+ * <p>{@link io.etcdprobe.core.disk.DiskJudge} judges each {@link io.etcdprobe.core.disk.Bound} by its confidence interval, never by the point estimate. If the samples are not enough to decide, the result is inconclusive.
  */
 @NullMarked
 package io.etcdprobe.core.disk;

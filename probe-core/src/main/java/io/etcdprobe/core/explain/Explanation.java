@@ -33,22 +33,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What logs and metrics show of the past.
+ * The analysis of past incidents from logs and metrics.
  *
- * @param tool what wrote this
- * @param sources what was read
- * @param members what was read of each member
- * @param others members of which nothing was read
- * @param timing that the cluster runs with
- * @param timingKnown whether a source has the timing; if not, it is assumed
- * @param electionsKnown whether a source would show elections; logs from level warn on do not
- * @param zoneAssumed whether times without a zone were met
- * @param dropped how many events were left out since there were too many kinds
- * @param working whether the sources show a cluster that worked
- * @param planned joins and requested leader transfers, which are not incidents; the last 100, the
- *     earliest first
- * @param totals of metrics that were read only once: they show how much, and not when
- * @param incidents the earliest first
+ * @param tool the program that produced this result
+ * @param sources the logs and metrics that were read
+ * @param members the data available for each member
+ * @param others the members for which there is no data
+ * @param timing the cluster's heartbeat interval and election timeout
+ * @param timingKnown true if a source states the timing, false if it is assumed
+ * @param electionsKnown whether any source would show elections; logs at level warn or above do not
+ * @param zoneAssumed whether any timestamps had no time zone
+ * @param dropped the number of events dropped because there were too many distinct kinds
+ * @param working whether the sources show a working cluster
+ * @param planned member joins and requested leader transfers, which are not incidents; the last 100, oldest first
+ * @param totals totals from metrics that were scraped only once, which do not show when anything happened
+ * @param incidents the incidents, oldest first
  */
 @JsonPropertyOrder({"status", "blames"})
 public record Explanation(
@@ -68,31 +67,53 @@ public record Explanation(
 
   private static final int MOST_PLANNED = 100;
 
-  /** Whether the sources show a cluster that worked. No line of trouble is no such proof. */
+  /**
+   * Whether the sources show a working cluster. The absence of errors does not prove that it worked.
+   */
   public enum Working implements Keyed {
-    /** They cover the time and have what only a cluster with a leader writes. */
+    /**
+     * The sources cover the time range and contain output that only a cluster with a leader produces.
+     */
     SHOWN,
-    /** They cover the time, and show neither trouble nor work. */
+    /**
+     * The sources cover the time range, but show neither problems nor normal activity.
+     */
     NOT_SHOWN,
-    /** They begin after the time that was asked for, or end before it. */
+    /**
+     * The sources start too late or end too early for the requested time range.
+     */
     NOT_COVERED,
-    /** They show a working cluster, but a source was truncated or another cluster was left out. */
+    /**
+     * The sources show a working cluster, but one was truncated or another cluster was skipped.
+     */
     INCOMPLETE
   }
 
-  /** What an explanation comes to, from good to bad. */
+  /**
+   * The overall result of an analysis, from best to worst.
+   */
   public enum Status implements Keyed {
-    /** The sources show a cluster that worked, and no incident. */
+    /**
+     * The sources show a working cluster and no incidents.
+     */
     QUIET,
-    /** There were incidents, and nobody is named for any of them. */
+    /**
+     * There were incidents, but no culprit was identified.
+     */
     OPEN,
-    /** There were incidents, and for at least one a culprit is named. */
+    /**
+     * There were incidents, and a culprit was identified for at least one.
+     */
     EXPLAINED,
-    /** No source shows trouble, and none shows that there was none. */
+    /**
+     * The sources show no problems, but they do not prove that the cluster was healthy.
+     */
     UNKNOWN
   }
 
-  /** Takes copies of the lists. */
+  /**
+   * Copies the lists.
+   */
   public Explanation {
     sources = List.copyOf(sources);
     members = List.copyOf(members);
@@ -103,7 +124,9 @@ public record Explanation(
     incidents = List.copyOf(incidents);
   }
 
-  /** From the first thing that any source shows to the last. */
+  /**
+   * Returns the total time range that the sources cover.
+   */
   public TimeRange time() {
     return members.stream()
         .map(MemberCoverage::time)
@@ -112,14 +135,14 @@ public record Explanation(
   }
 
   /**
-   * A member that is to blame for incidents.
+   * A member that caused incidents.
    *
-   * @param member its name
-   * @param cause why, most often
-   * @param alternative the cause that may as well be true; null if none is named
-   * @param confidence the highest confidence of this cause in any of them
-   * @param incidents how many
-   * @param elections how many elections there were in them
+   * @param member the member's name
+   * @param cause the most frequent cause
+   * @param alternative a second cause that fits about as well; null if there is none
+   * @param confidence the highest confidence in this cause across the incidents
+   * @param incidents the number of incidents that the member caused
+   * @param elections the number of elections in these incidents
    */
   public record Blame(
       String member,
@@ -152,13 +175,17 @@ public record Explanation(
           caused.stream().mapToInt(Incident::elections).sum());
     }
 
-    /** The cause in words, with the one that may as well be true. */
+    /**
+     * Describes the cause, and the alternative cause if there is one.
+     */
     public String why() {
       return Culprit.why(cause, alternative);
     }
   }
 
-  /** The members to blame, for the most elections and incidents first. */
+  /**
+   * Returns the members that caused incidents, ordered by most elections and then most incidents.
+   */
   @JsonProperty(access = READ_ONLY)
   public List<Blame> blames() {
     Map<String, List<Incident>> caused =
@@ -177,8 +204,7 @@ public record Explanation(
   }
 
   /**
-   * What it comes to: quiet, open (incidents, and nobody can be named), explained, or unknown
-   * (nothing shows trouble, and nothing shows that there was none).
+   * Returns the overall result: quiet, open (incidents without a known culprit), explained, or unknown (no sign of problems, but no proof of health).
    */
   @JsonProperty(access = READ_ONLY)
   public Status status() {
@@ -191,9 +217,9 @@ public record Explanation(
   }
 
   /**
-   * What a client of etcd complained of, if nothing of etcd itself was read.
+   * Describes the first error in an etcd client's log, if no source had data from etcd itself.
    *
-   * @param words made of the name of the client's log and the complaint
+   * @param words builds the text from the name of the log and the error
    */
   private Optional<String> client(BiFunction<String, ClientLogError, String> words) {
     return sources.stream().anyMatch(SourceFacts::useful)
@@ -205,8 +231,7 @@ public record Explanation(
   }
 
   /**
-   * What the sources do not show, and what would; empty if there are incidents, or metrics of all
-   * members.
+   * Returns advice on which input to add. It is usually empty if there are incidents or if all members have metrics.
    */
   public Optional<String> unseen() {
     Optional<String> advice =
@@ -241,7 +266,9 @@ public record Explanation(
         : "";
   }
 
-  /** Why there is no result, for {@link Status#UNKNOWN}. */
+  /**
+   * Explains why the status is {@link Status#UNKNOWN}.
+   */
   public String unknown() {
     if (working == Working.INCOMPLETE) {
       return "no incident in the part of the input that was used";

@@ -16,18 +16,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A time in which the control plane was in trouble.
+ * A period in which the control plane had problems.
  *
- * @param time when it was
- * @param kind whether the leadership was at stake
- * @param elections how many members were elected in that time
- * @param suspects members that may have caused it, the likeliest first
- * @param missing what would make the answer surer
- * @param outage the longest time without a leader in it; null if no log shows one
- * @param course what happened, in order of time; the most relevant part if there was too much
- * @param leftOut how many events the course leaves out
- * @param clients those with a notable part of the slow requests or of their bytes, the most bytes
- *     first
+ * @param time the time range of the incident
+ * @param kind whether the leadership was at risk
+ * @param elections the number of leaders elected during the incident
+ * @param suspects the members that may have caused it, most likely first
+ * @param missing additional input that would increase the confidence
+ * @param outage the longest period without a leader; null if no log shows one
+ * @param course the events in time order; only the most relevant if there were too many
+ * @param leftOut the number of events omitted from the timeline
+ * @param clients the clients with a significant share of the slow requests or of their bytes, most bytes first
  */
 @JsonPropertyOrder({"culprit", "experience", "impact"})
 public record Incident(
@@ -42,9 +41,7 @@ public record Incident(
     List<ClientRequests> clients) {
 
   /**
-   * Orders incidents from the worst to the mildest. The length says little about a slow period (one
-   * long fdatasync is a single line), so slow periods with a known cause come before the others.
-   * Lost data needs a repair, so only a quorum that is still lost comes before it.
+   * Orders incidents from worst to mildest. Slow periods with a known cause come before other slow periods, because their length says little (one long fdatasync is a single log line). Data loss needs a repair, so only an ongoing loss of quorum ranks above it.
    */
   public static final Comparator<Incident> WORST_FIRST =
       Comparator.comparing(Incident::critical)
@@ -57,15 +54,23 @@ public record Incident(
           .thenComparingDouble(incident -> incident.time.nanos())
           .reversed();
 
-  /** Whether an incident put the leadership at stake, the milder kind first. */
+  /**
+   * Whether an incident put the leadership at risk. The milder kind comes first.
+   */
   public enum Kind implements Keyed {
-    /** Members were slow or absent, and the leadership stayed where it was. */
+    /**
+     * Members were slow or absent, but the leader did not change.
+     */
     SLOW,
-    /** The leadership was lost or at stake. */
+    /**
+     * The leadership was lost or at risk.
+     */
     LEADERSHIP
   }
 
-  /** Takes copies of the lists. */
+  /**
+   * Copies the lists.
+   */
   public Incident {
     suspects = List.copyOf(suspects);
     missing = List.copyOf(missing);
@@ -73,7 +78,9 @@ public record Incident(
     clients = List.copyOf(clients);
   }
 
-  /** The same with the clients of its slow requests. */
+  /**
+   * Returns a copy with the clients that sent the slow requests.
+   */
   public Incident withClients(List<ClientRequests> named) {
     return new Incident(time, kind, elections, suspects, missing, outage, course, leftOut, named);
   }
@@ -84,15 +91,16 @@ public record Incident(
   }
 
   /**
-   * The effect on clients in one or two sentences, such as failed API requests and lost leases. It
-   * is empty if the sources show no effect.
+   * Describes the effect on clients, such as failed API requests and lost leases, in one or two sentences. The text is empty if the sources show no effect.
    */
   @JsonProperty(access = READ_ONLY)
   public String impact() {
     return IncidentImpact.of(this);
   }
 
-  /** The member and the cause, if the evidence is enough to name them. */
+  /**
+   * Returns the responsible member and the cause, if there is enough evidence to identify them.
+   */
   @JsonProperty(access = READ_ONLY)
   public Optional<Culprit> culprit() {
     if (suspects.isEmpty()) {
@@ -151,8 +159,7 @@ public record Incident(
   }
 
   /**
-   * What usually causes such an incident, if the sources do not show it: nobody is named, and
-   * nothing was read of the leader that fell silent.
+   * Returns the typical causes of such an incident, if no culprit was identified and there is no data from the leader that stopped responding.
    */
   @JsonProperty(access = READ_ONLY)
   public Optional<String> experience() {
@@ -164,11 +171,11 @@ public record Incident(
   /**
    * The member that caused an incident.
    *
-   * @param member its name
-   * @param cause the likeliest cause
-   * @param confidence how strong the evidence is: low, medium or high
+   * @param member the member's name
+   * @param cause the most likely cause
+   * @param confidence the strength of the evidence: low, medium or high
    * @param alternative a second cause that fits about as well; null if there is none
-   * @param evidence what speaks for the likeliest cause
+   * @param evidence the events that support the most likely cause
    */
   @JsonPropertyOrder("advice")
   public record Culprit(
@@ -178,7 +185,9 @@ public record Incident(
       @Nullable Cause alternative,
       List<Event> evidence) {
 
-    /** What to do about it, in sentences. */
+    /**
+     * Returns advice for fixing the cause, in full sentences.
+     */
     @JsonProperty(access = READ_ONLY)
     public String advice() {
       String first =
@@ -213,13 +222,17 @@ public record Incident(
                           || event.quote().contains("verify client")));
     }
 
-    /** Whether a suspect stands for the same explanation. */
+    /**
+     * Returns whether a suspect has the same member and matches the cause or its alternative.
+     */
     public boolean is(Suspect suspect) {
       return suspect.member().equals(member)
           && (suspect.cause() == cause || suspect.cause() == alternative);
     }
 
-    /** The cause in words, with the one that may as well be true. */
+    /**
+     * Describes the cause, and the alternative cause if there is one.
+     */
     public String why() {
       return why(cause, alternative);
     }

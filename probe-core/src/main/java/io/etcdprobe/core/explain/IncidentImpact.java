@@ -12,14 +12,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Summarizes the effect of an incident on clients. The logs of Kubernetes come first. etcd's own
- * lines fill in when those show nothing.
+ * Summarizes the effect of an incident on clients. It prefers Kubernetes logs, and uses etcd's logs when those show nothing.
  */
 final class IncidentImpact {
 
   private static final int MAX_SENTENCES = 2;
 
-  /** A member that is without a leader for less time has only seen the election itself. */
+  /**
+   * The minimum outage to report. A shorter time without a leader is only the election itself.
+   */
   private static final double MIN_OUTAGE_NANOS = 100e6;
 
   private final Incident incident;
@@ -40,7 +41,9 @@ final class IncidentImpact {
         .collect(Collectors.joining(" "));
   }
 
-  /** Comes first, because it lasts after the cluster looks healthy again. */
+  /**
+   * Describes the effect of a revision that went back. It is listed first, because it persists after the cluster looks healthy again.
+   */
   private Optional<String> staleClients() {
     return incident.revisionWentBack()
         ? Optional.of(
@@ -76,7 +79,9 @@ final class IncidentImpact {
             "The API server logged %s%s.".formatted(plural(errors, "etcd error"), reason()));
   }
 
-  /** Returns the most frequent error in parentheses, preferring those that failed a request. */
+  /**
+   * Returns the most frequent error in parentheses, preferring errors that made a request fail.
+   */
   private String reason() {
     return events(EventType.API_REQUEST_FAILED, EventType.API_ETCD_ERROR).stream()
         .max(

@@ -9,17 +9,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A time without a leader, by the logs of members: from the first that lost its leader to the first
- * that has the next one.
+ * A period without a leader, according to the members' logs. It starts when the first member loses its leader and ends when the first member has a new one.
  *
- * @param time when it was; if no log shows its end, up to the last line of that time
+ * @param time the time range; if no log shows the end, it extends to the last log line of the period
  * @param ended whether a log shows the next leader
- * @param member that lost its leader first
- * @param leader that it lost; null if its log does not name it
- * @param silent whether the sources have nothing of that leader from that time: then only its own
- *     log can show why it fell silent
- * @param voters how many members the sources name
- * @param out the members whose absence left no quorum; empty if there may have been one
+ * @param member the member that lost its leader first
+ * @param leader the leader that was lost; null if the member's log does not name it
+ * @param silent whether the sources have no data from that leader for this period. Only its own log can then show why it stopped responding
+ * @param voters the number of members that the sources mention
+ * @param out the members whose absence broke the quorum; empty if there may have been a quorum
  */
 @JsonPropertyOrder("quorumLost")
 public record LeaderOutage(
@@ -32,19 +30,22 @@ public record LeaderOutage(
     List<String> out) {
 
   /**
-   * What usually makes a leader fall silent. It is what operators and etcd's maintainers report
-   * most (etcd's FAQ, "What does the etcd warning 'failed to send out heartbeat on time' mean?").
+   * The usual reasons why a leader stops responding, as reported by operators and etcd's maintainers (etcd FAQ, "What does the etcd warning 'failed to send out heartbeat on time' mean?").
    */
   public static final String EXPERIENCE =
       "The usual causes are the leader's disk, then its CPU, then the network. The sources do not"
           + " confirm any of them.";
 
-  /** Takes a copy of the list. */
+  /**
+   * Copies the list.
+   */
   public LeaderOutage {
     out = List.copyOf(out);
   }
 
-  /** Whether too few members were left to elect a leader. */
+  /**
+   * Returns whether too few members were left to elect a leader.
+   */
   @JsonProperty(access = READ_ONLY)
   public boolean quorumLost() {
     return !out.isEmpty();

@@ -8,16 +8,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member that may have caused an incident, and why.
  *
- * @param member its name, or {@code cluster}
- * @param cause what was wrong with it
+ * @param member the member's name, or {@code cluster}
+ * @param cause the suspected problem
  * @param confidence low, medium or high; null if the cause is only possible
- * @param evidence the events that point to it, one for each kind; those that state the cause come
- *     first
+ * @param evidence the supporting events, one of each kind. Events that state the cause directly come first
  */
 public record Suspect(
     String member, Cause cause, @Nullable Confidence confidence, List<Event> evidence) {
 
-  /** Takes a copy of the list. */
+  /**
+   * Copies the list.
+   */
   public Suspect {
     evidence = List.copyOf(evidence);
   }

@@ -7,16 +7,22 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Why a member endangers the control plane. */
+/**
+ * The reasons why a member can endanger the control plane.
+ */
 public enum Cause implements Keyed {
-  /** Its fdatasyncs or commits are slow: all or many of them. */
+  /**
+   * Many or all of the member's fdatasync calls or commits are slow.
+   */
   DISK_SLOW(
       "disk slow",
       Felt.THROUGH_ALL,
       "On %, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5`. If nothing does,"
           + " check for throttling or exhausted burst credits, and measure the disk at a quiet"
           + " time: `sudo etcd-probe disk --no-burst`"),
-  /** Single fdatasyncs stand still for about as long as an election timeout. */
+  /**
+   * Individual fdatasync calls block for about as long as an election timeout.
+   */
   DISK_STALL(
       "disk stalls",
       Felt.THROUGH_ALL,
@@ -28,7 +34,9 @@ public enum Cause implements Keyed {
       "disk full",
       "Free space on the data volume of %, but delete nothing in etcd's directory. To see the"
           + " volumes: `df -h`"),
-  /** The database nears or has reached its quota. */
+  /**
+   * The database is near or at its quota.
+   */
   QUOTA(
       "database running out of space",
       "Compact and defragment the database, or raise --quota-backend-bytes, then disarm the alarm."
@@ -40,60 +48,73 @@ public enum Cause implements Keyed {
       "Log in to %. See whether etcd is stopped (state T) or waits for the disk (D), and look for"
           + " steal (st) and swapping: `ps -L -o stat,wchan -C etcd | sort | uniq -c; vmstat 1 5`."
           + " If not, check its cgroup limits and whether its log output is blocked."),
-  /** Messages to and from its peers take long. */
+  /**
+   * The network latency between the member and its peers is high.
+   */
   NETWORK_SLOW(
       "network slow",
       Felt.THROUGH_ALL,
       "On %, see the round trip (rtt) to each peer: `ss -ti 'dport = :2380'`. Look for traffic that"
           + " fills the link, such as a backup."),
-  /** Some messages to and from its peers take long or get lost. */
+  /**
+   * Some messages between the member and its peers are delayed or lost.
+   */
   NETWORK_LOSS(
       "packet loss",
       Felt.THROUGH_ALL,
       "Look for dropped packets and errors on %: `ip -s link`. Then see which link retransmits: `ss"
           + " -ti 'dport = :2380'`"),
   /**
-   * Requests that need its peers take long. The disks are not seen, so it is not known whether a
-   * disk or the network is why.
+   * Requests that need the member's peers are slow. Without disk metrics, the cause could be either a disk or the network.
    */
   SLOW_REQUESTS(
       "slow requests (disk or network)",
       Felt.THROUGH_ALL,
       "To tell the disk from the network, pass --metrics-endpoints, or run on %: `sudo etcd-probe"
           + " check`"),
-  /** Large packets to or from its peers get lost, and small ones do not. */
+  /**
+   * Large packets between the member and its peers are lost, but small ones arrive.
+   */
   NETWORK_MTU(
       "network drops large packets",
       Felt.THROUGH_ALL,
       "Compare the MTU on % with that of its peers and the network between them: `ip link`"),
-  /** It and its peers do not reach each other. */
+  /**
+   * The member and its peers cannot reach each other.
+   */
   NETWORK_PARTITION(
       "cut off from its peers",
       "Check the firewalls and routes between % and its peers. To see its connections to them, run"
           + " there: `ss -tan 'dport = :2380'`"),
-  /** Two followers do not reach each other, although both reach the leader. */
+  /**
+   * Two followers cannot reach each other, although both can reach the leader.
+   */
   PEER_LINK_DOWN(
       "link between followers down",
       "Check the firewalls and routes between the followers' peer URLs: `etcdctl member list`. Do"
           + " not stop the leader until the link is back."),
-  /** It does not run or answers nobody. */
+  /**
+   * The member is not running or does not respond to anyone.
+   */
   MEMBER_DOWN(
       "member down",
       "Check whether etcd runs on %: `pgrep -a etcd`. If not, look in its log for the reason, such"
           + " as a full disk or an OOM kill."),
-  /** The probe cannot reach it, while the cluster can. */
+  /**
+   * etcd-probe cannot reach the member, but the rest of the cluster can.
+   */
   NOT_REACHABLE(
       "not reachable from here",
       "Pass --endpoints that reach % from here, or run on its node: `sudo etcd-probe check`"),
   /**
-   * It was added to the cluster and has never been started: it counts as a voter but casts no vote.
+   * The member was added but never started, so it counts toward the quorum but cannot vote.
    */
   NOT_STARTED(
       "never started",
       "Start etcd on % or remove the member, because it counts toward the quorum. To see its ID:"
           + " `etcdctl member list`"),
   /**
-   * It counts as a voter but does not serve yet: it starts, or gets its data from another member.
+   * The member counts as a voter but does not serve requests yet, because it is starting or receiving its data from another member.
    */
   NOT_SERVING(
       "not serving yet",
@@ -108,63 +129,89 @@ public enum Cause implements Keyed {
       "writes are not committing",
       "Check the disk on each member's node, and any shared storage: `iostat -x 1 5; sudo dmesg |"
           + " tail`"),
-  /** Leaders change again and again. */
+  /**
+   * The leader changes frequently.
+   */
   LEADER_FLAPPING(
       "frequent leader elections",
       "Fix the members' findings first. If there are none, check the disk and the network on each"
           + " node: `iostat -x 1 5; ip -s link`"),
-  /** Its raft loop stands still. */
+  /**
+   * The member's Raft loop is blocked.
+   */
   RAFT_STUCK(
       "Raft loop stuck",
       Felt.THROUGH_ALL,
       "Check the disk on %: `iostat -x 1 5; sudo dmesg | tail`"),
-  /** It is far behind the leader. */
+  /**
+   * The member is far behind the leader.
+   */
   FOLLOWER_LAGGING(
       "lagging behind the leader",
       "On %, check the disk and the network: `iostat -x 1 5; ip -s link`"),
-  /** More is asked of it than it can do. */
+  /**
+   * The member receives more requests than it can handle.
+   */
   OVERLOAD(
       "overloaded",
       "Find the clients that write or list too much. Run on %: `sudo etcd-probe top`"),
-  /** It uses much CPU time itself, and even reads that need no other member are slow. */
+  /**
+   * The member itself uses a lot of CPU, and even local reads are slow.
+   */
   CLIENT_LOAD(
       "busy with client requests",
       Felt.THROUGH_ALL,
       "See which requests keep % busy: `sudo etcd-probe top`. Reduce them, or give etcd more CPU."),
-  /** Some of its watchers stay behind, so their clients work with old data. */
+  /**
+   * Some of the member's watchers lag behind, so their clients use stale data.
+   */
   SLOW_WATCHERS(
       "watchers fall behind",
       "Restart the client that hangs or is short of CPU. To list the clients, run on %: `ss -tn`"),
-  /** So many committed entries wait to be applied that it refuses writes, or soon will. */
+  /**
+   * The member has so many committed entries waiting to be applied that it rejects writes, or soon will.
+   */
   APPLY_BACKLOG(
       "apply backlog",
       "Check the database disk and the CPU on %, and find what writes: `sudo etcd-probe top`"),
-  /** It is near or at its limit of open files and connections. */
+  /**
+   * The member is near or at its limit of open files and connections.
+   */
   OPEN_FILES(
       "too many open files",
       "Find the client that holds the connections on %: `sudo ss -tnp`. If all are needed, raise"
           + " etcd's open file limit and restart it."),
-  /** It rewrites its database and answers no reads meanwhile. */
+  /**
+   * The member is rewriting its database and serves no reads in the meantime.
+   */
   DEFRAGMENTATION(
       "defragmentation",
       Felt.THROUGH_ALL,
       "Defragment one member at a time, the leader last, and only when much of the file is"
           + " unused."),
-  /** It does work that takes time: it sends or receives a snapshot, or compacts. */
+  /**
+   * The member is busy sending or receiving a snapshot, or compacting.
+   */
   MAINTENANCE(
       "snapshot, restore or compaction",
       "Save the snapshots of % to another disk or another machine, or limit their write rate."),
-  /** Several members stall at the same moments: they share a host, storage or power. */
+  /**
+   * Several members stall at the same time because they share a host, storage or power.
+   */
   SHARED_STALL(
       "members stall together, probably on shared storage",
       "Give each member its own host and storage. If they already have that, look for a backup or"
           + " another job that runs on all of them at once."),
-  /** It confirms writes that are not on its disk ({@code --unsafe-no-fsync}). */
+  /**
+   * The member acknowledges writes that are not yet on disk ({@code --unsafe-no-fsync}).
+   */
   NOT_DURABLE(
       "writes not durable",
       "Restart % without --unsafe-no-fsync (also ETCD_UNSAFE_NO_FSYNC, or unsafe-no-fsync in its"
           + " configuration file)."),
-  /** Much of the database file is empty. */
+  /**
+   * Much of the database file is unused space.
+   */
   FRAGMENTATION(
       "database fragmented",
       "Defragment % at a quiet time, because it serves no requests meanwhile: `etcdctl defrag`"),
@@ -193,38 +240,53 @@ public enum Cause implements Keyed {
       "Restart the clients that watch keys, or restore the snapshot again with --bump-revision"
           + " 1000000000 --mark-compacted. That discards all writes since the first restore."),
 
-  /** An alarm is raised. */
+  /**
+   * An etcd alarm, such as NOSPACE or CORRUPT, is active.
+   */
   ALARM(
       "alarm blocks writes",
       "See which alarm is raised: `etcdctl alarm list`. For NOSPACE, compact, defragment and disarm"
           + " it. For CORRUPT, replace the member whose data differs."),
-  /** Its version has a known defect that matters here. */
+  /**
+   * The member's etcd version has a known bug that matters here.
+   */
   VERSION_DEFECT(
       "etcd version has a known bug",
       "Update etcd to the latest patch release of its minor version."),
-  /** Its clock is wrong. */
-  // The last cause that a watch reports. Add new ones above; those below are only for explain.
+  /**
+   * The member's clock is wrong.
+   */
+  // CLOCK must be the last cause that watch reports, so add new ones above it. The causes below it
+  // are only for explain.
   CLOCK(
       "clock is wrong",
       "Synchronize the clocks of all members with NTP. To check it on %: `timedatectl`"),
-  /** Something outside asked its process to end, with a signal. */
+  /**
+   * The member's process was stopped by an external signal.
+   */
   STOPPED(
       "stopped by a signal",
       "Find out who stopped etcd on %: systemd, the kubelet after a failed liveness probe, or a"
           + " person. It was not the OOM killer, which gives no warning."),
-  /** The kernel killed its process, as the host or the cgroup had no memory left. */
+  /**
+   * The kernel killed the member's process because the host or the cgroup ran out of memory.
+   */
   OUT_OF_MEMORY(
       "out of memory",
       "Give etcd on % more memory, and look for large requests. To see what the kernel killed:"
           + " `sudo dmesg | grep -i oom`"),
-  /** Its data directory is damaged, or a part of it is missing. */
+  /**
+   * The member's data directory is damaged or incomplete.
+   */
   DATA_DAMAGED(
       "data damaged",
       "If the others have a quorum, remove %: `etcdctl member remove ID`. Move its data directory"
           + " away, add it again, and start it with the printed settings: `etcdctl member add NAME"
           + " --peer-urls=URL`. Without a quorum, keep a copy of the data and restore a backup:"
           + " `etcdutl snapshot restore FILE`"),
-  /** It no longer has data that it had acknowledged: its directory is empty or an older copy. */
+  /**
+   * The member lost data that it had acknowledged, because its data directory is empty or an older copy.
+   */
   DATA_LOST(
       "data lost",
       "If the right volume is not mounted, mount it. Otherwise, if the others have a quorum, remove"
@@ -232,35 +294,49 @@ public enum Cause implements Keyed {
           + " it with the printed settings: `etcdctl member add NAME --peer-urls=URL`. Without a"
           + " quorum, keep a copy of the data and restore a backup: `etcdutl snapshot restore"
           + " FILE`"),
-  /** It has no data yet, and the cluster does not respond to it or does not accept it. */
+  /**
+   * The member has no data yet, and the cluster does not respond to it or rejects it.
+   */
   JOIN_FAILED(
       "cannot join the cluster",
       "Check from % that a peer runs and is reachable, with the peer certificates if it uses TLS:"
           + " `curl PEER_URL/members`. For a new cluster, set --initial-cluster-state=new."),
-  /** The kernel reports errors of its disk, or has made the volume read-only. */
+  /**
+   * The kernel reports errors on the member's disk, or has made the volume read-only.
+   */
   DISK_ERROR("disk errors", "Replace the disk of %. To see the errors: `sudo dmesg --level err`"),
-  /** It was removed from the cluster, and runs or starts with its old data. */
+  /**
+   * The member was removed from the cluster, but still runs or starts with its old data.
+   */
   MEMBER_REMOVED(
       "removed from the cluster",
       "To bring % back, move its data directory away, add it again, and start it with the printed"
           + " settings: `etcdctl member add NAME --peer-urls=URL`. Otherwise, stop starting it."),
-  /** Its data belong to another cluster than those of its peers. */
+  /**
+   * The member's data belongs to a different cluster than that of its peers.
+   */
   OTHER_CLUSTER(
       "members belong to different clusters",
       "Ask each member, to see which cluster has your data: `etcdctl endpoint status -w fields`."
           + " Move the other member's data directory away, add it to that cluster, and start it"
           + " with the printed settings: `etcdctl member add NAME --peer-urls=URL`"),
-  /** A certificate between it and its peers is refused. */
+  /**
+   * A certificate is rejected on a connection between the member and its peers.
+   */
   CERTIFICATE(
       "certificate rejected",
       "Check the names, addresses, dates and issuer of each certificate: `openssl x509 -noout -text"
           + " -in FILE`. Compare the clocks too."),
-  /** It cannot start as it is set up on this host. */
+  /**
+   * The member cannot start with its current configuration on this host.
+   */
   CONFIGURATION(
       "invalid configuration",
       "Fix the setting that the error names on %, in etcd's flags, its ETCD_ variables or its"
           + " configuration file. To list the settings: `etcd --help`"),
-  /** It refuses data that a newer etcd wrote, or that an older one left behind. */
+  /**
+   * The member rejects data that a newer etcd wrote, or that an older one left behind.
+   */
   DATA_VERSION(
       "data from another etcd version",
       "Start the version that wrote the data of %, and upgrade one minor version at a time. Before"
@@ -270,17 +346,23 @@ public enum Cause implements Keyed {
       "TLS on one side only",
       "Use https:// in all member and client URLs, or http:// in all. To see the URLs of %:"
           + " `etcdctl member list`"),
-  /** Its process ended by an error that names no cause outside etcd. */
+  /**
+   * The member's process exited with an error that does not point to a cause outside etcd.
+   */
   CRASHED(
       "etcd crashed",
       "Start etcd on % again. If it crashes again, search etcd's issues for the error, and update"
           + " to the latest patch release."),
-  /** A name in its settings has no address, so it waits or ends at its start. */
+  /**
+   * A host name in the member's configuration does not resolve, so the member hangs or exits at startup.
+   */
   NAME_LOOKUP(
       "hostname not resolved",
       "Look up the name on %: `getent hosts NAME`. In Kubernetes, check CoreDNS and the headless"
           + " service, which needs publishNotReadyAddresses."),
-  /** It waits for its database file at its start. */
+  /**
+   * The member is waiting to open its database file at startup.
+   */
   DATABASE_LOCKED(
       "database file locked or slow to open",
       "Check whether a second etcd runs on %: `pgrep -a etcd`. If not, check whether a liveness"
@@ -290,25 +372,37 @@ public enum Cause implements Keyed {
       "membership change rejected",
       "Start or remove the members that never started, and promote one learner before you add the"
           + " next. To see them: `etcdctl member list`"),
-  /** It alone received nothing from the leader, and its higher term made that leader step down. */
+  /**
+   * The member alone lost contact with the leader, and its higher term then forced that leader to step down.
+   */
   HIGHER_TERM(
       "made a healthy leader step down",
       "Check the network and the load of % at that time. Set --pre-vote=true (the default since"
           + " etcd 3.5), so that one member cannot force an election."),
-  /** The leader's snapshot does not reach it, and it needs one to go on. */
+  /**
+   * The member needs a snapshot from the leader to catch up, but the transfer fails.
+   */
   SNAPSHOT_FAILED(
       "snapshot transfer fails",
       "Check the link to % and its free disk space, because it has to receive the whole database.");
 
-  /** Where the trouble is felt if the leader has it. */
+  /**
+   * Which requests are affected when the leader has this problem.
+   */
   private enum Felt {
-    /** Only in answers of that member, or nowhere. */
+    /**
+     * At most the requests to that member are affected.
+     */
     BY_ITSELF,
-    /** Through every member, as each request that needs the quorum waits for the leader. */
+    /**
+     * Requests to all members are affected, because every request that needs a quorum waits for the leader.
+     */
     THROUGH_ALL
   }
 
-  /** Those that a watch can find: only logs show the others. */
+  /**
+   * The causes that {@code watch} can detect. The others appear only in logs.
+   */
   private static final Set<Cause> WATCHED =
       Collections.unmodifiableSet(EnumSet.range(DISK_SLOW, CLOCK));
 
@@ -326,17 +420,23 @@ public enum Cause implements Keyed {
     this.advice = advice;
   }
 
-  /** The causes that a watch can find. {@code explain} finds all. */
+  /**
+   * Returns the causes that {@code watch} can detect. {@code explain} can detect all causes.
+   */
   public static Set<Cause> watched() {
     return WATCHED;
   }
 
-  /** Whether requests through any member are slow or fail while the leader has this trouble. */
+  /**
+   * Returns whether requests to every member are slow or fail while the leader has this problem.
+   */
   public boolean feltThroughAll() {
     return felt == Felt.THROUGH_ALL;
   }
 
-  /** Returns whether it lasts until an operator changes the setup, however often it is measured. */
+  /**
+   * Returns whether the problem lasts until an operator changes the setup, so that measuring again does not help.
+   */
   public boolean permanent() {
     return this == VERSION_DEFECT
         || this == NOT_COMPACTED
@@ -344,12 +444,16 @@ public enum Cause implements Keyed {
         || this == SETTINGS_DIFFER;
   }
 
-  /** The cause of this {@linkplain #key name}; empty if there is none. */
+  /**
+   * Returns the cause with the given {@linkplain #key name}, or empty if there is none.
+   */
   public static Optional<Cause> of(String key) {
     return Arrays.stream(values()).filter(cause -> cause.key().equals(key)).findFirst();
   }
 
-  /** Returns a short phrase that reads well after a member's name, and alone for the cluster. */
+  /**
+   * Returns a short phrase that reads well after a member's name, or on its own for the whole cluster.
+   */
   public String text() {
     return text;
   }

@@ -6,19 +6,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process, cgroup or action of the container runtime that loaded a member's node during a stall,
- * and did not while the member was well. That is a coincidence in time, not a proof.
+ * A process, cgroup or container runtime action that put load on a member's node during a stall, but not while the member was healthy. This shows a correlation in time and does not prove the cause.
  *
- * @param use what it did
- * @param process name of the process; null if only its cgroup is known
- * @param pid process ID on the host, 1 or more; null if unknown
- * @param unit systemd unit; null if it runs in none
- * @param container name or ID of its container; null if it runs in none
- * @param pod its pod as namespace/name, or the pod's UID; null if it runs in none
+ * @param use the type of load
+ * @param process the process name; null if only the cgroup is known
+ * @param pid the process ID on the host, 1 or more; null if unknown
+ * @param unit the systemd unit; null if there is none
+ * @param container the container name or ID; null if there is none
+ * @param pod the pod as namespace/name, or the pod's UID; null if there is none
  * @param perSecond bytes per second, or the number of CPUs
- * @param share its share of all such use on the device or the node, 0 to 1; null if unknown
- * @param since when it began, UTC; null if that was before the first reading
- * @param until when it was last seen during a stall, UTC; null if unknown
+ * @param share the share of all such load on the device or the node, 0 to 1; null if unknown
+ * @param since when the load started, in UTC; null if that was before the first reading
+ * @param until when the load was last seen during a stall, in UTC; null if unknown
  */
 public record Contributor(
     Use use,
@@ -32,26 +31,37 @@ public record Contributor(
     @Nullable Instant since,
     @Nullable Instant until) {
 
-  /** What a contributor did. */
+  /**
+   * The type of load that a contributor caused.
+   */
   public enum Use implements Keyed {
-    /** It wrote to etcd's device. */
+    /**
+     * The contributor wrote to etcd's device.
+     */
     DISK_WRITES,
-    /** It read from etcd's device. */
+    /**
+     * The contributor read from etcd's device.
+     */
     DISK_READS,
-    /** It used CPU time. */
+    /**
+     * The contributor used CPU time.
+     */
     CPU,
-    /** Its memory grew. */
+    /**
+     * The contributor's memory usage grew.
+     */
     MEMORY,
     /** The container runtime pulled or imported an image onto etcd's device. */
     IMAGE_PULL,
     /**
-     * The container runtime unmounted a container's root, which syncs the whole file system under
-     * it. The pod is that of the removed container, and the rate is that of the flushed pages.
+     * The container runtime unmounted a container's root, which syncs the whole underlying file system. The reported pod is that of the removed container, and the rate is that of the flushed pages.
      */
     CONTAINER_REMOVAL
   }
 
-  /** Returns whether both are the same process or action, whatever their numbers are. */
+  /**
+   * Returns whether both describe the same process or action, ignoring their measured values.
+   */
   public boolean isSameAs(Contributor other) {
     return use == other.use
         && Objects.equals(process, other.process)

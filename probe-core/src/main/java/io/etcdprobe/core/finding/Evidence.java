@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A figure that supports a finding.
+ * A measured value that supports a finding.
  *
- * @param key its name in JSON, in snake case with its unit: {@code slowest_fsync_seconds}
- * @param value the figure, may be negative or not finite
- * @param source a metric's name, an endpoint, a call
+ * @param key the JSON name, in snake case and with the unit, such as {@code slowest_fsync_seconds}
+ * @param value the value, which may be negative or not finite
+ * @param source the metric, endpoint or call that the value comes from
  */
 public record Evidence(String key, double value, String source) {
 
   /**
-   * The evidence in JSON, where it is stored under its key.
+   * The JSON form of a piece of evidence, which is stored under its key.
    *
-   * @param value the figure, may be negative; null if it is not finite
-   * @param source a metric's name, an endpoint, a call
+   * @param value the value, which may be negative; null if it is not finite
+   * @param source the metric, endpoint or call that the value comes from
    */
   public record Value(@MaybeUnknown double value, String source) {}
 

@@ -10,20 +10,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is wrong.
+ * A problem with a member or with the cluster.
  *
  * @param member the member's etcd name, or {@code cluster}
- * @param cause why
- * @param severity how bad
- * @param since when it began, UTC
- * @param text a short phrase with the deciding number first
- * @param impact what clients feel now, or will feel if it lasts
- * @param evidence the numbers behind it, by names that include their units
- * @param advice what to do next, in sentences; commands are in backticks
- * @param latestStall when the disk or a lack of CPU last held the member up; null for other causes,
- *     and once that is more than 25s ago
- * @param contributors what loaded the disk, the CPU or the memory during the latest stall, most
- *     important first; empty if nothing did or if it is unknown
+ * @param cause the cause of the problem
+ * @param severity how serious the problem is
+ * @param since when the problem started, in UTC
+ * @param text a short description that starts with the most important number
+ * @param impact the effect on clients, now or if the problem continues
+ * @param evidence the supporting values, keyed by names that include their units
+ * @param advice the next steps, in full sentences with commands in backticks
+ * @param latestStall when the disk or a lack of CPU last stalled the member; null for other causes, or if that was more than 25s ago
+ * @param contributors the sources of disk, CPU or memory load during the latest stall, most important first; empty if there were none or they are unknown
  */
 public record Finding(
     String member,
@@ -40,10 +38,14 @@ public record Finding(
     @Nullable StallPeriod latestStall,
     List<Contributor> contributors) {
 
-  /** Stands in place of a member if the whole cluster is concerned. */
+  /**
+   * The member name for a finding about the whole cluster.
+   */
   public static final String CLUSTER = "cluster";
 
-  /** Takes copies of the lists. */
+  /**
+   * Copies the lists.
+   */
   public Finding {
     evidence = List.copyOf(evidence);
     contributors = List.copyOf(contributors);
@@ -62,9 +64,9 @@ public record Finding(
   }
 
   /**
-   * The same with the users of what it is about.
+   * Returns a copy with the given contributors.
    *
-   * @param sentence about them, without a full stop
+   * @param sentence a description of the contributors to append to the text, without a final period
    */
   public Finding with(String sentence, List<Contributor> others) {
     return new Finding(
@@ -80,19 +82,25 @@ public record Finding(
         others);
   }
 
-  /** Returns the same finding with other advice. */
+  /**
+   * Returns a copy with different advice.
+   */
   public Finding withAdvice(String steps) {
     return new Finding(
         member, cause, severity, since, text, impact, evidence, steps, latestStall, contributors);
   }
 
-  /** Returns the same finding with this description of what clients feel. */
+  /**
+   * Returns a copy with the given description of the effect on clients.
+   */
   public Finding withImpact(String felt) {
     return new Finding(
         member, cause, severity, since, text, felt, evidence, advice, latestStall, contributors);
   }
 
-  /** Returns the same finding with the time of its latest stall. */
+  /**
+   * Returns a copy with the time of the latest stall.
+   */
   public Finding withLatestStall(@Nullable StallPeriod stall) {
     return new Finding(
         member, cause, severity, since, text, impact, evidence, advice, stall, contributors);

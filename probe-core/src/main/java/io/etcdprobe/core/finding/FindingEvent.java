@@ -11,14 +11,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of a finding, in JSON.
+ * A change in a finding, as written to JSON.
  *
- * @param time when, UTC
- * @param event what changed
- * @param cluster as the user calls it; null if only one is watched
- * @param finding what it is about
- * @param severityBefore how bad it was; null if that did not change
- * @param durationNanos time since it began, nanoseconds
+ * @param time when the change happened, in UTC
+ * @param event the type of change
+ * @param cluster the user's name for the cluster; null if only one cluster is watched
+ * @param finding the finding that changed
+ * @param severityBefore the previous severity; null if the severity did not change
+ * @param durationNanos the time since the finding started, in nanoseconds
  */
 public record FindingEvent(
     Instant time,
@@ -28,7 +28,9 @@ public record FindingEvent(
     @Nullable Severity severityBefore,
     long durationNanos) {
 
-  /** What changed. */
+  /**
+   * The type of change.
+   */
   public enum Kind implements Keyed {
     BEGAN,
     WORSE,
@@ -38,15 +40,16 @@ public record FindingEvent(
     ENDED
   }
 
-  /** What makes a finding the same as an earlier one. */
+  /**
+   * The key that identifies a finding across reports.
+   */
   private record Identity(String member, Cause cause) {}
 
   /**
-   * The changes from one report to the next. If a report has two findings with the same member and
-   * cause, the worse one counts.
+   * Returns the changes from one report to the next. If a report has two findings with the same member and cause, the worse one counts.
    *
-   * @param before null before the first report: then all findings begin
-   * @param cluster its name if there are many; null for the only one
+   * @param before the previous report, or null for the first report, in which all findings are new
+   * @param cluster the cluster's name, or null if only one cluster is watched
    */
   public static List<FindingEvent> between(
       @Nullable WatchReport before, WatchReport after, @Nullable String cluster) {

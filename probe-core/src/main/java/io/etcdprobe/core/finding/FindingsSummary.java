@@ -4,15 +4,17 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The findings of a cluster alone, in JSON.
+ * A JSON summary with only the status and findings of a cluster.
  *
- * @param time when they were judged, UTC
+ * @param time when the findings were evaluated, in UTC
  * @param status the worst severity
- * @param findings worst first
+ * @param findings the findings, worst first
  */
 public record FindingsSummary(Instant time, WatchStatus status, List<Finding> findings) {
 
-  /** Those of a report. */
+  /**
+   * Creates the summary of a report.
+   */
   public static FindingsSummary of(WatchReport report) {
     return new FindingsSummary(report.time(), report.status(), report.findings());
   }

@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The first line of every output about a cluster, after the status word: the member and the reason.
+ * The text after the status word in the first line of a cluster report. It names the member and the reason.
  *
- * @param title a few words without a period, such as {@code m1: disk stalls} or {@code All 3
- *     members are healthy}
+ * @param title a few words without a period, such as {@code m1: disk stalls} or {@code All 3 members are healthy}
  * @param finding the finding that the title names; empty if there is nothing to act on
  */
 public record Headline(String title, Optional<Finding> finding) {
@@ -31,7 +30,9 @@ public record Headline(String title, Optional<Finding> finding) {
         : finding.member() + ": " + label(finding);
   }
 
-  /** Silence alone does not prove a lack of CPU, so the title says only what was seen. */
+  /**
+   * Returns the label for a finding. A silent member is labeled "not responding", because silence alone does not prove CPU starvation.
+   */
   private static String label(Finding finding) {
     boolean silent =
         finding.cause() == Cause.CPU_STARVED
@@ -41,8 +42,7 @@ public record Headline(String title, Optional<Finding> finding) {
   }
 
   /**
-   * Returns the finding to act on first. Among the most severe ones, a finding about a member comes
-   * before one about the cluster, because that is usually its effect.
+   * Returns the finding to act on first. Among the most severe findings, one about a member comes first, because a finding about the cluster is usually its consequence.
    */
   private static Optional<Finding> lead(List<Finding> findings) {
     return findings.stream()

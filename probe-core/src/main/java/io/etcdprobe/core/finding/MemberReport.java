@@ -8,24 +8,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a member at one moment.
+ * The state of a member at one point in time.
  *
- * @param name its etcd name, or the endpoint if the name is unknown
- * @param id lower-case hexadecimal
- * @param endpoint where it is asked
+ * @param name the member's etcd name, or its endpoint if the name is unknown
+ * @param id the member ID in lowercase hexadecimal
+ * @param endpoint the address that etcd-probe sends requests to
  * @param role leader, follower, learner, candidate or unknown
- * @param reachable whether any source answered lately
- * @param version of its etcd
- * @param term its raft term
- * @param dbBytes size of its database
- * @param quotaBytes the limit of that size
- * @param latency the latest latency of each source, nanoseconds: put, linearizable-read,
- *     serializable-read, status, fsync-p99 (of at least 100 fsyncs, or of the slow period that a
- *     finding reports); absent if unknown
- * @param troubles sources that gave nothing, each with the reason; with fsync-p99 its disk is not
- *     seen
- * @param note the most remarkable fact about it
- * @param timing the timing that it is judged with; null if nobody judged it
+ * @param reachable whether any source responded recently
+ * @param version the etcd version
+ * @param term the Raft term
+ * @param dbBytes the size of the database, in bytes
+ * @param quotaBytes the database quota, in bytes
+ * @param latency the latest latency of each source, in nanoseconds: put, linearizable-read, serializable-read, status and fsync-p99 (over at least 100 fsyncs, or over the slow period that a finding reports). Unknown values are omitted
+ * @param troubles the sources that returned no data, each with the reason. An fsync-p99 entry means that there are no disk metrics
+ * @param note the most notable fact about the member
+ * @param timing the timing that the member is judged by; null if it was not judged
  */
 public record MemberReport(
     String name,
@@ -42,16 +39,22 @@ public record MemberReport(
     @Nullable String note,
     @Nullable MemberTiming timing) {
 
-  /** The latency of the fdatasyncs of its WAL, which only its metrics contain. */
+  /**
+   * The source key for the WAL fdatasync latency, which is available only from the member's metrics.
+   */
   public static final String DISK = "fsync-p99";
 
-  /** Takes copies of the maps, sorted by their keys. */
+  /**
+   * Copies the maps and sorts them by key.
+   */
   public MemberReport {
     latency = Collections.unmodifiableMap(new TreeMap<>(latency));
     troubles = Collections.unmodifiableMap(new TreeMap<>(troubles));
   }
 
-  /** Whether it answers, but there are no figures of its disk. */
+  /**
+   * Returns whether the member responds but has no disk metrics.
+   */
   public boolean diskUnseen() {
     return reachable && troubles.containsKey(DISK);
   }

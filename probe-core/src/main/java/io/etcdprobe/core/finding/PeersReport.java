@@ -5,43 +5,42 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kernel's figures for the connections of the local member to its peers.
+ * The kernel's TCP statistics for the connections from the local member to its peers.
  *
- * @param unknown why nothing is known; null if something is
- * @param paths one for each peer, in the order of their names
+ * @param unknown why no statistics are available; null if they are
+ * @param paths one entry per peer, sorted by name
  */
 public record PeersReport(@MaybeUnknown String unknown, List<Peer> paths) {
 
-  /** Takes a copy of the list. */
+  /**
+   * Copies the list.
+   */
   public PeersReport {
     paths = List.copyOf(paths);
   }
 
-  /** Nothing is known. */
+  /**
+   * Creates a report without statistics, with the reason why they are unavailable.
+   */
   public static PeersReport notKnown(String why) {
     return new PeersReport(why, List.of());
   }
 
   /**
-   * The connections to one peer. Totals are those of all connections since we began to look.
+   * The connections to one peer. Totals cover all connections since monitoring started.
    *
-   * @param name the peer's etcd name, or its id
-   * @param connections how many are open now
-   * @param roundTripNanos the kernel's smoothed round trip, the smallest of the connections; null
-   *     if there is none
-   * @param queuedBytes written by the member and not acknowledged by the peer's host
-   * @param sentSegments how many segments with data were sent
-   * @param resentSegments how many segments were lost and retransmitted. Retransmissions that
-   *     arrived as duplicates do not count
-   * @param retransmissionTimeoutNanos how long the kernel waits for an acknowledgement before it
-   *     sends a segment again (RTO), the longest of the connections; null if there is none
-   * @param silentNanos how long nothing has come from the peer; null if nothing ever came
-   * @param silencesOverTwoHeartbeats how many times nothing came for longer than two heartbeat
-   *     intervals, as far as a look each second or two can show; counted while one of the two
-   *     leads, as else messages are rare
-   * @param silencesOverElection the same for the election timeout
-   * @param mtuBytes the largest packet that the path takes, as the kernel believes; null if unknown
-   * @param segmentBytes the most data that one segment carries (MSS); null if unknown
+   * @param name the peer's etcd name, or its ID
+   * @param connections the number of open connections
+   * @param roundTripNanos the lowest smoothed round-trip time of the connections, in nanoseconds; null if there is none
+   * @param queuedBytes the bytes that the member has written but the peer's host has not acknowledged
+   * @param sentSegments the number of data segments sent
+   * @param resentSegments the number of segments that were lost and retransmitted, excluding retransmissions that arrived as duplicates
+   * @param retransmissionTimeoutNanos the highest retransmission timeout (RTO) of the connections, in nanoseconds; null if there is none
+   * @param silentNanos the time since anything was received from the peer, in nanoseconds; null if nothing was ever received
+   * @param silencesOverTwoHeartbeats how often nothing was received for more than two heartbeat intervals, sampled every 1 to 2 seconds. It is counted only while one of the two members is the leader, because followers rarely exchange messages
+   * @param silencesOverElection how often nothing was received for more than the election timeout, counted in the same way
+   * @param mtuBytes the path MTU according to the kernel, in bytes; null if unknown
+   * @param segmentBytes the maximum segment size (MSS), in bytes; null if unknown
    */
   public record Peer(
       String name,

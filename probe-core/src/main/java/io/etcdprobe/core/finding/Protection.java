@@ -28,7 +28,9 @@ public record Protection(
     Map<String, Long> counts,
     List<ProtectionEvent> events) {
 
-  /** Whether protection acts. A report has no protection if it is off. */
+  /**
+   * Whether protection acts. If it is off, reports have no protection section.
+   */
   public enum Mode implements Keyed {
     OFF,
     DRY_RUN,

@@ -7,17 +7,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A decision of {@code --protect}, or the outcome of one.
  *
- * @param time when, UTC
- * @param sequence its number among the events since protection started, from 1
- * @param event what was decided, or what came of it
- * @param reason why
+ * @param time when the event happened, in UTC
+ * @param sequence the number of the event since protection started, from 1
+ * @param event the decision or outcome
+ * @param reason the reason for the decision
  * @param member the name of the member that has the problem
  * @param target the name of the member that should lead instead; null if none was chosen
- * @param text the same for people, in full sentences; commands are in backticks
- * @param writeBeforeNanos the median test write through the other members before the decision,
- *     nanoseconds; null if none was measured
- * @param writeAfterNanos the same ten seconds after a move; null for other events, or if none was
- *     measured
+ * @param text a description in full sentences, with commands in backticks
+ * @param writeBeforeNanos the median latency of test writes through the other members before the decision, in nanoseconds; null if none was measured
+ * @param writeAfterNanos the same median 10s after a move; null for other events, or if none was measured
  */
 public record ProtectionEvent(
     Instant time,
@@ -30,21 +28,31 @@ public record ProtectionEvent(
     @Nullable Long writeBeforeNanos,
     @Nullable Long writeAfterNanos) {
 
-  /** What was decided, or what came of it. */
+  /**
+   * The type of decision or outcome.
+   */
   public enum Kind implements Keyed {
-    /** A member has a problem, and the leadership stays where it is. */
+    /**
+     * A member has a problem, but the leadership is not moved.
+     */
     NOT_MOVING,
     /** A dry run would have moved the leadership. */
     WOULD_MOVE,
-    /** The leader was asked to hand over. */
+    /**
+     * The leader was asked to transfer its leadership.
+     */
     MOVING,
     /** The leader confirmed the handover. */
     MOVED,
-    /** The request failed or timed out, so protection stands down. */
+    /**
+     * The transfer request failed or timed out, so protection pauses.
+     */
     FAILED,
     /** Writes are fast enough after a move. */
     HELPED,
-    /** Writes are still slow after a move, so protection stands down. */
+    /**
+     * Writes are still slow after a move, so protection pauses.
+     */
     DID_NOT_HELP
   }
 
@@ -54,7 +62,9 @@ public record ProtectionEvent(
     DISK,
     /** The leader has a confirmed CPU problem. */
     CPU,
-    /** The leader got the leadership during its recovery period. */
+    /**
+     * The member became the leader again during its recovery period.
+     */
     REELECTED,
     /** The member with the problem is not the leader. */
     FOLLOWER,
@@ -66,13 +76,17 @@ public record ProtectionEvent(
     INCOMPLETE,
     /** etcd-probe itself was late, so its readings are unreliable. */
     PROBE_LATE,
-    /** The leader hangs, so it cannot hand over. */
+    /**
+     * The leader is not responding, so it cannot transfer its leadership.
+     */
     LEADER_HANGS,
     /** A {@code can-stop --hold} is active. */
     HOLD,
     /** The leader changed too recently. */
     TOO_SOON,
-    /** The hour's budget of leader changes is used up. */
+    /**
+     * The hourly budget of leader changes is used up.
+     */
     BUDGET,
     /** A recent move failed or did not help. */
     STANDING_DOWN,

@@ -2,14 +2,22 @@ package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.common.json.Keyed;
 
-/** How bad a finding is, from mild to bad. */
+/**
+ * The severity of a finding, from lowest to highest.
+ */
 public enum Severity implements Keyed {
-  /** Worth knowing; nothing has to be done today. */
+  /**
+   * The finding is worth knowing, but needs no action today.
+   */
   INFO,
 
-  /** The member or the cluster is not as it should be; look at it. */
+  /**
+   * The member or the cluster has a problem that should be investigated.
+   */
   WARNING,
 
-  /** The control plane suffers, or will with the next stall or failure; act. */
+  /**
+   * The control plane is affected, or will be after the next stall or failure. Action is needed now.
+   */
   CRITICAL;
 }

@@ -3,9 +3,9 @@ package io.etcdprobe.core.finding;
 import java.time.Instant;
 
 /**
- * A period in which a member was held up, without a break of more than a few seconds.
+ * A period in which a member was stalled, with no break longer than a few seconds.
  *
- * @param from when it began, UTC
- * @param to when it ended, or the time of the latest reading if it has not ended, UTC
+ * @param from the start, in UTC
+ * @param to the end, or the time of the latest reading if the stall continues, in UTC
  */
 public record StallPeriod(Instant from, Instant to) {}

@@ -4,36 +4,54 @@ import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 
 /**
- * A part of the cluster that is not watched. The report on the cluster does not cover it.
+ * A member or endpoint that is not watched, so the cluster report does not cover it.
  *
  * @param name the member's etcd name, or its address if it has none
- * @param id lower-case hexadecimal
- * @param learner whether it does not vote
+ * @param id the member ID in lowercase hexadecimal
+ * @param learner whether the member is a non-voting learner
  * @param kind why it is not watched
- * @param reason the same in one sentence
+ * @param reason a one-sentence explanation of why it is not watched
  */
 public record UnwatchedMember(
     String name, @MaybeUnknown String id, boolean learner, Kind kind, String reason) {
 
-  /** Why something is not watched. */
+  /**
+   * The reason why a member or endpoint is not watched.
+   */
   public enum Kind implements Keyed {
-    /** It was added to the cluster and has never been started. */
+    /**
+     * The member was added to the cluster but never started.
+     */
     NEVER_STARTED,
-    /** It has no address at which the probe can ask. */
+    /**
+     * The member has no address that etcd-probe can send requests to.
+     */
     NO_ADDRESS,
-    /** Its address leads to another member. */
+    /**
+     * The member's address leads to a different member.
+     */
     MISLEADING_ADDRESS,
-    /** The user wants only the given endpoints watched. */
+    /**
+     * The user chose to watch only the specified endpoints.
+     */
     NOT_GIVEN,
-    /** An endpoint that answers for several members: a proxy or a load balancer. */
+    /**
+     * The endpoint is a proxy or load balancer that responds for several members.
+     */
     PROXY,
-    /** An endpoint of a member of another cluster. */
+    /**
+     * The endpoint belongs to a member of another cluster.
+     */
     OTHER_CLUSTER,
-    /** A given endpoint whose member left the cluster. */
+    /**
+     * The user specified this endpoint, but its member has left the cluster.
+     */
     LEFT
   }
 
-  /** Whether it is a member of the cluster, and not another server. */
+  /**
+   * Returns whether this is a member of the cluster rather than some other server.
+   */
   public boolean isMember() {
     return switch (kind) {
       case NEVER_STARTED, NO_ADDRESS, MISLEADING_ADDRESS, NOT_GIVEN -> true;

@@ -11,20 +11,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster at one moment. In JSON null means that the value is unknown.
+ * The state of a cluster at one point in time. In JSON, null means that a value is unknown.
  *
- * @param time when, UTC
- * @param status the worst severity of the findings: ok, warning or critical; unknown if no member
- *     answers, or if nothing is found although test requests fail
- * @param cluster the cluster as a whole
- * @param members the watched members, by worst finding, then by name
- * @param unwatched parts of the cluster that are not watched, and why
- * @param findings what is wrong, worst first. The same member and cause in the next report is the
- *     same finding
- * @param peers the member's connections to its peers; null elsewhere than on a member's machine
- * @param availability what matters if a member is to be stopped: see etcd-probe can-stop
+ * @param time the time of the report, in UTC
+ * @param status the worst severity of the findings: ok, warning or critical. It is unknown if no member responds, or if test requests fail without any finding
+ * @param cluster the state of the cluster as a whole
+ * @param members the watched members, sorted by worst finding and then by name
+ * @param unwatched the members and endpoints that are not watched, and why
+ * @param findings the problems, worst first. A finding with the same member and cause in the next report is the same finding
+ * @param peers the local member's connections to its peers; null unless etcd-probe runs on a member's machine
+ * @param availability the facts that decide whether a member can be stopped safely (see etcd-probe can-stop)
  * @param certificates the certificates that could be read
- * @param protection the state of --protect; null if that is off
+ * @param protection the state of --protect; null if it is off
  */
 public record WatchReport(
     Instant time,
@@ -39,24 +37,21 @@ public record WatchReport(
     @Nullable Protection protection) {
 
   /**
-   * The cluster as a whole.
+   * The state of the cluster as a whole.
    *
-   * @param name as the user calls it; null if only one is watched
-   * @param labels that the user gave it
-   * @param trouble why it cannot be watched as it should be; null if nothing is wrong
-   * @param id lower-case hexadecimal
-   * @param term highest raft term that any member knows
+   * @param name the user's name for the cluster; null if only one cluster is watched
+   * @param labels the labels that the user assigned
+   * @param trouble why the cluster cannot be watched properly; null if there is no problem
+   * @param id the cluster ID in lowercase hexadecimal
+   * @param term the highest Raft term of any member
    * @param leader the leader's name; null if there is none
-   * @param size voting members, including those that were never started
-   * @param learners members that do not vote
-   * @param quorum how many voting members are needed
-   * @param leaderChanges changes of the leader since the watch began
-   * @param leaderMoves how many of them were planned moves (etcdctl move-leader)
-   * @param longestCommitStallNanos the longest time in the last minute for which requests waited
-   *     and no write committed, nanoseconds. It is sampled about once a second, so a stall can be
-   *     that much longer. Null if no member has answered a test request
-   * @param apiServers the Kubernetes API servers; null unless the cluster is known to serve
-   *     Kubernetes
+   * @param size the number of voting members, including those that were never started
+   * @param learners the number of non-voting members
+   * @param quorum the number of voting members needed for a quorum
+   * @param leaderChanges the number of leader changes since the watch started
+   * @param leaderMoves how many of those changes were planned transfers (etcdctl move-leader)
+   * @param longestCommitStallNanos the longest time in the last minute during which requests waited and no write committed, in nanoseconds. It is sampled about once per second, so the real stall can be that much longer. Null if no member has responded to a test request
+   * @param apiServers the Kubernetes API servers; null unless the cluster is known to serve Kubernetes
    */
   public record Cluster(
       @Nullable String name,
@@ -99,7 +94,9 @@ public record WatchReport(
     }
   }
 
-  /** Takes copies of the lists. */
+  /**
+   * Copies the lists.
+   */
   public WatchReport {
     members = List.copyOf(members);
     unwatched = List.copyOf(unwatched);
@@ -139,17 +136,23 @@ public record WatchReport(
         protection);
   }
 
-  /** The same with the connections of the member on this machine. */
+  /**
+   * Returns a copy with the peer connections of the local member.
+   */
   public WatchReport with(PeersReport connections) {
     return with(members, unwatched, findings, status, connections);
   }
 
-  /** The same with findings that have the same severities. */
+  /**
+   * Returns a copy with the given findings, which must have the same severities as the current ones.
+   */
   public WatchReport withFindings(List<Finding> same) {
     return with(members, unwatched, same, status, peers);
   }
 
-  /** Returns the same report with other facts for stopping a member. */
+  /**
+   * Returns a copy with different facts about whether a member can be stopped.
+   */
   public WatchReport withAvailability(ClusterAvailability facts) {
     return new WatchReport(
         time,
@@ -164,7 +167,9 @@ public record WatchReport(
         protection);
   }
 
-  /** Returns the same report with the state of {@code --protect}. */
+  /**
+   * Returns a copy with the state of {@code --protect}.
+   */
   public WatchReport withProtection(Protection state) {
     return new WatchReport(
         time,
@@ -179,7 +184,9 @@ public record WatchReport(
         state);
   }
 
-  /** The report of a cluster of which nothing is known. */
+  /**
+   * Creates the report for a cluster about which nothing is known.
+   */
   public static WatchReport unknown(Instant time) {
     return new WatchReport(
         time,
@@ -192,7 +199,9 @@ public record WatchReport(
         null);
   }
 
-  /** The same as the report of one of many clusters. */
+  /**
+   * Returns a copy with the cluster's name, labels and monitoring problem, for use when several clusters are watched.
+   */
   public WatchReport named(String name, Map<String, String> labels, String trouble) {
     return new WatchReport(
         time,
@@ -221,10 +230,9 @@ public record WatchReport(
   }
 
   /**
-   * What of this concerns one member: itself and its own findings, and the status that follows from
-   * these. If it does not answer and nothing is found, that is {@link WatchStatus#UNKNOWN}.
+   * Returns a report with only one member, its findings and the resulting status. The status is {@link WatchStatus#UNKNOWN} if the member does not respond and has no findings.
    *
-   * @param name of the member, as in {@link MemberReport#name}
+   * @param name the member's name, as in {@link MemberReport#name}
    */
   public WatchReport of(String name) {
     List<MemberReport> itself =
@@ -251,12 +259,16 @@ public record WatchReport(
     return answering() == 0 ? "no member is responding" : "no test request has succeeded";
   }
 
-  /** How many of the watched members answer. */
+  /**
+   * Returns the number of watched members that respond.
+   */
   public int answering() {
     return (int) members.stream().filter(MemberReport::reachable).count();
   }
 
-  /** How many members the cluster has as far as is known, watched or not. */
+  /**
+   * Returns the number of known members, whether watched or not.
+   */
   public int known() {
     return members.size() + (int) unwatched.stream().filter(UnwatchedMember::isMember).count();
   }

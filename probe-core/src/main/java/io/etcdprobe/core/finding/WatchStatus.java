@@ -4,18 +4,30 @@ import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.limit.Status;
 import java.util.List;
 
-/** The outcome of a look at a cluster. */
+/**
+ * The overall status of a cluster.
+ */
 public enum WatchStatus implements Keyed {
-  /** No finding above info. */
+  /**
+   * No finding is more severe than info.
+   */
   OK,
-  /** At least one warning. */
+  /**
+   * At least one finding is a warning, and none is critical.
+   */
   WARNING,
-  /** At least one critical finding. */
+  /**
+   * At least one finding is critical.
+   */
   CRITICAL,
-  /** No member answers, or none answers over gRPC and nothing was found. */
+  /**
+   * No member responds, or no member responds over gRPC and there are no findings.
+   */
   UNKNOWN;
 
-  /** The same as the result of a check. */
+  /**
+   * Converts the status of a check to the equivalent watch status.
+   */
   public static WatchStatus of(Status status) {
     return switch (status) {
       case OK -> OK;
@@ -25,7 +37,9 @@ public enum WatchStatus implements Keyed {
     };
   }
 
-  /** What follows from findings alone: {@link #OK} if there is nothing to act on. */
+  /**
+   * Returns the status for the worst of the findings, or {@link #OK} if none needs action.
+   */
   public static WatchStatus of(List<Finding> findings) {
     WatchStatus status = OK;
     for (Finding finding : findings) {

@@ -1,8 +1,7 @@
 /**
- * What is wrong with a cluster: which member, why, how badly, since when, by which figures.
+ * Describes a cluster's problems with their member, cause, severity, start time and evidence.
  *
- * <p>{@link io.etcdprobe.core.finding.Finding} is one result of a judgement. {@link
- * io.etcdprobe.core.finding.WatchReport} is everything that is known at one moment.
+ * <p>A {@link io.etcdprobe.core.finding.Finding} is one detected problem. A {@link io.etcdprobe.core.finding.WatchReport} is the complete state of the cluster at one moment.
  */
 @NullMarked
 package io.etcdprobe.core.finding;

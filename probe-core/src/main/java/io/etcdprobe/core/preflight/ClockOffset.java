@@ -3,18 +3,17 @@ package io.etcdprobe.core.preflight;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the other side's time of day is ahead of the prober's.
+ * The offset of the remote host's wall clock from the probing host's wall clock.
  *
- * @param offsetNanos nanoseconds, negative if it is behind
- * @param errorNanos half of the quickest round trip: the largest possible error of the offset,
- *     however unequal the two directions are
+ * @param offsetNanos the offset in nanoseconds; negative if the remote clock is behind
+ * @param errorNanos the maximum error of the offset, in nanoseconds. It is half of the fastest round trip, and holds even if the two directions have different delays
  */
 public record ClockOffset(long offsetNanos, long errorNanos) {
 
   /**
-   * Takes it from the quickest answer (NTP's clock filter, RFC 5905, section 10).
+   * Computes the offset from the fastest round trip (NTP's clock filter, RFC 5905, section 10).
    *
-   * @return null if there was no answer
+   * @return null if there was no response
    */
   static @Nullable ClockOffset of(UdpTrace trace) {
     int quickest = -1;
@@ -33,7 +32,9 @@ public record ClockOffset(long offsetNanos, long errorNanos) {
         trace.clockNanos() + (up + down) / 2, (trace.roundTripNanos(quickest) + 1) / 2);
   }
 
-  /** The smallest difference that the clocks may have, nanoseconds. */
+  /**
+   * Returns the smallest possible difference between the clocks, in nanoseconds.
+   */
   long leastNanos() {
     return Math.max(0, Math.abs(offsetNanos) - errorNanos);
   }

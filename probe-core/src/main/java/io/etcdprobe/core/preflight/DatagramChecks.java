@@ -17,10 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Checks of the stream of datagrams: loss, outages, round trips and clocks. */
+/**
+ * Checks the UDP test stream for packet loss, outages, round-trip time and clock offset.
+ */
 final class DatagramChecks {
 
-  /** The part of round trips that may exceed the limit of a p99. */
+  /**
+   * The fraction of round trips that may exceed a p99 limit.
+   */
   private static final double OVER = 0.01;
 
   private static final double ERROR = 0.05;
@@ -44,7 +48,8 @@ final class DatagramChecks {
       Interval share = Objects.requireNonNull(loss.lossCi95());
       Status one;
       if (loss.lost() == 0) {
-        // A soft limit of 0 is "any": none was seen.
+        // A soft limit of 0 means that any loss is a warning. No loss was seen, so compare with the
+        // hard limit in that case.
         double limit = limits.loss().soft() > 0 ? limits.loss().soft() : limits.loss().hard();
         one = share.high() < limit ? OK : UNKNOWN;
         reasons.add(
@@ -131,7 +136,7 @@ final class DatagramChecks {
     Status status =
         beyond(trips, limit.hard()) ? CRITICAL : beyond(trips, limit.soft()) ? WARNING : UNKNOWN;
     if (path.roundTripIsOurs() && trips.quantileNanos(0.99) >= limit.soft()) {
-      // Only the median is the path's.
+      // A busy host may have inflated the p99, so judge the link by the median only.
       double median = trips.quantileNanos(0.5);
       if (median < limit.soft()) {
         return PathCheck.of(
@@ -163,12 +168,16 @@ final class DatagramChecks {
             : "Raise etcd's heartbeat interval if the latency grows any further.");
   }
 
-  /** Whether the p99 is below a limit, with 95 %: as few over it would be rare if it were not. */
+  /**
+   * Returns whether the p99 is below the limit with 95% confidence.
+   */
   private static boolean within(LatencyProfile trips, double limit) {
     return Binomial.cumulative(trips.countAtLeast((long) limit), trips.count(), OVER) <= ERROR;
   }
 
-  /** Whether the p99 is at a limit or beyond, with 95 %. */
+  /**
+   * Returns whether the p99 is at or above the limit with 95% confidence.
+   */
   private static boolean beyond(LatencyProfile trips, double limit) {
     long over = trips.countAtLeast((long) limit);
     return over > 0 && 1 - Binomial.cumulative(over - 1, trips.count(), OVER) <= ERROR;

@@ -3,16 +3,16 @@ package io.etcdprobe.core.preflight;
 import io.etcdprobe.core.common.latency.LatencyProfile;
 
 /**
- * Datagrams and their answers.
+ * The result of the UDP test, in which the remote host responds to each datagram.
  *
- * @param sent datagrams sent
- * @param received answers received
- * @param lostUp datagrams that did not arrive
- * @param lostDown answers that did not arrive
- * @param longestBurstNanos longest time in which all were lost, either way, nanoseconds
- * @param up the datagrams
- * @param down the answers
- * @param rtt round trips, without the time that the other side took
+ * @param sent number of datagrams sent
+ * @param received number of responses received
+ * @param lostUp number of datagrams that did not arrive
+ * @param lostDown number of responses that did not arrive
+ * @param longestBurstNanos longest period in which all packets in one direction were lost, in nanoseconds
+ * @param up statistics of the datagrams
+ * @param down statistics of the responses
+ * @param rtt round-trip times, excluding the remote host's processing time
  */
 public record DatagramResult(
     long sent,
@@ -38,7 +38,9 @@ public record DatagramResult(
         path.udp().roundTrip());
   }
 
-  /** The larger share of datagrams lost of the two directions, 0 to 1. */
+  /**
+   * Returns the loss ratio of the worse direction, 0 to 1.
+   */
   public double lossShare() {
     return Math.max(up.lossShare(), down.lossShare());
   }

@@ -3,22 +3,20 @@ package io.etcdprobe.core.preflight;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 
 /**
- * The load of a host during the measurement. Null means that it is unknown.
+ * The load of a host during the measurement. Null means that a value is unknown.
  *
- * <p>Here -1 stands for that, as the records of a probe go from host to host without null.
+ * <p>In Java, -1 means unknown, because probe records are sent between hosts without nulls.
  *
- * @param stealShare processor time that the hypervisor gave to others, 0 to 1
- * @param cpuPressureShare time in which something waited for a processor (/proc/pressure/cpu), 0 to
- *     1
- * @param softnetDropped packets that the kernel dropped before any socket because its queue was
- *     full (/proc/net/softnet_stat)
- * @param softnetSqueezed how often the kernel deferred the processing of packets
- * @param conntrackUsed entries of the connection table
- * @param conntrackMost entries that it can hold
- * @param retransmits TCP segments that were sent again (/proc/net/snmp)
- * @param interfaceDropped packets that interfaces dropped, both ways
- * @param standstillNanos the prober's longest wake-up delay, nanoseconds
- * @param lateP99Nanos the same, exceeded by one in a hundred wakings
+ * @param stealShare fraction of CPU time that the hypervisor gave to other guests, 0 to 1
+ * @param cpuPressureShare fraction of time in which a task waited for a CPU (/proc/pressure/cpu), 0 to 1
+ * @param softnetDropped packets that the kernel dropped before they reached a socket because its queue was full (/proc/net/softnet_stat)
+ * @param softnetSqueezed number of times that the kernel deferred packet processing
+ * @param conntrackUsed number of entries in the conntrack table
+ * @param conntrackMost capacity of the conntrack table
+ * @param retransmits retransmitted TCP segments (/proc/net/snmp)
+ * @param interfaceDropped packets that network interfaces dropped, in both directions
+ * @param standstillNanos etcd-probe's longest wake-up delay on this host, in nanoseconds
+ * @param lateP99Nanos p99 of etcd-probe's wake-up delay on this host, in nanoseconds
  */
 public record HostLoad(
     @MaybeUnknown(-1) double stealShare,
@@ -32,21 +30,31 @@ public record HostLoad(
     long standstillNanos,
     long lateP99Nanos) {
 
-  /** kube-prometheus warns of as much steal. */
+  /**
+   * The CPU steal ratio at which kube-prometheus warns.
+   */
   private static final double STEAL = 0.1;
 
-  /** Ours: etcd's own threads would wait half of the time. */
+  /**
+   * Our own threshold for CPU pressure. At this level, etcd's threads would wait for a CPU half of the time.
+   */
   private static final double PRESSURE = 0.5;
 
-  /** Nothing is known. */
+  /**
+   * The load of a host for which no values are known.
+   */
   public static final HostLoad UNKNOWN = new HostLoad(-1, -1, -1, -1, -1, -1, -1, -1, 0, 0);
 
-  /** Whether steal time is high. */
+  /**
+   * Returns whether CPU steal is 10% or more.
+   */
   public boolean highSteal() {
     return stealShare >= STEAL;
   }
 
-  /** Whether CPU pressure is high. */
+  /**
+   * Returns whether CPU pressure is 50% or more.
+   */
   public boolean highPressure() {
     return cpuPressureShare >= PRESSURE;
   }

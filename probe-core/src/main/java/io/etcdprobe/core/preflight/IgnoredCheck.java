@@ -7,23 +7,25 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A check that the user excluded.
+ * A check that the user chose to ignore.
  *
- * @param name which property
- * @param from only on ways from this member; null for all
- * @param to only on ways to this member; null for all
+ * @param name the check
+ * @param from ignore it only on links from this member; null for all members
+ * @param to ignore it only on links to this member; null for all members
  */
 public record IgnoredCheck(PathCheck.Name name, @Nullable String from, @Nullable String to) {
 
-  /** A missing measurement cannot be waived. */
+  /**
+   * All checks except PROBE can be ignored, because a missing measurement must not pass.
+   */
   private static final Set<PathCheck.Name> WAIVABLE =
       EnumSet.complementOf(EnumSet.of(PathCheck.Name.PROBE));
 
   /**
-   * Reads {@code NAME} or {@code NAME:FROM>TO}.
+   * Parses {@code NAME} or {@code NAME:FROM>TO}.
    *
-   * @param members the names that FROM and TO may be
-   * @throws IllegalArgumentException with a sentence for the user
+   * @param members the valid names for FROM and TO
+   * @throws IllegalArgumentException with a message for the user, if the text is invalid
    */
   public static IgnoredCheck of(String text, List<String> members) {
     int colon = text.indexOf(':');
@@ -64,7 +66,9 @@ public record IgnoredCheck(PathCheck.Name name, @Nullable String from, @Nullable
     return new IgnoredCheck(name, from, to);
   }
 
-  /** Returns the check, waived if this waiver is for it. */
+  /**
+   * Marks the check as waived if its name and link match. Otherwise returns it unchanged.
+   */
   PathCheck apply(PathCheck check, PathMeasurement path) {
     boolean meant =
         check.name() == name

@@ -1,12 +1,11 @@
 package io.etcdprobe.core.preflight;
 
 /**
- * Name resolution of one member. etcd resolves a peer's name to reach it, and its address to check
- * its certificate (client/pkg/transport/listener_tls.go).
+ * The DNS lookups for one member. etcd resolves a peer's name to connect to it, and does a reverse lookup of its address to check its certificate (client/pkg/transport/listener_tls.go).
  *
- * @param name what was looked up, empty if the member was given by its address
- * @param forwardNanos from name to address; -1 if not looked up
- * @param reverseNanos from address to names; -1 if not looked up or not ended in time
- * @param failure why there is no address, empty if there is
+ * @param name the host name; empty if the member was specified by address
+ * @param forwardNanos duration of the forward lookup; -1 if there was none
+ * @param reverseNanos duration of the reverse lookup; -1 if there was none or it timed out
+ * @param failure the reason why the name could not be resolved; empty on success
  */
 public record Lookup(String name, long forwardNanos, long reverseNanos, String failure) {}

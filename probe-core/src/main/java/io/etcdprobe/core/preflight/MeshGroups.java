@@ -5,30 +5,40 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Groups members that probed each other: a run may consist of several meshes. */
+/**
+ * Groups members that probed each other into meshes. One run may have several meshes.
+ */
 public final class MeshGroups {
 
   private final List<String> members;
 
-  /** The first member of its mesh, for each member. */
+  /**
+   * Maps each member to the first member of its mesh.
+   */
   private final Map<String, String> first = new HashMap<>();
 
   /**
-   * @param members in the order in which they are shown
+   * Starts with each member in its own mesh.
+   *
+   * @param members the member names, in display order
    */
   public MeshGroups(List<String> members) {
     this.members = members;
     members.forEach(member -> first.put(member, member));
   }
 
-  /** Records that one of the two probed the other. */
+  /**
+   * Records that {@code from} probed {@code to}, which merges their meshes.
+   */
   public void pair(String from, String to) {
     String mesh = first.getOrDefault(from, from);
     String other = first.getOrDefault(to, to);
     first.replaceAll((member, its) -> its.equals(other) ? mesh : its);
   }
 
-  /** The meshes, in the order of their first members. */
+  /**
+   * Returns the meshes, in the order of their first members.
+   */
   public List<List<String>> all() {
     List<List<String>> all = new ArrayList<>();
     Map<String, List<String>> meshes = new HashMap<>();

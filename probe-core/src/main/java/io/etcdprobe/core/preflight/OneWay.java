@@ -11,18 +11,17 @@ import org.apache.commons.statistics.distribution.BetaDistribution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Datagrams in one direction: loss, order and integrity.
+ * Loss, reordering, corruption and jitter of the datagrams in one direction.
  *
- * @param sent datagrams sent
- * @param received those that arrived, each counted once
- * @param lossCi95 95 % interval of the share that is lost, 0 to 1; null if none was sent
- * @param longestBurstNanos longest time in which all were lost, nanoseconds: the longest run of
- *     lost datagrams times the planned interval
- * @param duplicates arrivals beyond the first
- * @param reordered arrivals after one that was sent later
- * @param corrupted arrivals with another content than was sent
- * @param jitterMeanNanos mean change of the delay from one to the next, nanoseconds (RFC 3393)
- * @param jitterP99Nanos the same, exceeded by one in a hundred
+ * @param sent number of datagrams sent
+ * @param received number of datagrams that arrived, not counting duplicates
+ * @param lossCi95 95% confidence interval of the loss ratio, 0 to 1; null if no datagram was sent
+ * @param longestBurstNanos longest period in which all datagrams were lost, in nanoseconds. It is the longest run of lost datagrams times the planned interval
+ * @param duplicates number of extra copies that arrived
+ * @param reordered number of datagrams that arrived after one that was sent later
+ * @param corrupted number of datagrams whose content changed in transit
+ * @param jitterMeanNanos mean change in delay between consecutive datagrams, in nanoseconds (RFC 3393)
+ * @param jitterP99Nanos p99 of the change in delay between consecutive datagrams, in nanoseconds
  */
 @JsonPropertyOrder("lost")
 public record OneWay(
@@ -38,22 +37,23 @@ public record OneWay(
 
   private static final double TAIL = 0.025;
 
-  /** Datagrams that did not arrive. */
+  /**
+   * Returns the number of datagrams that did not arrive.
+   */
   @JsonProperty(access = READ_ONLY)
   public long lost() {
     return sent - received;
   }
 
-  /** The share of lost datagrams, 0 to 1. */
+  /**
+   * Returns the fraction of datagrams that were lost, 0 to 1.
+   */
   public double lossShare() {
     return sent == 0 ? 0 : (double) lost() / sent;
   }
 
   /**
-   * The two-sided 95 % interval of the share of lost datagrams. It is the interval of the share of
-   * runs (Clopper and Pearson, 1934) times the mean length of a run: datagrams lost in a row are
-   * one event. Without a loss its upper end is the one-sided bound of 95 %: 0 of 3,000 is at most
-   * 0.1 % ("rule of three").
+   * Returns the two-sided 95% confidence interval of the loss ratio. A run of consecutive losses counts as one event, so the result is the interval for the ratio of runs (Clopper and Pearson, 1934) times the mean run length. Without any loss, the upper end is the one-sided 95% bound. For example, 0 lost of 3,000 gives at most 0.1% (the rule of three).
    */
   private static @Nullable Interval loss(long sent, long lost, long runs) {
     if (sent == 0) {
@@ -71,7 +71,9 @@ public record OneWay(
     return new Interval(perRun * low, Math.min(1, high));
   }
 
-  /** The direction from the prober to the other side. */
+  /**
+   * Computes the statistics for datagrams from the probing host to the remote host.
+   */
   static OneWay up(UdpTrace trace) {
     return of(
         trace,
@@ -82,7 +84,9 @@ public record OneWay(
         trace.spoiledUp());
   }
 
-  /** The direction of the answers. */
+  /**
+   * Computes the statistics for responses from the remote host to the probing host.
+   */
   static OneWay down(UdpTrace trace) {
     return of(
         trace,
@@ -117,7 +121,7 @@ public record OneWay(
         run = 0;
       } else {
         follows = false;
-        // Unsent datagrams neither end nor extend a run of lost ones.
+        // A datagram that was never sent neither ends nor extends a run of losses.
         run += from.came(k) ? 1 : 0;
         runs += run == 1 && from.came(k) ? 1 : 0;
         longest = Math.max(longest, run);

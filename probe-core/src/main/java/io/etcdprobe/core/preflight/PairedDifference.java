@@ -5,25 +5,26 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The difference in round trips between two addresses of a member, in pairs of adjacent datagrams
- * of one schedule. Changes that affect both paths cancel out.
+ * The difference in round-trip time between two addresses of a member. It compares pairs of datagrams that were sent together on one schedule, so changes that affect both links cancel out.
  *
- * @param pairs pairs of datagrams that were both answered
- * @param medianNanos median of second minus first, nanoseconds; negative if it is quicker
- * @param lowNanos lower end of its 95 % interval by order statistics, nanoseconds; may be negative
- * @param highNanos upper end, nanoseconds; may be negative
+ * @param pairs number of pairs in which both datagrams got a response
+ * @param medianNanos median of the second round trip minus the first, in nanoseconds; negative if the second address is faster
+ * @param lowNanos lower end of the median's 95% confidence interval from order statistics, in nanoseconds; may be negative
+ * @param highNanos upper end of that interval, in nanoseconds; may be negative
  */
 public record PairedDifference(long pairs, long medianNanos, long lowNanos, long highNanos) {
 
-  /** Fewer pairs bound no median: of 6, all lie on one side of it once in 64 times. */
+  /**
+   * The minimum number of pairs for a confidence interval of the median. With 6 pairs, the chance that all fall on a given side of the median is 1 in 64.
+   */
   private static final int FEWEST = 6;
 
   private static final double TAIL = 0.025;
 
   /**
-   * Compares two traces of one schedule.
+   * Compares two traces that were recorded on the same schedule.
    *
-   * @return null if too few pairs were answered
+   * @return null if too few pairs got a response
    */
   public static @Nullable PairedDifference of(UdpTrace first, UdpTrace second) {
     int size = Math.min(first.size(), second.size());

@@ -6,51 +6,81 @@ import io.etcdprobe.core.common.limit.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The check of one property of a path.
+ * The result of checking one property of a network link.
  *
- * @param name which property
+ * @param name the property that was checked
  * @param status the outcome
- * @param reason why, a sentence without a full stop
- * @param advice what to do, in sentences with commands in backticks; null if there is nothing to do
- * @param waived whether the user excluded it
+ * @param reason the reason for the status, as a sentence without a final period
+ * @param advice the recommended action, in sentences with commands in backticks; null if there is nothing to do
+ * @param waived whether the user chose to ignore this check
  */
 public record PathCheck(
     Name name, Status status, String reason, @Nullable String advice, boolean waived) {
 
-  /** No advice may be an empty text. */
+  /**
+   * Converts empty advice to null.
+   */
   public PathCheck {
     advice = advice == null || advice.isEmpty() ? null : advice;
   }
 
-  /** The properties, in the order of the output. */
+  /**
+   * The checked properties, in output order.
+   */
   public enum Name implements Keyed {
-    /** Whether the name has an address, and how long the name service took. */
+    /**
+     * Whether the host name resolves, and how long the DNS lookup took.
+     */
     NAMES,
-    /** Whether the listener can be reached on each port. */
+    /**
+     * Whether the listener can be reached on each port.
+     */
     PORTS,
-    /** Whether large packets pass. */
+    /**
+     * Whether large packets get through.
+     */
     MTU,
-    /** Whether datagrams get lost. */
+    /**
+     * The UDP packet loss.
+     */
     LOSS,
-    /** How long all datagrams were lost. */
+    /**
+     * The longest period in which all datagrams were lost.
+     */
     BURST,
-    /** Round trips. */
+    /**
+     * The round-trip time.
+     */
     RTT,
-    /** How long TCP connections were silent. */
+    /**
+     * The longest time without a response on a TCP connection.
+     */
     STREAM,
-    /** How fast a snapshot would be sent. */
+    /**
+     * The bandwidth, which determines how fast a snapshot would be sent.
+     */
     BANDWIDTH,
-    /** Whether the clocks agree. */
+    /**
+     * Whether the clocks of the two hosts agree.
+     */
     CLOCK,
-    /** Whether what arrives is what was sent. */
+    /**
+     * Whether data arrives without corruption.
+     */
     INTEGRITY,
-    /** Whether the hosts themselves were too busy. */
+    /**
+     * Whether either host was overloaded.
+     */
     HOST,
-    /** Whether the path could be measured at all. This one cannot be waived. */
+    /**
+     * Whether the link could be measured at all. This check cannot be waived.
+     */
     PROBE
   }
 
-  /** Advice where a host delayed the probe. */
+  /**
+   * The advice to give when a busy host delayed the probe.
+   */
   static final String FREE_CPU = "Find what keeps that host's CPUs busy, then run again: `top`";
 
   static final String RUN_LONGER = "Run again with a longer --duration.";
@@ -66,17 +96,23 @@ public record PathCheck(
     return of(name, Status.OK, reason, "");
   }
 
-  /** A share, 0 to 1, as text in percent. */
+  /**
+   * Formats a fraction from 0 to 1 as a percentage.
+   */
   static String percent(double share) {
     return LatencyText.significant(share * 100) + "%";
   }
 
-  /** The same check, excluded by the user. */
+  /**
+   * Returns a copy that is marked as ignored by the user.
+   */
   PathCheck waive() {
     return new PathCheck(name, status, reason, advice, true);
   }
 
-  /** The status that counts: a waived check passes. */
+  /**
+   * Returns the effective status, which is OK for a waived check.
+   */
   public Status counted() {
     return waived ? Status.OK : status;
   }

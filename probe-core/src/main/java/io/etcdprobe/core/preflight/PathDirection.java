@@ -3,13 +3,13 @@ package io.etcdprobe.core.preflight;
 import java.util.List;
 
 /**
- * One of the two directions of a path.
+ * The measurements for one direction of a link.
  *
- * @param name both members, in this order
- * @param loss loss, order and integrity of the datagrams
- * @param mtu the largest packet
- * @param request a request of etcd's largest size
- * @param bulk bulk data
+ * @param name the sending and receiving members, such as "a to b"
+ * @param loss loss, reordering and corruption of the datagrams
+ * @param mtu the largest packet that gets through
+ * @param request the transfer of a request of etcd's maximum size
+ * @param bulk the bulk transfer that measures bandwidth
  */
 record PathDirection(String name, OneWay loss, PathMtu mtu, Transfer request, Transfer bulk) {
   static PathDirection up(PathMeasurement path) {

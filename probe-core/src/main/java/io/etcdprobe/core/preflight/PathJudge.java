@@ -14,8 +14,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Checks one path. Properties that the measurement does not decide are inconclusive. Delays by a
- * host do not count against the path.
+ * Runs all checks on one network link. A check is UNKNOWN if the measurement is inconclusive. Delays caused by a host are not blamed on the link.
  */
 public final class PathJudge {
 
@@ -27,7 +26,9 @@ public final class PathJudge {
   private final TransferChecks transfers;
 
   /**
-   * @param timing the cluster's times
+   * Creates a judge for the given limits.
+   *
+   * @param timing the cluster's heartbeat interval and election timeout
    */
   public PathJudge(PathLimits limits, ElectionTiming timing) {
     this.limits = limits;
@@ -36,7 +37,9 @@ public final class PathJudge {
     transfers = new TransferChecks(limits);
   }
 
-  /** Returns a check for each measured property, in the order of their names. */
+  /**
+   * Returns one check for each measured property, in output order.
+   */
   public List<PathCheck> judge(PathMeasurement path) {
     List<PathCheck> checks = new ArrayList<>();
     checks.add(names(path.reachability().lookup()));
@@ -74,7 +77,7 @@ public final class PathJudge {
     String lookedUp = lookup.forwardNanos() >= slowest ? "the name" : "the address";
     Status status = limits.lookup().judge(slowest);
     if (limits.lookup().judge(lookup.forwardNanos()) != CRITICAL && status == CRITICAL) {
-      // etcd can do without the name of an address.
+      // A slow reverse lookup is only a warning, because etcd can work without it.
       status = WARNING;
     }
     String text =

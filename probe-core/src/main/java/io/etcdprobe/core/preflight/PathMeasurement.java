@@ -10,22 +10,21 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The measured path from one member to one address of another.
+ * The measurements of the link from one member to one address of another member.
  *
- * @param from name of the member that probed
+ * @param from name of the member that ran the probe
  * @param to name of the member that was probed
- * @param address the address that was probed, or the name if nothing was reached by it
- * @param start when it began, by the prober's time of day
- * @param elapsedNanos how long it took
+ * @param address the probed address, or the host name if no address was reached
+ * @param start the start time, according to the probing host's wall clock
+ * @param elapsedNanos the duration of the measurement
  * @param reachability whether the name was resolved and the ports were reached
- * @param udp datagrams and their answers
- * @param tcp the two streams of messages
- * @param capacity the largest packets, large requests and bandwidth, each way
- * @param clock the other side's clock, null if it is unknown
- * @param near the prober's host
- * @param far the other host
- * @param notesLost why the other side's records are missing, empty if they are not. Without them,
- *     nothing is known of datagrams
+ * @param udp the results of the UDP test
+ * @param tcp the results of the two TCP message streams
+ * @param capacity the MTU, large requests and bandwidth in each direction
+ * @param clock the offset of the remote clock; null if unknown
+ * @param near the load of the probing host
+ * @param far the load of the remote host
+ * @param notesLost the reason why the remote host's records are missing; empty if they arrived. Without them, there are no UDP results
  */
 public record PathMeasurement(
     String from,
@@ -43,21 +42,20 @@ public record PathMeasurement(
     String notesLost) {
 
   /**
-   * Datagrams and their answers.
+   * The results of the UDP test.
    *
-   * @param up datagrams from the prober
-   * @param down answers to the prober
-   * @param roundTrip round trips of the datagrams, without the time that the other side took
+   * @param up the datagrams from the probing host
+   * @param down the responses to the probing host
+   * @param roundTrip round-trip times of the datagrams, excluding the remote host's processing time
    */
   public record UdpFigures(OneWay up, OneWay down, LatencyProfile roundTrip) {}
 
   /**
-   * The two streams of messages.
+   * The results of the two TCP message streams.
    *
-   * @param heartbeats small messages over TCP, one each heartbeat interval
-   * @param appends messages of 1 byte to 16 KiB over TCP
-   * @param roundTrip from when one of the small messages was due to its answer; only of those that
-   *     were answered
+   * @param heartbeats small messages, one per heartbeat interval
+   * @param appends messages of 1 byte to 16 KiB
+   * @param roundTrip the time from when a small message was due until its response. Messages without a response are excluded
    */
   public record TcpFigures(
       StreamResult heartbeats, StreamResult appends, LatencyProfile roundTrip) {}
@@ -65,16 +63,16 @@ public record PathMeasurement(
   /**
    * Whether the name was resolved and the ports were reached.
    *
-   * @param failure why nothing could be measured, empty if it was measured
-   * @param lookup name resolution
-   * @param ports the ports that were tried; the first one is the peer port
+   * @param failure the reason why nothing could be measured; empty on success
+   * @param lookup the DNS lookups
+   * @param ports the ports that were tried, starting with the peer port
    */
   public record Reachability(String failure, Lookup lookup, List<PortCheck> ports) {}
 
   /**
-   * Evaluates a record.
+   * Computes the measurements from a raw record.
    *
-   * @param from name of the member that probed
+   * @param from name of the member that ran the probe
    * @param to name of the member that was probed
    */
   public static PathMeasurement of(PathRecord path, String from, String to, ElectionTiming timing) {
@@ -105,34 +103,44 @@ public record PathMeasurement(
         path.notesLost());
   }
 
-  /** Whether the path was measured at all. */
+  /**
+   * Returns whether the link could be measured.
+   */
   public boolean measured() {
     return reachability.failure().isEmpty();
   }
 
-  /** Whether any datagram was answered. */
+  /**
+   * Returns whether at least one datagram got a response.
+   */
   public boolean datagramsPass() {
     return udp.roundTrip().count() > 0;
   }
 
   /**
-   * Round trips of datagrams, or those of small messages over TCP if nothing is known of datagrams.
+   * Returns the UDP round-trip times, or those of the small TCP messages if there are no UDP results.
    */
   public LatencyProfile roundTrips() {
     return datagramsPass() ? udp.roundTrip() : tcp.roundTrip();
   }
 
-  /** The longest wake-up delay of the prober on either side, nanoseconds. */
+  /**
+   * Returns etcd-probe's longest wake-up delay on either host, in nanoseconds.
+   */
   public long standstillNanos() {
     return Math.max(near.standstillNanos(), far.standstillNanos());
   }
 
-  /** Whether a host had high CPU pressure or steal time. */
+  /**
+   * Returns whether either host had high CPU pressure or steal time.
+   */
   boolean hostsWereBusy() {
     return near.highPressure() || far.highPressure() || near.highSteal() || far.highSteal();
   }
 
-  /** Whether all datagrams were answered and large requests got through. */
+  /**
+   * Returns whether all datagrams got a response and the large requests got through.
+   */
   boolean nothingWasLost() {
     return datagramsPass()
         && udp.up().lost() == 0
@@ -142,9 +150,7 @@ public record PathMeasurement(
   }
 
   /**
-   * Whether the tail of the round trips may be the prober's own: a host was busy, or the p99 of its
-   * own wake-up delays is at least half of theirs. On a busy host, the threads that send and answer
-   * wait longer for a processor than the one that measures these delays.
+   * Returns whether etcd-probe's own delays may explain the slowest round trips. This is the case if a host was busy, or if the p99 of the wake-up delay is at least half the p99 of the round trip. On a busy host, the threads that send and respond wait longer for a CPU than the thread that measures the wake-up delay.
    */
   public boolean roundTripIsOurs() {
     return hostsWereBusy()
@@ -152,7 +158,9 @@ public record PathMeasurement(
             >= roundTrips().quantileNanos(0.99);
   }
 
-  /** The prober's own delay, as text. */
+  /**
+   * Describes etcd-probe's own wake-up delay for a message.
+   */
   String ownDelay() {
     return "etcd-probe itself woke up to "
         + LatencyText.of(standstillNanos())

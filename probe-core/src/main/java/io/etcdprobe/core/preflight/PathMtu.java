@@ -4,27 +4,39 @@ import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 
 /**
- * The largest IP packet that passes unfragmented in one direction.
+ * The largest IP packet that gets through unfragmented in one direction.
  *
- * @param interfaceBytes MTU of the sender's interface; null if it is unknown
- * @param pathBytes the largest packet that arrived, IP header included; null if none did
- * @param kind how larger ones fail
+ * @param interfaceBytes MTU of the sender's interface, in bytes; null if unknown
+ * @param pathBytes size of the largest packet that arrived, in bytes including the IP header; null if none arrived
+ * @param kind what happens to packets that are as large as the interface MTU
  */
 public record PathMtu(@MaybeUnknown int interfaceBytes, @MaybeUnknown int pathBytes, Kind kind) {
 
-  /** The fate of packets of the interface's MTU. */
+  /**
+   * The outcome of sending packets that are as large as the interface MTU.
+   */
   public enum Kind implements Keyed {
-    /** They arrive. */
+    /**
+     * Full-size packets arrive.
+     */
     WHOLE,
-    /** The kernel refuses them because of a router's ICMP message or of its routes. */
+    /**
+     * The kernel rejects full-size packets because of a router's ICMP message or a route setting.
+     */
     REPORTED,
-    /** They are lost without an ICMP message. */
+    /**
+     * Full-size packets are dropped without an ICMP message.
+     */
     SILENT,
-    /** Small ones do not arrive either, so nothing is known. */
+    /**
+     * Small packets do not arrive either, so the path MTU is unknown.
+     */
     UNKNOWN
   }
 
-  /** Nothing is known of the path. */
+  /**
+   * Returns the result for a link whose path MTU is unknown.
+   */
   public static PathMtu unknown(int interfaceBytes) {
     return new PathMtu(interfaceBytes, 0, Kind.UNKNOWN);
   }

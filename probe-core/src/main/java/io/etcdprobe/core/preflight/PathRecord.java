@@ -3,22 +3,21 @@ package io.etcdprobe.core.preflight;
 import java.util.List;
 
 /**
- * The raw record of probing one address of a member from another member.
+ * The raw record of one member probing one address of another member.
  *
- * @param address the address that was probed, or the name if nothing was reached by it
- * @param startEpochMillis when it began, by the prober's time of day
- * @param elapsedNanos how long it took
- * @param failure why nothing could be measured, empty if it was measured
- * @param lookup name resolution
- * @param ports the ports that were tried; the first one is the peer port
- * @param udp the stream of datagrams, without datagrams if there was none
- * @param heartbeats small messages, one each heartbeat interval
+ * @param address the probed address, or the host name if no address was reached
+ * @param startEpochMillis the start time, according to the probing host's wall clock
+ * @param elapsedNanos the duration of the measurement
+ * @param failure the reason why nothing could be measured; empty on success
+ * @param lookup the DNS lookups
+ * @param ports the ports that were tried, starting with the peer port
+ * @param udp the trace of the UDP test; empty if the test did not run
+ * @param heartbeats small messages, one per heartbeat interval
  * @param appends messages of 1 byte to 16 KiB
- * @param capacity the largest packets, large requests and bandwidth, each way
- * @param near the prober's host
- * @param far the other host
- * @param notesLost why the other side's records are missing, empty if they are not. Without them,
- *     nothing is known of datagrams
+ * @param capacity the MTU, large requests and bandwidth in each direction
+ * @param near the load of the probing host
+ * @param far the load of the remote host
+ * @param notesLost the reason why the remote host's records are missing; empty if they arrived. Without them, there are no UDP results
  */
 public record PathRecord(
     String address,
@@ -36,14 +35,14 @@ public record PathRecord(
     String notesLost) {
 
   /**
-   * The largest packets, large requests and bandwidth, each way.
+   * The MTU, large requests and bandwidth in each direction.
    *
-   * @param mtuUp largest packet from the prober
-   * @param mtuDown largest packet to the prober
-   * @param requestUp a request of etcd's largest size from the prober
-   * @param requestDown the same to the prober
-   * @param bulkUp as many bytes as passed in some seconds from the prober
-   * @param bulkDown the same to the prober
+   * @param mtuUp the largest packet from the probing host
+   * @param mtuDown the largest packet to the probing host
+   * @param requestUp a request of etcd's maximum size from the probing host
+   * @param requestDown a request of etcd's maximum size to the probing host
+   * @param bulkUp a bulk transfer of a few seconds from the probing host
+   * @param bulkDown a bulk transfer of a few seconds to the probing host
    */
   public record Capacity(
       PathMtu mtuUp,
@@ -53,7 +52,9 @@ public record PathRecord(
       Transfer bulkUp,
       Transfer bulkDown) {}
 
-  /** The record of a failed measurement. */
+  /**
+   * Returns the record of a failed measurement.
+   */
   public static PathRecord failed(
       String address, long startEpochMillis, String failure, Lookup lookup, List<PortCheck> ports) {
     return new PathRecord(

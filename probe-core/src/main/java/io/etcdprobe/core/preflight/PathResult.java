@@ -7,21 +7,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The path from one member to one address of another. "Up" is the way from the member that probes,
- * "down" the way back.
+ * The result for the link from one member to one address of another member. "Up" is the direction away from the probing member, and "down" is the return direction.
  *
- * @param ends the two ends of the path
- * @param status the worst status of its checks that counts
- * @param attempt when the path was probed, and whether the member was reached
- * @param udp datagrams and their answers
- * @param tcp two streams and two large requests
- * @param mtu the largest packets that pass
- * @param bandwidthBytesPerSecond how fast a snapshot would be sent
- * @param clock the other side's clock; null if it is unknown
- * @param overFirstAddress its round trips less those of the member's first address; null for the
- *     first one, or if that is unknown
+ * @param ends the two ends of the link
+ * @param status the worst status of the checks that are not waived
+ * @param attempt when the link was probed, and whether the member was reached
+ * @param udp the results of the UDP test
+ * @param tcp the results of two TCP message streams and two large requests
+ * @param mtu the largest packets that get through
+ * @param bandwidthBytesPerSecond the bandwidth, which determines how fast a snapshot would be sent
+ * @param clock the offset of the remote clock; null if unknown
+ * @param overFirstAddress the round-trip time minus that of the member's first address; null for the first address, or if unknown
  * @param hosts the load of the two hosts
- * @param checks what was judged
+ * @param checks the results of the checks
  */
 public record PathResult(
     @JsonUnwrapped Ends ends,
@@ -37,23 +35,23 @@ public record PathResult(
     List<PathCheck> checks) {
 
   /**
-   * The two ends of the path.
+   * The two ends of the link.
    *
-   * @param from the member that probed
+   * @param from the member that ran the probe
    * @param to the member that was probed
-   * @param address the address that was probed, or the name if nothing was reached by it
-   * @param index which of the member's addresses it is, from 0
+   * @param address the probed address, or the host name if no address was reached
+   * @param index the position of the address among the member's addresses, starting at 0
    */
   public record Ends(String from, String to, String address, int index) {}
 
   /**
-   * When the path was probed, and whether the member was reached.
+   * When the link was probed, and whether the member was reached.
    *
-   * @param start when it began, UTC
-   * @param elapsedNanos how long it took, nanoseconds
-   * @param failure why nothing could be measured; null if it was measured
-   * @param names name resolution
-   * @param ports the ports that were tried; the first one is the peer port
+   * @param start the start time, in UTC
+   * @param elapsedNanos the duration of the measurement, in nanoseconds
+   * @param failure the reason why nothing could be measured; null on success
+   * @param names the DNS lookups
+   * @param ports the ports that were tried, starting with the peer port
    */
   public record ProbeAttempt(
       Instant start,
@@ -69,34 +67,33 @@ public record PathResult(
   }
 
   /**
-   * Name resolution of the probed member.
+   * The DNS lookups for the probed member.
    *
-   * @param name what was looked up; null if the member was given by its address
-   * @param forwardNanos from name to address, nanoseconds; null if not looked up
-   * @param reverseNanos from address to names, nanoseconds; null if not looked up or not ended in
-   *     time
+   * @param name the host name; null if the member was specified by address
+   * @param forwardNanos duration of the forward lookup, in nanoseconds; null if there was none
+   * @param reverseNanos duration of the reverse lookup, in nanoseconds; null if there was none or it timed out
    */
   public record Names(
       @Nullable String name, @Nullable Long forwardNanos, @Nullable Long reverseNanos) {}
 
   /**
-   * TCP connections with the traffic of etcd's members.
+   * TCP connections that simulate the traffic between etcd members.
    *
-   * @param heartbeats small messages, one each heartbeat interval
+   * @param heartbeats small messages, one per heartbeat interval
    * @param appends messages of 1 byte to 16 KiB
-   * @param requestUp a request of etcd's largest size
-   * @param requestDown the same on the way back
+   * @param requestUp a request of etcd's maximum size from the probing member
+   * @param requestDown a request of etcd's maximum size to the probing member
    */
   public record Connections(
       StreamResult heartbeats, StreamResult appends, Request requestUp, Request requestDown) {}
 
   /**
-   * A large request.
+   * The transfer of one large request.
    *
-   * @param bytes how many arrived
-   * @param elapsedNanos how long it took, nanoseconds; null if it was not complete
-   * @param complete whether all arrived in time
-   * @param intact whether what arrived is what was sent; null if it was not complete
+   * @param bytes number of bytes that arrived
+   * @param elapsedNanos duration of the transfer, in nanoseconds; null if it did not complete
+   * @param complete whether all bytes arrived in time
+   * @param intact whether the data arrived without corruption; null if the transfer did not complete
    */
   public record Request(
       long bytes, @Nullable Long elapsedNanos, boolean complete, @Nullable Boolean intact) {
@@ -112,18 +109,18 @@ public record PathResult(
   }
 
   /**
-   * The largest packets each way.
+   * The largest packets that get through in each direction.
    *
-   * @param up from the member that probes
-   * @param down to it
+   * @param up from the probing member
+   * @param down to the probing member
    */
   public record Mtus(PathMtu up, PathMtu down) {}
 
   /**
-   * Bytes a second over one connection.
+   * The bandwidth of one connection, in bytes per second.
    *
-   * @param up from the member that probes; null if it was not measured
-   * @param down to it; null if it was not measured
+   * @param up from the probing member; null if it was not measured
+   * @param down to the probing member; null if it was not measured
    */
   public record Bandwidth(@Nullable Double up, @Nullable Double down) {
 
@@ -135,8 +132,8 @@ public record PathResult(
   /**
    * The load of the two hosts.
    *
-   * @param from the host that probed
-   * @param to the other one
+   * @param from the host that ran the probe
+   * @param to the host that was probed
    */
   public record Hosts(HostLoad from, HostLoad to) {}
 
@@ -182,22 +179,30 @@ public record PathResult(
     return figure < 0 ? null : (Long) figure;
   }
 
-  /** Whether the path was measured at all. */
+  /**
+   * Returns whether the link could be measured.
+   */
   public boolean measured() {
     return attempt.failure() == null;
   }
 
-  /** The member, and the address too if it is not its first one. */
+  /**
+   * Returns the probed member's name, followed by the address unless it is the member's first address.
+   */
   public String target() {
     return ends.index() > 0 ? ends.to() + " (" + ends.address() + ")" : ends.to();
   }
 
-  /** The 99th percentile of the round trip, nanoseconds; null if no datagram came back. */
+  /**
+   * Returns the p99 round-trip time in nanoseconds, or null if no datagram got a response.
+   */
   public @Nullable Long p99Nanos() {
     return udp.rtt().isEmpty() ? null : (Long) udp.rtt().quantileNanos(0.99);
   }
 
-  /** The checks that did not pass. */
+  /**
+   * Returns the checks that did not pass.
+   */
   public List<PathCheck> open() {
     return checks.stream().filter(check -> check.status() != Status.OK).toList();
   }

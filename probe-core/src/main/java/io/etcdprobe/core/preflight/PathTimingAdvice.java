@@ -8,11 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timing that a cluster on these paths and disks needs.
+ * The heartbeat interval and election timeout that a cluster needs with the measured links and disks.
  *
- * @param timing null if no timing that etcd accepts is enough
- * @param changes whether it differs from the present one
- * @param reason the path or disk that requires it, a sentence without a full stop
+ * @param timing the recommended timing; null if no timing that etcd accepts is sufficient
+ * @param changes whether the recommendation differs from the current timing
+ * @param reason a sentence without a final period that names the link or disk that requires this timing
  */
 public record PathTimingAdvice(@Nullable ElectionTiming timing, boolean changes, String reason) {
 
@@ -21,16 +21,15 @@ public record PathTimingAdvice(@Nullable ElectionTiming timing, boolean changes,
   private static final long STEP_MILLIS = 10;
 
   /**
-   * The timing that a disk needs.
+   * The heartbeat interval and election timeout that a disk needs.
    *
-   * @param name the node or the result's file
-   * @param timing the advised timing; null if none is enough
+   * @param name the name of the node or of the result file
+   * @param timing the recommended timing; null if no timing is sufficient
    */
   public record DiskNeed(String name, @Nullable ElectionTiming timing) {
 
     /**
-     * Takes a disk's need from its forecast. If that advises no other timing, the disk needs none
-     * as long as the present one tolerates a stall of twice its longest.
+     * Derives the required timing from a disk's forecast. If the forecast recommends no change, the cluster's timing is kept, provided that it tolerates twice the disk's longest stall.
      *
      * @param present the cluster's intended timing
      */
@@ -42,11 +41,7 @@ public record PathTimingAdvice(@Nullable ElectionTiming timing, boolean changes,
   }
 
   /**
-   * Advises a timing. The heartbeat interval is 1.5 times the largest 99th percentile of a round
-   * trip, rounded up to 10 ms (the median where the hosts were busy, or where only TCP passes), if
-   * the present one is less than that; the election timeout is ten heartbeats (etcd's tuning page:
-   * 0.5 to 1.5 round trips, and ten of them). The disks' needs count too: the largest value is
-   * taken.
+   * Recommends a timing. The heartbeat interval is raised, if needed, to 1.5 times the largest p99 round trip, rounded up to 10ms. The median replaces the p99 if the hosts were busy or only TCP gets through. The election timeout is ten heartbeat intervals (etcd's tuning page recommends 0.5 to 1.5 round trips, and ten times that). If a disk needs larger values, those are used.
    */
   static PathTimingAdvice of(
       List<PathMeasurement> paths, List<DiskNeed> disks, ElectionTiming present) {

@@ -7,17 +7,18 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 
 /**
- * Whether a connection to one port reached the listener there.
+ * The result of connecting to the listener on one port.
  *
- * @param port its number
- * @param connectNanos from the first packet until the listener had proved itself, nanoseconds; null
- *     if it did not
- * @param failure why it did not; null if it did
+ * @param port the port number
+ * @param connectNanos time from the first packet until the listener was authenticated, in nanoseconds; null if the attempt failed
+ * @param failure the reason why the attempt failed; null on success
  */
 @JsonPropertyOrder("reached")
 public record PortCheck(int port, @MaybeUnknown long connectNanos, @MaybeUnknown String failure) {
 
-  /** Whether the listener answered. */
+  /**
+   * Returns whether the listener responded.
+   */
   @JsonProperty(access = READ_ONLY)
   public boolean reached() {
     return failure.isEmpty();

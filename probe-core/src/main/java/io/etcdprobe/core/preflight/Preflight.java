@@ -7,18 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks each pair of members and builds the report. Use from one thread.
+ * Checks each pair of members and builds the report. Not thread-safe.
  *
- * @param timing the cluster's times
- * @param limits the limits of a path
- * @param waivers checks that do not count
+ * @param timing the cluster's heartbeat interval and election timeout
+ * @param limits the limits for each link
+ * @param waivers the checks that the user chose to ignore
  */
 public record Preflight(ElectionTiming timing, PathLimits limits, List<IgnoredCheck> waivers) {
 
   /**
-   * Checks one member's records of another.
+   * Checks the links from one member to each address of another member.
    *
-   * @param records one for each address of the other, from one schedule
+   * @param records one record per address of the probed member, all recorded on the same schedule
    */
   public List<PairReport> judge(String from, String to, List<PathRecord> records) {
     PathJudge judge = new PathJudge(limits, timing);
@@ -44,11 +44,11 @@ public record Preflight(ElectionTiming timing, PathLimits limits, List<IgnoredCh
   }
 
   /**
-   * Makes the report.
+   * Builds the report.
    *
-   * @param members names of the members, in the order in which they were given
-   * @param planned how many ordered pairs were to be probed
-   * @param disks the timing that the nodes' disks need, as far as known
+   * @param members the member names, in the order in which the user gave them
+   * @param planned the number of ordered pairs that were scheduled for probing
+   * @param disks the timing that each node's disk needs, where known
    */
   public PreflightReport report(
       String toolVersion,

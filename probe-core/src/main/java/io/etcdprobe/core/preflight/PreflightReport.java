@@ -8,17 +8,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The result of a preflight.
+ * The result of a preflight run.
  *
- * @param tool what made the result
- * @param start when it began, UTC
- * @param status the worst status of the pairs that count: those to the first address of each
- *     member, which etcd will use. If one of them was not measured, it is unknown or critical
+ * @param tool the program that produced the result
+ * @param start the start time, in UTC
+ * @param status the worst status of the links to each member's first address, which is the one that etcd will use. If one of these links was not measured, the status is unknown or critical
  * @param complete whether all pairs were probed
- * @param timing the timing behind the limits
- * @param members names of the members, in the order in which they were given
- * @param pairs one for each ordered pair of members and address of the second one
- * @param advice the timing that paths and disks need
+ * @param timing the heartbeat interval and election timeout that the limits are based on
+ * @param members the member names, in the order in which the user gave them
+ * @param pairs one result for each ordered pair of members and each address of the probed member
+ * @param advice the timing that the links and disks need
  */
 public record PreflightReport(
     Tool tool,
@@ -36,7 +35,9 @@ public record PreflightReport(
     pairs = List.copyOf(pairs);
   }
 
-  /** The pairs that count. */
+  /**
+   * Returns the links to each member's first address, which determine the overall status.
+   */
   public List<PathResult> deciding() {
     return pairs.stream().filter(pair -> pair.ends().index() == 0).toList();
   }
@@ -48,7 +49,9 @@ public record PreflightReport(
     return all || worst == Status.CRITICAL ? worst : Status.UNKNOWN;
   }
 
-  /** The ports at which each member was called, with commas between them; empty if none was. */
+  /**
+   * Returns the probed ports, separated by commas, or an empty string if nothing was probed.
+   */
   public String ports() {
     return pairs.isEmpty()
         ? ""
@@ -57,7 +60,9 @@ public record PreflightReport(
             .collect(Collectors.joining(","));
   }
 
-  /** The addresses at which a member was probed, with slashes between them; empty if it was not. */
+  /**
+   * Returns a member's probed addresses, separated by slashes, or an empty string if it was not probed.
+   */
   public String addresses(String member) {
     String prober =
         pairs.stream()
@@ -72,7 +77,9 @@ public record PreflightReport(
         .collect(Collectors.joining("/"));
   }
 
-  /** The members that probed each other; all of them if it was stopped before. */
+  /**
+   * Returns the groups of members that probed each other. If the run was stopped early, all members form one group.
+   */
   public List<List<String>> meshes() {
     MeshGroups meshes = new MeshGroups(members);
     pairs.forEach(pair -> meshes.pair(pair.ends().from(), pair.ends().to()));

@@ -7,18 +7,17 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import org.HdrHistogram.Histogram;
 
 /**
- * Messages over one long TCP connection with the traffic of rafthttp.
+ * The results of a message stream on one long-lived TCP connection that simulates rafthttp traffic.
  *
- * @param sent messages that were due before it ended
- * @param answered those that were answered
- * @param lateHeartbeat answered more than one heartbeat interval after they were due, or not at all
- * @param lateTwoHeartbeats the same for two heartbeat intervals
- * @param lateElection the same for a delay that can trigger an election
- * @param longestSilenceNanos longest time without an answer while one was due, nanoseconds
- * @param corrupted messages that arrived with another content than was sent
- * @param failure why it ended early; null if it did not
- * @param response from the moment a message was due to its answer. One without an answer counts
- *     with the time until the end
+ * @param sent number of messages that were due before the stream ended
+ * @param answered number of messages that got a response
+ * @param lateHeartbeat number of messages that had no response within one heartbeat interval after they were due
+ * @param lateTwoHeartbeats number of messages that had no response within two heartbeat intervals
+ * @param lateElection number of messages whose delay was long enough to trigger an election
+ * @param longestSilenceNanos longest time without a response while one was due, in nanoseconds
+ * @param corrupted number of messages whose content changed in transit
+ * @param failure the reason why the stream ended early; null if it did not
+ * @param response the time from when a message was due until its response. For a message without a response, the time until the end of the stream is used
  */
 public record StreamResult(
     long sent,
@@ -31,7 +30,9 @@ public record StreamResult(
     @MaybeUnknown String failure,
     LatencyProfile response) {
 
-  /** Evaluates a trace. */
+  /**
+   * Computes the results from a raw trace.
+   */
   public static StreamResult of(StreamTrace trace, ElectionTiming timing) {
     Histogram response = LatencyRecorder.emptyHistogram();
     long[] late = new long[3];
@@ -60,7 +61,9 @@ public record StreamResult(
         LatencyProfile.of(response, 0));
   }
 
-  /** From the moment a message was due to its answer, of those only that were answered. */
+  /**
+   * Returns the times from when a message was due until its response. Messages without a response are excluded.
+   */
   static LatencyProfile roundTrip(StreamTrace trace) {
     Histogram roundTrip = LatencyRecorder.emptyHistogram();
     for (int k = 0; k < trace.due().size(); k++) {
@@ -73,8 +76,7 @@ public record StreamResult(
   }
 
   /**
-   * The longest time between two answers. The time before the first and after the last one counts
-   * if an answer was due in it.
+   * Returns the longest gap between responses. The gaps before the first and after the last response also count if a response was due then.
    */
   private static long longestSilence(StreamTrace trace) {
     long[] came = trace.answered().all().sorted().toArray();

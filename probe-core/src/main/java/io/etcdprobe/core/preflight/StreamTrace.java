@@ -1,23 +1,26 @@
 package io.etcdprobe.core.preflight;
 
 /**
- * The ticks of messages on one TCP connection and of their answers. Ticks are nanoseconds since the
- * stream began.
+ * The timestamps of messages and their responses on one TCP connection, in nanoseconds since the stream started.
  *
- * @param due when each message should have been sent, ascending
- * @param answered when its answer came
- * @param endNanos when the stream ended
- * @param corrupted messages that arrived with another content than was sent
- * @param failure why the connection ended early, empty if it did not
+ * @param due the scheduled send time of each message, in ascending order
+ * @param answered the arrival time of each response
+ * @param endNanos the time when the stream ended
+ * @param corrupted number of messages whose content changed in transit
+ * @param failure the reason why the connection ended early; empty if it did not
  */
 public record StreamTrace(
     Ticks due, Ticks answered, long endNanos, long corrupted, String failure) {
 
-  /** No messages. */
+  /**
+   * A trace without messages.
+   */
   public static final StreamTrace NONE = new StreamTrace(Ticks.NONE, Ticks.NONE, 0, 0, "");
 
   /**
-   * @throws IllegalArgumentException if there are more ticks of one kind than of the other
+   * Validates the trace.
+   *
+   * @throws IllegalArgumentException if the two timestamp lists differ in size
    */
   public StreamTrace {
     if (due.size() != answered.size()) {

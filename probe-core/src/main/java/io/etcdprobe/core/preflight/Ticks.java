@@ -3,10 +3,14 @@ package io.etcdprobe.core.preflight;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 
-/** A list of ticks, one for each message: nanoseconds, 0 if it did not happen. Immutable. */
+/**
+ * An immutable list of timestamps in nanoseconds, one per message. A value of 0 means that the event did not happen.
+ */
 public final class Ticks {
 
-  /** No ticks. */
+  /**
+   * The empty list.
+   */
   public static final Ticks NONE = new Ticks(new long[0]);
 
   private final long[] nanos;
@@ -15,27 +19,37 @@ public final class Ticks {
     this.nanos = nanos;
   }
 
-  /** Keeps a copy. */
+  /**
+   * Creates a list from a copy of the timestamps.
+   */
   public static Ticks of(long... nanos) {
     return new Ticks(nanos.clone());
   }
 
-  /** How many there are. */
+  /**
+   * Returns the number of timestamps, including the missing ones.
+   */
   public int size() {
     return nanos.length;
   }
 
-  /** The tick with the number {@code k}. */
+  /**
+   * Returns the timestamp of message {@code k}, or 0 if it is missing.
+   */
   public long at(int k) {
     return nanos[k];
   }
 
-  /** Whether it happened. */
+  /**
+   * Returns whether message {@code k} has a timestamp, which means that the event happened.
+   */
   public boolean came(int k) {
     return nanos[k] > 0;
   }
 
-  /** Those that happened, in the order of their numbers. */
+  /**
+   * Returns the timestamps that are present, in message order.
+   */
   public LongStream all() {
     return Arrays.stream(nanos).filter(tick -> tick > 0);
   }

@@ -12,10 +12,14 @@ import io.etcdprobe.core.preflight.PathCheck.Name;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks of large packets and TCP transfers: MTU, bandwidth and integrity. */
+/**
+ * Checks the MTU, bandwidth and data integrity of a link, using large packets and TCP transfers.
+ */
 final class TransferChecks {
 
-  /** Assumed size of a snapshot, bytes. */
+  /**
+   * One GiB in bytes, the unit of the example snapshot sizes.
+   */
   private static final double GIBIBYTE = 1 << 30;
 
   private final PathLimits limits;
@@ -35,7 +39,7 @@ final class TransferChecks {
       boolean stuck = !way.request().complete();
       switch (mtu.kind()) {
         case WHOLE -> {
-          // Packets of all sizes pass. A stuck request counts for the bandwidth.
+          // Packets of all sizes get through. The bandwidth check reports a stuck request.
         }
         case REPORTED -> {
           narrow = true;
@@ -128,7 +132,8 @@ final class TransferChecks {
             ? CRITICAL
             : least < limits.bandwidth().soft() ? WARNING : OK;
     String rates = rate(up) + " out, " + rate(down) + " back";
-    // A busy host may not keep up with a fast link. That does not explain a very low rate.
+    // A busy host may be unable to fill a fast link, so a warning is inconclusive. A critically low
+    // rate is still reported.
     if (status == WARNING && path.hostsWereBusy()) {
       return PathCheck.of(
           Name.BANDWIDTH, UNKNOWN, rates + ", but a host was short of CPU", PathCheck.FREE_CPU);

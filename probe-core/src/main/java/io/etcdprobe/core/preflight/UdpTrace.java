@@ -1,23 +1,20 @@
 package io.etcdprobe.core.preflight;
 
 /**
- * The ticks of an isochronous stream of datagrams and their answers. Number {@code k} is the
- * datagram with the sequence number {@code k}. Each side has its own clock, with an arbitrary
- * origin.
+ * The timestamps of datagrams sent at a constant rate, and of their responses. Index {@code k} is the datagram with sequence number {@code k}. Each host uses its own clock with an arbitrary origin.
  *
- * @param intervalNanos time between two datagrams as planned
- * @param sent when the prober sent each
- * @param taken when the other side got each
- * @param answered when the other side sent each answer
- * @param got when the prober got each answer
- * @param repeatedUp datagrams that the other side got again
- * @param repeatedDown answers that the prober got again
- * @param swappedUp datagrams that the other side got after one with a higher number
- * @param swappedDown answers that the prober got after one with a higher number
- * @param spoiledUp datagrams that arrived with another content than was sent
- * @param spoiledDown answers that arrived with another content than was sent
- * @param clockNanos what the other side's time of day was ahead of the prober's when both ticks
- *     were 0; nanoseconds, negative if it was behind
+ * @param intervalNanos the planned time between datagrams
+ * @param sent when the probing host sent each datagram
+ * @param taken when the remote host received each datagram
+ * @param answered when the remote host sent each response
+ * @param got when the probing host received each response
+ * @param repeatedUp number of duplicate datagrams that the remote host received
+ * @param repeatedDown number of duplicate responses that the probing host received
+ * @param swappedUp number of datagrams that arrived after one with a higher sequence number
+ * @param swappedDown number of responses that arrived after one with a higher sequence number
+ * @param spoiledUp number of datagrams whose content changed in transit
+ * @param spoiledDown number of responses whose content changed in transit
+ * @param clockNanos the remote wall-clock time at its timestamp 0 minus the local wall-clock time at the local timestamp 0, in nanoseconds; negative if the remote time was earlier
  */
 public record UdpTrace(
     long intervalNanos,
@@ -33,12 +30,16 @@ public record UdpTrace(
     long spoiledDown,
     long clockNanos) {
 
-  /** No datagrams. */
+  /**
+   * A trace without datagrams.
+   */
   public static final UdpTrace NONE =
       new UdpTrace(1, Ticks.NONE, Ticks.NONE, Ticks.NONE, Ticks.NONE, 0, 0, 0, 0, 0, 0, 0);
 
   /**
-   * @throws IllegalArgumentException if there are more ticks of one kind than of another
+   * Validates the trace.
+   *
+   * @throws IllegalArgumentException if the four timestamp lists differ in size
    */
   public UdpTrace {
     int size = sent.size();
@@ -47,14 +48,15 @@ public record UdpTrace(
     }
   }
 
-  /** Number of datagrams that were planned. */
+  /**
+   * Returns the number of planned datagrams.
+   */
   public int size() {
     return sent.size();
   }
 
   /**
-   * The round trip of one datagram without the time that the other side took for its answer,
-   * nanoseconds; -1 if there is none.
+   * Returns the round-trip time of datagram {@code k} in nanoseconds, excluding the remote host's processing time. Returns -1 if there was no response.
    */
   public long roundTripNanos(int k) {
     if (!sent.came(k) || !taken.came(k) || !answered.came(k) || !got.came(k)) {

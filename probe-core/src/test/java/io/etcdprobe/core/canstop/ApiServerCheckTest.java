@@ -23,7 +23,9 @@ class ApiServerCheckTest {
   private static final Instant QUESTION = Instant.EPOCH;
   private static final Instant NOW = QUESTION.plusSeconds(10);
 
-  /** Takes a member's number, or 0 for another node. */
+  /**
+   * Creates an API server on the node of the member with the given number, or on a node without a member for 0.
+   */
   private static ApiServer server(int node, long writes, Instant renewed) {
     return new ApiServer(
         "10.0.0." + node,
@@ -38,7 +40,9 @@ class ApiServerCheckTest {
     return server(node, 100, NOW);
   }
 
-  /** Returns three members, of which m3 has run for some seconds and the others for a day. */
+  /**
+   * Returns a three-member cluster in which m3 has been up for {@code uptime} seconds and the others for a day.
+   */
   private static ClusterAvailability cluster(long uptime, ApiServer... servers) {
     Instant yesterday = NOW.minusSeconds(86_400);
     return with(
@@ -77,7 +81,7 @@ class ApiServerCheckTest {
   }
 
   @Test
-  void needsARenewalByAnotherApiServerAfterTheQuestion() {
+  void requiresAnotherApiServerToRenewItsLeaseAfterTheRequest() {
     ApiServer perhapsDead = server(2, 100, QUESTION.minusSeconds(1));
 
     assertThat(check(cluster(live(1), perhapsDead), "m1"))
@@ -89,10 +93,10 @@ class ApiServerCheckTest {
 
   @ParameterizedTest
   @CsvSource({
-    // The key survived a short outage.
+    // The API server's key survived a short outage.
     "15, 100, no",
     "16, 100, ''",
-    // The key expired, and is not back or has just come back.
+    // The API server's key expired, and it is still missing or has just reappeared.
     "60, 0, no",
     "60, 2, no",
     "60, 3, ''",
@@ -111,7 +115,7 @@ class ApiServerCheckTest {
   }
 
   @Test
-  void waitsForAnApiServerWhoseKeyExpiredBeforeTheQuestion() {
+  void waitsForAnApiServerWhoseKeyExpiredBeforeTheRequest() {
     assertThat(check(cluster(60, live(1), live(2)), "m1"))
         .isEqualTo("unknown: m3 has just restarted, and no API server is back on its node");
     assertThat(check(cluster(144, live(1), live(2)), "m1")).isEmpty();
@@ -125,7 +129,7 @@ class ApiServerCheckTest {
   }
 
   @Test
-  void doesNotBlockACure() {
+  void allowsStopDuringAnAlarmOrWhenTheMemberIsAlreadyDown() {
     ClusterAvailability full =
         with(cluster(live(1)), "alarms", List.of(new Alarm("a1", Alarm.NOSPACE)));
     ClusterAvailability down =
@@ -140,7 +144,7 @@ class ApiServerCheckTest {
   }
 
   @Test
-  void isUnknownWithoutACurrentRead() {
+  void reportsUnknownWhenApiServerKeysAreStale() {
     KubernetesState stale =
         new KubernetesState(QUESTION.minusSeconds(1), "timed out", List.of(live(0)), Map.of());
 

@@ -10,7 +10,9 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Clusters whose members m1, m2, ... are in given states; the first that serves leads. */
+/**
+ * Builds test clusters whose members m1, m2, ... are in the given states. The first serving member is the leader.
+ */
 final class Clusters {
 
   private Clusters() {}
@@ -30,7 +32,9 @@ final class Clusters {
     return of(Collections.nCopies(size, ServingState.SERVING).toArray(ServingState[]::new));
   }
 
-  /** Returns a cluster in which each member hears from all others. */
+  /**
+   * Returns a cluster in which all links between members are up.
+   */
   static ClusterAvailability cluster(List<MemberAvailability> members, Alarm... alarms) {
     Links all = new Links(members.size() - 1, members.size() - 1, List.of(), Instant.EPOCH);
     return RecordBuilder.of(ClusterAvailability.class)
@@ -55,12 +59,16 @@ final class Clusters {
         .build();
   }
 
-  /** Returns a copy with another value of one component. */
+  /**
+   * Returns a copy of the record with one component replaced.
+   */
   static <T extends Record> T with(T record, String component, @Nullable Object value) {
     return RecordBuilder.from(record).with(component, value).build();
   }
 
-  /** Returns a copy in which these members, separated by spaces, have another value. */
+  /**
+   * Returns a copy of the cluster with one component replaced in the named members. The names are separated by spaces.
+   */
   static ClusterAvailability change(
       ClusterAvailability cluster, String names, String component, @Nullable Object value) {
     List<String> changed = List.of(names.split(" ", -1));

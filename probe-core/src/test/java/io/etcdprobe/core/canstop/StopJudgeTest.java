@@ -35,7 +35,9 @@ class StopJudgeTest {
 
   private static final String YES = "yes; 2 of 3 voters remain (quorum is 2)";
 
-  /** The answer as text: the verdict, and each reason with its advice. */
+  /**
+   * Returns the verdict and each reason with its advice, as one string.
+   */
   private static String judge(ClusterAvailability cluster, String member, String purpose) {
     return text(
         StopJudge.judge(
@@ -54,8 +56,7 @@ class StopJudgeTest {
   }
 
   /**
-   * The whole of raft's availability: a leader is elected, and a write is confirmed, by more than
-   * half of the members that vote.
+   * Returns whether Raft can accept writes. Both an election and a commit need more than half of the voters.
    */
   private static boolean writes(List<ServingState> voters, boolean unknownServe) {
     int votes = 0;
@@ -66,7 +67,7 @@ class StopJudgeTest {
   }
 
   @Property(tries = 3000)
-  void shouldSayYesOnlyIfWritesGoOnWhateverIsNotSeen(
+  void allowsStopOnlyIfWritesContinueEvenWhenUnknownMembersAreDown(
       @ForAll @Size(min = 1, max = 7) List<ServingState> voters,
       @ForAll @IntRange(max = 6) int index,
       @ForAll boolean removed) {
@@ -98,7 +99,7 @@ class StopJudgeTest {
   }
 
   @Property(tries = 500)
-  void shouldNotDependOnLearners(
+  void ignoresLearnersWhenCountingTheQuorum(
       @ForAll @Size(min = 1, max = 5) List<ServingState> voters, @ForAll ServingState learner) {
     ClusterAvailability cluster = Clusters.of(voters.toArray(ServingState[]::new));
     List<MemberAvailability> more = new ArrayList<>(cluster.members());
@@ -134,7 +135,7 @@ class StopJudgeTest {
         "SERVING SERVING SERVING BEHIND DOWN | m2 | no; 2 of 5 voters would remain (quorum is 3),"
             + " because m4 is behind or stuck, m5 is not responding"
       })
-  void shouldGiveTheReason(String states, String member, String answer) {
+  void explainsTheQuorumVerdict(String states, String member, String answer) {
     ServingState[] voters =
         List.of(states.split(" ")).stream().map(ServingState::valueOf).toArray(ServingState[]::new);
 
@@ -175,7 +176,7 @@ class StopJudgeTest {
   }
 
   @Test
-  void shouldNotCountAMemberTwiceThatIsImpairedAndDown() {
+  void countsAnImpairedAndDownMemberOnlyOnce() {
     ClusterAvailability cluster =
         change(
             Clusters.of(SERVING, SERVING, DOWN, SERVING, SERVING),
@@ -209,7 +210,9 @@ class StopJudgeTest {
         .isEqualTo(YES);
   }
 
-  /** Each bit of {@code cuts} cuts one pair of followers. Members know only how many they hear. */
+  /**
+   * Each bit of {@code cuts} cuts the link between two followers. A member only knows the number of its connected peers.
+   */
   @Property(tries = 2000)
   void neverStopsTheLeaderIfNoFollowerCouldWinAnElection(
       @ForAll @IntRange(min = 3, max = 7) int size, @ForAll @IntRange(max = 32767) int cuts) {
@@ -234,7 +237,7 @@ class StopJudgeTest {
   }
 
   @Test
-  void doesNotTakeTheLinkToALearnerForAVote() {
+  void doesNotCountALinkToALearnerAsAVote() {
     List<MemberAvailability> members = new ArrayList<>(healthy(3).members());
     members.add(member("m4", SERVING, true, false));
 
@@ -245,7 +248,7 @@ class StopJudgeTest {
   }
 
   @Test
-  void allowsOnlyTheCuresUnderNoSpace() {
+  void allowsOnlyStopsThatHelpFixANoSpaceAlarm() {
     ClusterAvailability full = Clusters.cluster(healthy(3).members(), new Alarm("a2", "NOSPACE"));
 
     assertThat(judge(full, "m3", "restart"))
@@ -284,7 +287,7 @@ class StopJudgeTest {
   }
 
   @Test
-  void doesNotTrustTheMemberThatACorruptAlarmNames() {
+  void doesNotAssumeThatTheMemberInACorruptAlarmIsTheCorruptOne() {
     ClusterAvailability corrupt =
         Clusters.cluster(healthy(3).members(), new Alarm("a2", "CORRUPT"));
 
@@ -332,7 +335,7 @@ class StopJudgeTest {
   }
 
   @Test
-  void shouldNotSayYesWhereTheMembersOrTheAlarmsAreNotSeen() {
+  void reportsUnknownWhenMemberListOrAlarmsCannotBeRead() {
     assertThat(judge(with(healthy(3), "listError", "connection refused"), "m2", "restart"))
         .isEqualTo("unknown; connection refused");
     assertThat(judge(with(healthy(3), "alarmsSeen", false), "m2", "restart"))
@@ -351,7 +354,7 @@ class StopJudgeTest {
   }
 
   @Test
-  void confirmsOnlyByReadingsFromAfterTheQuestion() {
+  void confirmsOnlyWithReadingsTakenAfterTheRequest() {
     Instant earlier = Instant.EPOCH.minusMillis(1);
     HoldReading none = new HoldReading(Instant.EPOCH, null, null);
     ClusterAvailability oldLinks =
@@ -372,7 +375,7 @@ class StopJudgeTest {
   }
 
   @Test
-  void confirmsOnlyIfNoOtherMemberIsHeld() {
+  void confirmsOnlyIfThereIsNoHoldForAnotherMember() {
     HoldReading held =
         new HoldReading(Instant.EPOCH, new StopHold("a2", "m2", "node2", Instant.EPOCH), null);
 
@@ -384,7 +387,7 @@ class StopJudgeTest {
   }
 
   @Test
-  void shouldRefuseWithoutALeader() {
+  void refusesWhenThereIsNoLeader() {
     assertThat(judge(Clusters.of(NO_LEADER, NO_LEADER, NO_LEADER), "m1", "restart"))
         .startsWith("no; the cluster has no proven quorum: 0 of 3 voters are available");
     assertThat(judge(change(healthy(3), "m1", "leader", false), "m1", "restart"))
@@ -392,7 +395,7 @@ class StopJudgeTest {
   }
 
   @Test
-  void shouldDefragmentOneAfterTheOtherAndTheLeaderLast() {
+  void allowsOneDefragmentationAtATimeAndPointsOutTheLeader() {
     assertThat(judge(healthy(3), "m2", "defrag"))
         .isEqualTo("yes; 3 of 3 voters are available (quorum is 2)");
     assertThat(judge(Clusters.of(SERVING, SERVING, DEFRAGMENTING), "m2", "defrag"))
@@ -404,7 +407,7 @@ class StopJudgeTest {
   }
 
   @Test
-  void shouldKnowTheSpaceThatADefragmentationAndAStartNeed() {
+  void checksFreeSpaceForDefragmentationAndRestart() {
     ClusterAvailability large = change(healthy(3), "m2", "dbInUseBytes", 900_000_000L);
 
     ClusterAvailability unseen = change(large, "m2", "freeSpace", null);
@@ -427,7 +430,7 @@ class StopJudgeTest {
   }
 
   @Test
-  void shouldRemoveAMemberOnlyIfTheRestCanDecide() {
+  void allowsRemovalOnlyIfRemainingVotersHaveAQuorum() {
     assertThat(judge(Clusters.of(SERVING), "m1", "remove"))
         .startsWith("no; it is the only voting member, so the data would be lost");
     assertThat(judge(healthy(3), "m2", "remove"))
@@ -440,7 +443,9 @@ class StopJudgeTest {
         .isEqualTo("no; 1 of 2 voters would remain (quorum is 2), because m3 is not responding");
   }
 
-  /** The columns are the cluster version, the version of m1 and m2, that of m3, and m2's target. */
+  /**
+   * The columns are the cluster version, the version of m1 and m2, the version of m3, m2's target version, and the expected answer.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -506,7 +511,7 @@ class StopJudgeTest {
   }
 
   @Test
-  void shouldFindAMemberByNameIdentifierOrUrl() {
+  void findsAMemberByNameIdOrUrl() {
     ClusterAvailability cluster = Clusters.of(SERVING, SERVING, UNKNOWN);
 
     for (String text : List.of("m2", "a2", "0xA2", "00a2", "http://m2:2379/", "M2:2380")) {
@@ -516,10 +521,12 @@ class StopJudgeTest {
     assertThat(cluster.find("")).isEmpty();
   }
 
-  /** It is called by its address, or by its identifier while the list has no address either. */
+  /**
+   * A member without a name is shown by its address, or by its ID if the address is also unknown.
+   */
   @ParameterizedTest
   @CsvSource({"10.0.0.4:2380, true", "a4, true", "m4, false"})
-  void shouldKnowWhetherAMemberHasNoNameYet(String name, boolean unnamed) {
+  void detectsAMemberThatHasNoNameYet(String name, boolean unnamed) {
     MemberAvailability member =
         with(
             with(member("m4", UNKNOWN, true, false), "name", name),
@@ -538,7 +545,7 @@ class StopJudgeTest {
             + " upgrade=VERSION",
         "upgrade=3.6|'3.6' is not a version. Write it like upgrade=3.5.26"
       })
-  void shouldRefuseAnotherPurpose(String text, String message) {
+  void rejectsAnInvalidPurpose(String text, String message) {
     assertThatThrownBy(() -> StopPurpose.parse(text)).hasMessage(message);
   }
 }

@@ -22,7 +22,7 @@ class VolumeSpaceCheckTest {
             + " 117 MB",
         "remove | 0 | 0 | ''"
       })
-  void checksSeparateVolumesForWhatEachNeeds(String purpose, long data, long wal, String reason) {
+  void checksDatabaseAndWalVolumesSeparately(String purpose, long data, long wal, String reason) {
     MemberAvailability member =
         Clusters.with(
                 Clusters.member("m1", ServingState.SERVING, false, false), "dbInUseBytes", 100 * MB)

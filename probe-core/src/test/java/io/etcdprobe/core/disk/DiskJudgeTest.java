@@ -31,7 +31,7 @@ class DiskJudgeTest {
   private static final long MILLI = 1_000_000;
 
   @Test
-  void shouldPassAFastDiskAndSayByHowMuch() {
+  void passesAFastDiskAndReportsItsP99AndLimit() {
     Verdict verdict = judge(new Evidence());
 
     assertThat(verdict.status()).isEqualTo(Status.OK);
@@ -42,7 +42,7 @@ class DiskJudgeTest {
 
   @ParameterizedTest
   @CsvSource({"9,OK", "11,WARNING", "49,WARNING", "51,CRITICAL"})
-  void shouldHoldTheP99AgainstBothLimits(int millis, Status status) {
+  void comparesFsyncP99WithBothLimits(int millis, Status status) {
     assertThat(
             reason(judge(new Evidence().fsync(9000, millis * MILLI)), Bound.WAL_FSYNC_P99).status())
         .isEqualTo(status);
@@ -50,7 +50,7 @@ class DiskJudgeTest {
 
   @ParameterizedTest
   @CsvSource({"24,OK", "26,WARNING", "101,CRITICAL"})
-  void shouldHoldTheCommitsAgainstBothLimits(int millis, Status status) {
+  void comparesCommitP99WithBothLimits(int millis, Status status) {
     Verdict verdict = judge(new Evidence().commit(600, millis * MILLI));
 
     assertThat(reason(verdict, Bound.BACKEND_COMMIT_P99).status()).isEqualTo(status);
@@ -58,7 +58,7 @@ class DiskJudgeTest {
 
   @ParameterizedTest
   @CsvSource({"0.9,OK", "2.1,WARNING", "21,CRITICAL"})
-  void shouldHoldSequentialWritesAgainstBothLimits(double millis, Status status) {
+  void comparesTheWriteRateWithBothLimits(double millis, Status status) {
     assertThat(
             reason(
                     judge(new Evidence().rate(backToBack((long) (millis * MILLI)))),
@@ -69,7 +69,7 @@ class DiskJudgeTest {
 
   @ParameterizedTest
   @CsvSource({"99,OK", "101,WARNING", "899,WARNING", "900,CRITICAL", "5000,CRITICAL"})
-  void shouldHoldTheLongestStallAgainstTheClustersTiming(int millis, Status status) {
+  void comparesTheLongestStallWithTheClusterTiming(int millis, Status status) {
     assertThat(
             reason(judge(new Evidence().stall(millis * MILLI, StallOrigin.DISK)), Bound.STALL)
                 .status())
@@ -85,16 +85,18 @@ class DiskJudgeTest {
         "900|disk stalled for 900ms, long enough to trigger an election",
         "2000|disk stalled for 2s, long enough to trigger an election"
       })
-  void shouldSayWhatAStallDoesToALeader(int millis, String meaning) {
+  void describesTheEffectOfAStallOnALeader(int millis, String meaning) {
     assertThat(
             reason(judge(new Evidence().stall(millis * MILLI, StallOrigin.DISK)), Bound.STALL)
                 .text())
         .endsWith(meaning);
   }
 
-  /** A container with a CPU limit makes every disk slow. */
+  /**
+   * In a container with a CPU limit, any disk can look slow.
+   */
   @Test
-  void shouldNotBlameADiskWhileTheProbeHadNoProcessorTimeLeft() {
+  void doesNotBlameTheDiskWhenTheProbeWasCpuThrottled() {
     Evidence slow = new Evidence().fsync(600, 80 * MILLI);
     Verdict verdict = judge(slow.throttled(0.41));
 
@@ -109,9 +111,11 @@ class DiskJudgeTest {
         .isEqualTo(Status.CRITICAL);
   }
 
-  /** A spinning disk in such a container: a fiftieth of the time does not make 80 ms of 50 ms. */
+  /**
+   * Models a spinning disk in a container with a CPU limit. Throttling for 2% of the time cannot raise the latency from 50ms to 80ms.
+   */
   @Test
-  void shouldBlameADiskThatIsTooSlowWithoutTheLostTimeToo() {
+  void blamesTheDiskWhenThrottlingCannotExplainItsLatency() {
     Evidence spinning = new Evidence().fsync(600, 80 * MILLI).commit(200, 300 * MILLI);
 
     assertThat(judge(spinning.throttled(0.02)).status()).isEqualTo(Status.CRITICAL);
@@ -124,7 +128,7 @@ class DiskJudgeTest {
   }
 
   @Test
-  void shouldLeaveOutStallsOfTheProbesOwnAndSaySo() {
+  void ignoresButMentionsStallsCausedByTheProbe() {
     Verdict verdict = judge(new Evidence().stall(2000 * MILLI, StallOrigin.PROBE));
     Reason reason = reason(verdict, Bound.STALL);
 
@@ -134,7 +138,7 @@ class DiskJudgeTest {
   }
 
   @Test
-  void shouldCountStallsOfTheHostForEtcdWouldStallToo() {
+  void countsHostPausesBecauseEtcdWouldStallToo() {
     Reason reason =
         reason(judge(new Evidence().stall(2000 * MILLI, StallOrigin.HOST)), Bound.STALL);
 
@@ -143,7 +147,7 @@ class DiskJudgeTest {
   }
 
   @Test
-  void shouldNotDecideFromTooFewSamplesAndSayHowLongToRun() {
+  void suggestsALongerRunWhenThereAreTooFewSamples() {
     Verdict verdict = judge(new Evidence().fsync(100, MILLI));
     Reason reason = reason(verdict, Bound.WAL_FSYNC_P99);
 
@@ -154,7 +158,7 @@ class DiskJudgeTest {
   }
 
   @Test
-  void shouldDecideAfterTheRunItAskedFor() {
+  void reachesAVerdictAfterTheSuggestedDuration() {
     Evidence tooShort = new Evidence().fsync(100, MILLI);
     Reason.Decision asked = reason(judge(tooShort), Bound.WAL_FSYNC_P99).decision();
     assertThat(asked).isNotNull();
@@ -165,7 +169,7 @@ class DiskJudgeTest {
   }
 
   @Test
-  void shouldNotTakeOneSlowCommitAmongNinetyNineForADiskThatSitsOnTheLimit() {
+  void reportsTooFewSamplesWhenOneOf99CommitsIsSlow() {
     Histogram histogram = LatencyRecorder.emptyHistogram();
     histogram.recordValueWithCount(700_000, 98);
     histogram.recordValueWithCount(29_800_000, 1);
@@ -177,7 +181,7 @@ class DiskJudgeTest {
   }
 
   @Property(tries = 500)
-  void shouldNotClaimFromFewerSamplesThanAQuantileNeedsThatNoRunWouldTell(
+  void neverReportsTooCloseToCallWithFewSamples(
       @ForAll @IntRange(min = 1, max = 998) int samples,
       @ForAll @IntRange(min = 0, max = 998) int slow,
       @ForAll @IntRange(min = 1, max = 200_000) int measuredSeconds) {
@@ -208,7 +212,7 @@ class DiskJudgeTest {
   }
 
   @Test
-  void shouldAdmitThatNoRunTellsADiskThatSitsOnTheLimit() {
+  void reportsAP99AtTheLimitAsUndecidable() {
     Histogram histogram = LatencyRecorder.emptyHistogram();
     histogram.recordValueWithCount(MILLI, 9900);
     histogram.recordValueWithCount(20 * MILLI, 100);
@@ -220,7 +224,7 @@ class DiskJudgeTest {
   }
 
   @Test
-  void shouldNotPassARunThatMeasuredNothing() {
+  void doesNotPassARunWithoutSamples() {
     DiskEvidence nothing =
         new DiskEvidence(
             LatencyProfile.empty(),
@@ -242,7 +246,7 @@ class DiskJudgeTest {
   }
 
   @Test
-  void shouldLeadWithTheStallThatCostsTheLeadership() {
+  void putsAStallThatCanTriggerAnElectionFirst() {
     Verdict verdict =
         judge(new Evidence().fsync(9000, 80 * MILLI).stall(2000 * MILLI, StallOrigin.DISK));
 
@@ -270,7 +274,7 @@ class DiskJudgeTest {
   }
 
   @Test
-  void shouldNotBeSureOfWhatItLeavesOpen() {
+  void reportsLowConfidenceForAnUndecidedWriteRate() {
     SequentialIops around =
         new SequentialIops(
             500, new Interval(400, 600), 10, 5_000, 10_000 * MILLI, 20 * MILLI, null);
@@ -281,9 +285,11 @@ class DiskJudgeTest {
     assertThat(open.confidence()).isBetween(0.4, 0.6);
   }
 
-  /** The latencies of 150 writes a second are those of a disk that could make 2,000. */
+  /**
+   * The latencies at 150 writes per second look like those of a disk that can do 2,000, so they do not prove the maximum rate.
+   */
   @Test
-  void shouldNotPassADiskWhoseWritesWereOnlyPaced() {
+  void doesNotPassWhenTheWriteRateWasNotMeasured() {
     Verdict verdict = judge(new Evidence().rate(null));
 
     assertThat(verdict.status()).isEqualTo(Status.UNKNOWN);
@@ -299,7 +305,7 @@ class DiskJudgeTest {
   }
 
   @Test
-  void shouldJudgeADiskThatLetsBurstsThroughByWhatComesAfterThem() {
+  void judgesABurstableDiskByItsSustainedRate() {
     WriteCounter writes = new WriteCounter();
     for (int i = 1; i <= 9_000; i++) {
       writes.add(i * MILLI / 3, MILLI / 3);
@@ -317,7 +323,7 @@ class DiskJudgeTest {
   }
 
   @Test
-  void shouldWarnOfATargetWhateverItsSpeed() {
+  void warnsAboutAnUnsuitableTargetEvenIfItIsFast() {
     Verdict verdict = judge(new Evidence().warning("memory, lost at reboot"));
 
     assertThat(verdict.status()).isEqualTo(Status.WARNING);
@@ -325,7 +331,7 @@ class DiskJudgeTest {
   }
 
   @Test
-  void shouldFailADiskThatAnswersWithAnError() {
+  void failsADiskThatReturnsAnIoError() {
     Verdict verdict = judge(new Evidence().ioError("fdatasync failed with EIO"));
 
     assertThat(verdict.status()).isEqualTo(Status.CRITICAL);
@@ -333,24 +339,24 @@ class DiskJudgeTest {
   }
 
   @Test
-  void shouldNotJudgeCommitsThatAPatternDoesNotMake() {
+  void skipsTheCommitCheckForAPatternWithoutCommits() {
     assertThat(judge(new Evidence().noCommits()).reasons())
         .noneMatch(reason -> reason.bound() == Bound.BACKEND_COMMIT_P99);
   }
 
   @Test
-  void shouldForecastAnUpperLimitWhereNothingWasSeen() {
+  void forecastsAnUpperLimitWhenThereWereNoStalls() {
     Forecast forecast = DiskJudge.forecast(new Evidence().build(), TIMING, 3);
 
     assertThat(forecast).isNotNull();
     assertThat(forecast.stallsSeen()).isZero();
     assertThat(forecast.lossesPerDay()).isZero();
-    // The rule of three: 2.996 in a minute.
+    // With no stalls observed, the 95% upper limit is 2.996 per minute (the rule of three).
     assertThat(forecast.upperPerDay()).isBetween(4313.0, 4315.0);
   }
 
   @Property(tries = 200)
-  void shouldNeverLikeASlowerDiskBetter(
+  void neverGivesASlowerDiskABetterStatus(
       @ForAll @IntRange(min = 0, max = 3000) int slower,
       @ForAll @IntRange(min = 1, max = 200) int millis,
       @ForAll @IntRange(min = 1, max = 200) int more) {
@@ -361,7 +367,7 @@ class DiskJudgeTest {
   }
 
   @Property(tries = 200)
-  void shouldNameTheWorstReasonFirst(
+  void listsTheWorstReasonFirst(
       @ForAll @IntRange(min = 1, max = 200) int fsyncMillis,
       @ForAll @IntRange(min = 1, max = 200) int commitMillis,
       @ForAll @IntRange(min = 101, max = 3000) int stallMillis) {
@@ -389,7 +395,9 @@ class DiskJudgeTest {
     return DiskJudge.judge(evidence.build(), BOUNDS, TIMING, 3);
   }
 
-  /** Ten seconds of writes that take so long. */
+  /**
+   * Returns the rate of 10s of back-to-back writes with the given latency.
+   */
   private static SequentialIops backToBack(long nanos) {
     WriteCounter writes = new WriteCounter();
     for (long at = nanos; at < 10_000 * MILLI; at += nanos) {
@@ -405,7 +413,9 @@ class DiskJudgeTest {
         .orElseThrow();
   }
 
-  /** Evidence of a healthy disk; tests make it worse. */
+  /**
+   * Builds evidence that describes a healthy disk by default. Tests override individual values.
+   */
   private static final class Evidence {
     private final long measured = 60_000 * MILLI;
     private LatencyProfile fsync = profile(9000, MILLI / 2);

@@ -13,7 +13,9 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
-/** A burst before the measured time, and the few commits that decide after it. */
+/**
+ * Tests the burst before the measurement, and the early pass from a small number of commits that the burst allows.
+ */
 class EarlyBurstTest {
 
   private static final long MILLI = 1_000_000;
@@ -29,7 +31,9 @@ class EarlyBurstTest {
     }
   }
 
-  /** Writes back to back for six seconds; returns whether they are far within their limits. */
+  /**
+   * Simulates 6s of back-to-back writes and returns whether they are well within their limits.
+   */
   private boolean burstWrites(long nanos) {
     for (long at = nanos; at < 6 * SECOND; at += nanos) {
       burst.end().durable(nanos);
@@ -39,7 +43,9 @@ class EarlyBurstTest {
     return burst.writesAreQuick(6 * SECOND);
   }
 
-  /** Measures at etcd's pace, and returns after how many commits the disk passes; 400 for never. */
+  /**
+   * Simulates etcd's normal rate and returns the number of commits until the disk passes, or 400 if it does not pass.
+   */
   private int commitsToPass(long commitNanos, long fsyncNanos) {
     for (int commits = 1; commits < 400; commits++) {
       end.commit(commitNanos);
@@ -55,7 +61,7 @@ class EarlyBurstTest {
   }
 
   @Test
-  void shouldPassADiskFarWithinItsLimitsWithFewCommits() {
+  void passesAVeryFastDiskAfterFewCommits() {
     burstCommits(MILLI);
     assertThat(burst.commitsAreQuick()).isTrue();
     assertThat(burstWrites(MILLI / 2)).isTrue();
@@ -65,7 +71,7 @@ class EarlyBurstTest {
   }
 
   @Test
-  void shouldNeedMoreCommitsTheNearerTheyAreToTheLimit() {
+  void needsMoreCommitsWhenTheyAreCloserToTheLimit() {
     burstCommits(4 * MILLI);
     end.allowFewCommits(burst);
 
@@ -73,7 +79,7 @@ class EarlyBurstTest {
   }
 
   @Test
-  void shouldNeedAllCommitsWithoutABurstOrNearTheLimit() {
+  void needsTheFullSampleWithoutABurstOrNearTheLimit() {
     assertThat(commitsToPass(MILLI, MILLI)).isEqualTo(EarlyEnd.FEWEST);
 
     EarlyEnd near = new EarlyEnd(BOUNDS, true);
@@ -88,11 +94,10 @@ class EarlyBurstTest {
   }
 
   /**
-   * A disk with ext4 on which 1 of 500 commits back to back took 4 ms, and each one at etcd's pace
-   * twice as long as back to back.
+   * Models an ext4 disk on which 1 in 500 back-to-back commits took 4ms, and commits at etcd's normal rate took twice as long as back-to-back ones.
    */
   @Test
-  void shouldPassEarlyWhereFewCommitsTookAnEighthOfTheLimit() {
+  void passesEarlyWhenFewCommitsReachAnEighthOfTheLimit() {
     for (int i = 0; burst.wantsCommits(); i++) {
       burst.commit(i % 500 == 0 ? 4 * MILLI : MILLI / 3);
     }
@@ -101,9 +106,11 @@ class EarlyBurstTest {
     assertThat(commitsToPass(2 * MILLI / 3, MILLI)).isBetween(55, 70);
   }
 
-  /** Each of a commit's two fdatasyncs may wait as long as the log's slowest hundredth. */
+  /**
+   * Each of the two fdatasync calls of a commit may take as long as the WAL's p99.
+   */
   @Test
-  void shouldLeaveRoomForTheLogsSlowFdatasyncs() {
+  void doesNotPassEarlyWhenSlowWalSyncsCouldDelayCommits() {
     for (int i = 0; burst.wantsCommits(); i++) {
       burst.commit(i % 50 == 0 ? 5 * MILLI : MILLI);
     }
@@ -121,9 +128,11 @@ class EarlyBurstTest {
     assertThat(slower.due(0, 10 * SECOND)).isFalse();
   }
 
-  /** Back to back commits may be far quicker than at etcd's pace, and their p99 even more so. */
+  /**
+   * Back-to-back commits can be much faster than commits at etcd's normal rate, especially at the p99.
+   */
   @Test
-  void shouldNotTrustQuickCommitsBackToBackWhereTheyAreMuchSlowerAtEtcdsPace() {
+  void doesNotPassEarlyWhenCommitsAreMuchSlowerThanInTheBurst() {
     for (int i = 0; burst.wantsCommits(); i++) {
       burst.commit(i % 50 == 0 ? 5 * MILLI : MILLI / 4);
     }
@@ -133,9 +142,11 @@ class EarlyBurstTest {
     assertThat(commitsToPass(2 * MILLI, MILLI)).isGreaterThan(EarlyEnd.FEWEST);
   }
 
-  /** A log that stands still for 60 ms each three seconds delays one commit in fifty by as much. */
+  /**
+   * A WAL that blocks for 60ms every 3s delays 1 in 50 commits by the same amount.
+   */
   @Test
-  void shouldNotDecideEarlyWhereTheDiskStandsStillForMoments() {
+  void doesNotPassEarlyWhenTheDiskBlocksBriefly() {
     burstCommits(MILLI);
     end.allowFewCommits(burst);
     for (int i = 0; i < 1_500; i++) {
@@ -148,7 +159,7 @@ class EarlyBurstTest {
   }
 
   @Test
-  void shouldEndTheCommitsWhenTwoAreSlow() {
+  void stopsCommittingAfterTwoSlowCommits() {
     burst.commit(MILLI);
     burst.commit(7 * MILLI);
     assertThat(burst.wantsCommits()).isTrue();
@@ -157,9 +168,11 @@ class EarlyBurstTest {
     assertThat(burst.commitsAreQuick()).isFalse();
   }
 
-  /** The measured time is then as long as without a burst, and may see another such commit. */
+  /**
+   * After a hung commit, the measurement runs for its full length, so it has a chance to see another one.
+   */
   @Test
-  void shouldSeeNoHeadroomWhereOneCommitHung() {
+  void findsNoHeadroomAfterOneHungCommit() {
     burst.commit(5 * SECOND);
     assertThat(burst.wantsCommits()).isFalse();
 
@@ -172,7 +185,7 @@ class EarlyBurstTest {
   }
 
   @Test
-  void shouldSeeNoHeadroomInARateNearTheLimitOrAStall() {
+  void findsNoHeadroomWithARateNearTheLimitOrAStall() {
     assertThat(burstWrites(5 * MILLI / 3)).isFalse();
 
     EarlyBurst stalled = new EarlyBurst(BOUNDS);
@@ -184,7 +197,7 @@ class EarlyBurstTest {
   }
 
   @Test
-  void shouldEndAfterTwoSecondsWhereThereIsNoHeadroom() {
+  void stopsAfterTwoSecondsWhenThereIsNoHeadroom() {
     for (long at = 8 * MILLI; at < 2 * SECOND; at += 8 * MILLI) {
       burst.end().durable(8 * MILLI);
       burst.writes().add(at, 8 * MILLI);
@@ -194,9 +207,11 @@ class EarlyBurstTest {
     assertThat(burst.rate(2 * SECOND)).isNull();
   }
 
-  /** Until the end of the run the disk may save up new credit, so this rate counts. */
+  /**
+   * The rate from the early burst is used, because the disk may earn new burst credits before the run ends.
+   */
   @Test
-  void shouldFindWhereTheRateHasSettledWhenACreditRunsOut() {
+  void findsTheSustainedRateWhenBurstCreditsRunOut() {
     for (long at = MILLI / 2; at < 2 * SECOND; at += MILLI / 2) {
       burst.end().durable(MILLI / 2);
       burst.writes().add(at, MILLI / 2);
@@ -212,7 +227,7 @@ class EarlyBurstTest {
   }
 
   @Test
-  void shouldBeWorthwhileOnlyAfterAQuickWarmup() {
+  void isWorthwhileOnlyAfterAFastWarmup() {
     Histogram warmup = new Histogram(3);
     assertThat(EarlyBurst.isWorthwhile(warmup, BOUNDS)).isFalse();
     warmup.recordValueWithCount(MILLI, 100);
@@ -222,7 +237,7 @@ class EarlyBurstTest {
   }
 
   @Test
-  void shouldNotDecideByFewCommitsIfOneReachedTheLimit() {
+  void doesNotPassEarlyWhenOneCommitReachedTheLimit() {
     burstCommits(MILLI / 2);
     end.allowFewCommits(burst);
     end.commit(26 * MILLI);
@@ -230,9 +245,11 @@ class EarlyBurstTest {
     assertThat(commitsToPass(MILLI / 2, MILLI)).isGreaterThan(EarlyEnd.FEWEST);
   }
 
-  /** The upper end of the interval is eight times what 92 % of the commits are certainly below. */
+  /**
+   * The upper end of the interval is eight times the upper confidence limit of the 92nd percentile.
+   */
   @Test
-  void shouldBoundTheP99OfFewCommits() {
+  void givesAConfidenceIntervalForTheP99OfFewCommits() {
     Histogram commits = LatencyRecorder.emptyHistogram();
     commits.recordValueWithCount(2 * MILLI, 62);
 
@@ -246,9 +263,11 @@ class EarlyBurstTest {
         });
   }
 
-  /** A commit may end between the last look and the end of the run. */
+  /**
+   * A commit may complete between the last evaluation and the end of the run.
+   */
   @Test
-  void shouldNotPassAP99BeyondTheLimitWhereTheLastCommitMovedItThere() {
+  void doesNotPassWhenTheLastCommitRaisesTheP99AboveTheLimit() {
     Histogram commits = LatencyRecorder.emptyHistogram();
     commits.recordValueWithCount(2 * MILLI, 62);
     commits.recordValue(26 * MILLI);
@@ -260,7 +279,9 @@ class EarlyBurstTest {
         .satisfies(reason -> assertThat(reason.text()).contains("too few samples (63)"));
   }
 
-  /** Judges commits of which few were enough to pass, beside quick fdatasyncs. */
+  /**
+   * Judges a run with fast fdatasync calls that passed early on a small number of commits.
+   */
   private static List<Reason> judgedByFew(Histogram commits) {
     Histogram fsync = LatencyRecorder.emptyHistogram();
     fsync.recordValueWithCount(MILLI, 1_000);

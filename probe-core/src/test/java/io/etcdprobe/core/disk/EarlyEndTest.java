@@ -28,19 +28,19 @@ class EarlyEndTest {
   }
 
   @Test
-  void shouldNotEndBeforeAnythingWasMeasured() {
+  void doesNotStopWithoutSamples() {
     assertThat(end.due(0, MINUTE)).isFalse();
     assertThat(new EarlyEnd(BOUNDS, false).due(0, MINUTE)).isFalse();
   }
 
   @Test
-  void shouldEndAfterAFewWritesWhereAllAreFarBeyondTheHardLimit() {
+  void stopsAfterAFewWritesFarAboveTheHardLimit() {
     durable(3, 200 * MILLI);
     assertThat(end.due(0, MINUTE)).isTrue();
   }
 
   @Test
-  void shouldPassOnlyWhenTheCommitsAreDecidedToo() {
+  void passesOnlyAfterEnoughCommits() {
     durable(2_000, MILLI);
     commits(381, 3 * MILLI);
     assertThat(end.due(0, MINUTE)).isFalse();
@@ -49,7 +49,7 @@ class EarlyEndTest {
   }
 
   @Test
-  void shouldKnowHowLongARunHasToBeToPass() {
+  void computesTheMinimumRunDurationForAPass() {
     assertThat(EarlyEnd.samplesNanos(150, true)).isBetween(42_000 * MILLI, 43_000 * MILLI);
     assertThat(EarlyEnd.samplesNanos(2, true)).isEqualTo(191_000 * MILLI);
     assertThat(EarlyEnd.samplesNanos(0, false)).isZero();
@@ -61,7 +61,7 @@ class EarlyEndTest {
   }
 
   @Test
-  void shouldNotWaitForCommitsWhereThereAreNone() {
+  void doesNotWaitForCommitsWhenThePatternHasNone() {
     EarlyEnd without = new EarlyEnd(BOUNDS, false);
     for (int i = 0; i < 382; i++) {
       without.durable(MILLI);
@@ -69,9 +69,11 @@ class EarlyEndTest {
     assertThat(without.due(0, MINUTE)).isTrue();
   }
 
-  /** Two slow commits of 495 leave it open whether their p99 is within the limit. */
+  /**
+   * With 2 slow commits out of 495, it is still unclear whether the p99 is within the limit.
+   */
   @Test
-  void shouldKnowThatMoreSamplesMayLetTheDiskPass() {
+  void reportsThatMoreSamplesMayLetTheDiskPass() {
     durable(2_000, MILLI);
     commits(493, 3 * MILLI);
     commits(2, 30 * MILLI);
@@ -82,7 +84,7 @@ class EarlyEndTest {
   }
 
   @Test
-  void shouldKnowThatADiskWithManySlowFdatasyncsCanNotPass() {
+  void reportsThatADiskWithManySlowSyncsCannotPass() {
     commits(100, 3 * MILLI);
     for (int i = 0; i < 200; i++) {
       durable(9, MILLI);
@@ -93,9 +95,11 @@ class EarlyEndTest {
     assertThat(end.mayPass(0, null)).isFalse();
   }
 
-  /** 20 ms is beyond 10 ms, but only many samples tell that it is not beyond 50 ms as well. */
+  /**
+   * A latency of 20ms is above the 10ms soft limit, but it takes many samples to show that the p99 is below the 50ms hard limit.
+   */
   @Test
-  void shouldEndWithAWarningWhenItIsCertainThatItIsNoFailure() {
+  void stopsWithAWarningOnceAFailureIsRuledOut() {
     commits(400, MILLI);
     durable(300, 20 * MILLI);
     assertThat(end.due(0, MINUTE)).isFalse();
@@ -104,14 +108,14 @@ class EarlyEndTest {
   }
 
   @Test
-  void shouldEndAtTheFirstStallThatCostsTheLeadership() {
+  void stopsAtTheFirstStallThatCanTriggerAnElection() {
     durable(10, MILLI);
     assertThat(end.due((long) BOUNDS.stall().hard() - 1, MILLI)).isFalse();
     assertThat(end.due((long) BOUNDS.stall().hard(), MILLI)).isTrue();
   }
 
   @Test
-  void shouldCountSlowWritesThatComeTogetherForLess() {
+  void countsClusteredSlowWritesAsFewerIndependentSamples() {
     SplittableRandom random = new SplittableRandom(3);
     EarlyEnd apart = new EarlyEnd(BOUNDS, false);
     EarlyEnd together = new EarlyEnd(BOUNDS, false);
@@ -125,9 +129,11 @@ class EarlyEndTest {
     assertThat(together.fsyncAlike()).isGreaterThan(20);
   }
 
-  /** Slow writes come together: a moment of them says little of the next one. */
+  /**
+   * Slow writes come in clusters, so a short period says little about the next one.
+   */
   @Test
-  void shouldBlameNoDiskForTheFirstSecondsAndPassNoneForThem() {
+  void neitherFailsNorPassesBeforeTheMinimumDuration() {
     durable(100, 200 * MILLI);
     assertThat(end.due(0, EarlyEnd.LEAST_TO_FAIL_NANOS - 1)).isFalse();
     assertThat(end.due(0, EarlyEnd.LEAST_TO_FAIL_NANOS)).isTrue();
@@ -141,7 +147,7 @@ class EarlyEndTest {
   }
 
   @Test
-  void shouldNotPassADiskThatGetsSlowAfterItWasCertainlyQuick() {
+  void doesNotPassADiskThatSlowsDownAfterAFastStart() {
     durable(3_000, MILLI);
     assertThat(end.due(0, MINUTE)).isFalse();
     durable(1_000, 30 * MILLI);
@@ -151,9 +157,11 @@ class EarlyEndTest {
     assertThat(end.certain()).doesNotContainEntry(Bound.WAL_FSYNC_P99, Status.OK);
   }
 
-  /** The tests hold over all looks together, so what comes while the run ends changes nothing. */
+  /**
+   * The statistical tests are valid across all evaluations, so samples that arrive while the run is stopping do not change the result.
+   */
   @Test
-  void shouldStandByWhatWasCertain() {
+  void keepsADecisionWhenALateSampleArrives() {
     durable(2_000, MILLI);
     commits(EarlyEnd.FEWEST, 3 * MILLI);
     assertThat(end.due(0, MINUTE)).isTrue();
@@ -164,9 +172,11 @@ class EarlyEndTest {
         .containsEntry(Bound.WAL_FSYNC_P99, Status.OK);
   }
 
-  /** At 150 writes a second a disk is as quick below its cap as without one. */
+  /**
+   * At 150 writes per second, a disk below its IOPS cap is as fast as a disk without a cap.
+   */
   @Test
-  void shouldLeaveTheRateOpenWhereWritesArePaced() {
+  void leavesTheWriteRateUndecidedForRateLimitedWrites() {
     durable(2_000, MILLI / 2);
     commits(EarlyEnd.FEWEST, 3 * MILLI);
 
@@ -175,7 +185,7 @@ class EarlyEndTest {
   }
 
   @Test
-  void shouldWaitForTheRateWhereWritesAreBackToBack() {
+  void waitsForTheWriteRateWithBackToBackWrites() {
     WriteCounter writes = new WriteCounter();
     EarlyEnd fast = new EarlyEnd(BOUNDS, false, writes);
     for (int i = 1; i <= 1_000; i++) {

@@ -16,7 +16,7 @@ class FileSystemStateTest {
   }
 
   @Test
-  void shouldWarnOfBtrfsThatDiscardsAtOnce() {
+  void warnsAboutSynchronousDiscardOnBtrfs() {
     assertThat(codes("btrfs", "discard", GB, false)).containsExactly("btrfs-discard");
     assertThat(codes("btrfs", "discard=async", GB, false)).isEmpty();
     assertThat(codes("ext4", "discard", GB, false)).isEmpty();
@@ -24,20 +24,20 @@ class FileSystemStateTest {
   }
 
   @Test
-  void shouldWarnOfLimitsThatHoldUpEverybodyOnBtrfs() {
+  void warnsAboutCgroupIoLimitsOnBtrfs() {
     assertThat(codes("btrfs", "ssd", GB, false, "/backup")).containsExactly("btrfs-io-limit");
     assertThat(codes("xfs", "ssd", GB, false, "/backup")).isEmpty();
   }
 
   @Test
-  void shouldWarnOfTheLastSegmentOnExt4() {
+  void warnsWhenExt4HasLessThanOneSegmentFree() {
     assertThat(codes("ext4", "relatime", 63_999_999, false)).containsExactly("ext4-segment");
     assertThat(codes("ext4", "relatime", 64_000_000, false)).isEmpty();
     assertThat(codes("xfs", "relatime", 1, false)).isEmpty();
   }
 
   @Test
-  void shouldNoteFastCommitsWithoutJudgingThem() {
+  void notesFastCommitsWithoutChangingTheStatus() {
     assertThat(new FileSystemState("ext4", List.of(), GB, true, List.of()).warnings())
         .singleElement()
         .satisfies(warning -> {

@@ -17,7 +17,9 @@ class WriteCounterTest {
 
   private final WriteCounter writes = new WriteCounter();
 
-  /** Writes from one time to another, so many nanoseconds each. */
+  /**
+   * Records back-to-back writes between two times, each with the given latency in nanoseconds.
+   */
   private void write(long from, long to, long nanos) {
     for (long at = from + nanos; at < to; at += nanos) {
       writes.add(at, nanos);
@@ -25,7 +27,7 @@ class WriteCounterTest {
   }
 
   @Test
-  void shouldSayNothingBeforeAWrite() {
+  void isUndecidedBeforeTheFirstWrite() {
     SequentialIops rate = writes.rate(0);
 
     assertThat(rate.writes()).isZero();
@@ -34,7 +36,7 @@ class WriteCounterTest {
   }
 
   @Property(tries = 100)
-  void shouldCountASteadyDiskAtAnySpeed(
+  void measuresASteadyRateAtAnySpeed(
       @ForAll @IntRange(min = 20, max = 20_000) int perSecond,
       @ForAll @IntRange(min = 1, max = 100) int tenths) {
     WriteCounter steady = new WriteCounter();
@@ -49,9 +51,11 @@ class WriteCounterTest {
     assertThat(rate.faster()).isNull();
   }
 
-  /** A cap that gives out its writes at the start of each second: 300 at full speed, then none. */
+  /**
+   * Simulates a cap that allows 300 writes at full speed at the start of each second and then blocks.
+   */
   @Test
-  void shouldSeeACapThatActsInWholeSeconds() {
+  void detectsACapThatResetsEverySecond() {
     for (int second = 0; second < 10; second++) {
       write(second * SECOND, second * SECOND + 301 * 200 * MICRO, 200 * MICRO);
       if (second == 0) {
@@ -69,7 +73,7 @@ class WriteCounterTest {
   }
 
   @Test
-  void shouldSettleOnWhatADiskGivesWhenItsCreditIsSpent() {
+  void reportsTheSustainedRateAfterBurstCreditsRunOut() {
     write(0, 3 * SECOND, 400 * MICRO);
     assertThat(writes.rate(3 * SECOND).low()).isGreaterThan(2_000);
     write(3 * SECOND, 4 * SECOND, 4_000 * MICRO);
@@ -86,7 +90,7 @@ class WriteCounterTest {
   }
 
   @Test
-  void shouldNotDecideWhenTheRateHasJustFallen() {
+  void staysUndecidedRightAfterTheRateDrops() {
     write(0, 6 * SECOND, 400 * MICRO);
     write(6 * SECOND, 7 * SECOND, 4_000 * MICRO);
 
@@ -94,7 +98,7 @@ class WriteCounterTest {
   }
 
   @Test
-  void shouldCountForHoursInTheSameSpace() {
+  void countsAnHourOfWritesAccurately() {
     write(0, 3600 * SECOND, 10_000 * MICRO);
     SequentialIops rate = writes.rate(3600 * SECOND);
 
@@ -104,7 +108,7 @@ class WriteCounterTest {
   }
 
   @Test
-  void shouldKeepABurstShortAfterAShortRun() {
+  void keepsTheBurstShortAfterAShortRun() {
     assertThat(Burst.mostNanos(0)).isEqualTo(10 * SECOND);
     assertThat(Burst.mostNanos(50 * SECOND)).isEqualTo(10 * SECOND);
     assertThat(Burst.mostNanos(5 * SECOND)).isEqualTo(SECOND);

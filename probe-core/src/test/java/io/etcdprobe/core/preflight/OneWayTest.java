@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OneWayTest {
 
   @Test
-  void shouldTellLossOnOneWayFromLossOnTheOther() {
+  void countsLossSeparatelyForEachDirection() {
     UdpTrace trace = Traces.udp(1000, k -> k % 100 == 7, k -> k % 50 == 3);
 
     assertThat(OneWay.up(trace).lost()).isEqualTo(10);
@@ -21,7 +21,7 @@ class OneWayTest {
   }
 
   @Test
-  void shouldBoundALossThatWasNotSeenByTheRuleOfThree() {
+  void usesTheRuleOfThreeWhenNothingIsLost() {
     OneWay none = OneWay.up(Traces.whole(3000));
 
     assertThat(none.lost()).isZero();
@@ -31,8 +31,9 @@ class OneWayTest {
   }
 
   @Test
-  void shouldGiveTheIntervalOfClopperAndPearson() {
-    // 10 of 100: 4.90 % to 17.62 % (Brown, Cai and DasGupta, 2001, and any statistics program).
+  void computesTheClopperPearsonInterval() {
+    // For 10 of 100, the interval is 4.90% to 17.62% (Brown, Cai and DasGupta, 2001, or any
+    // statistics program).
     OneWay ten = OneWay.up(Traces.udp(100, k -> k % 10 == 0, k -> false));
 
     assertThat(ten.lossCi95().low()).isCloseTo(0.0490, within(0.0001));
@@ -40,7 +41,7 @@ class OneWayTest {
   }
 
   @Test
-  void shouldMeasureTheLongestRunOfLostDatagrams() {
+  void measuresTheLongestRunOfLostDatagrams() {
     UdpTrace trace = Traces.udp(1000, k -> k >= 300 && k < 361 || k == 700, k -> k == 5);
 
     assertThat(OneWay.up(trace).longestBurstNanos()).isEqualTo(61 * Traces.INTERVAL);
@@ -48,7 +49,7 @@ class OneWayTest {
   }
 
   @Test
-  void shouldCallTheChangeOfTheDelayJitterAndNotTheDelay() {
+  void measuresJitterAsTheChangeInDelay() {
     assertThat(OneWay.up(Traces.whole(100)).jitterP99Nanos()).isZero();
 
     UdpTrace whole = Traces.whole(100);
@@ -76,7 +77,7 @@ class OneWayTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void shouldCountWhateverIsLost(long seed) {
+  void countsRandomLossesExactly(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     int size = 1 + random.nextInt(500);
     boolean[] up = new boolean[size];

@@ -24,7 +24,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldPassAPathThatIsWell() {
+  void passesAllChecksForAHealthyLink() {
     List<PathCheck> checks = judge.judge(Traces.path().measured());
 
     assertThat(checks).hasSize(Name.values().length - 1);
@@ -33,7 +33,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldNameAHoleForLargePacketsWithItsDirectionAndTheRightMtu() {
+  void reportsAnMtuBlackHoleWithItsDirectionAndTheCorrectMtu() {
     Traces.Builder path = Traces.path();
     path.down = new PathMtu(1500, 1450, PathMtu.Kind.SILENT);
     path.requestDown = Transfer.NONE;
@@ -47,7 +47,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldOnlyWarnWhereTcpGetsThroughANarrowerPath() {
+  void onlyWarnsIfTcpWorksDespiteALowerPathMtu() {
     Traces.Builder path = Traces.path();
     path.up = new PathMtu(1500, 1400, PathMtu.Kind.REPORTED);
 
@@ -61,7 +61,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldNotCallASlowWayAHole() {
+  void doesNotReportASlowLinkAsAnMtuBlackHole() {
     Traces.Builder path = Traces.path();
     path.requestUp = Transfer.NONE;
 
@@ -74,7 +74,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldThinkOfAHoleWhereNoDatagramTellsTheMtu() {
+  void suggestsASmallerMtuWhenPathMtuIsUnknownAndALargeRequestFails() {
     Traces.Builder path = Traces.path();
     path.up = PathMtu.unknown(1500);
     path.requestUp = Transfer.NONE;
@@ -84,7 +84,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldNotFailTheLossForASingleOutage() {
+  void onlyWarnsAboutASingleShortOutage() {
     Traces.Builder path = Traces.path();
     path.udp = Traces.udp(3000, k -> k >= 1000 && k < 1050, k -> false);
 
@@ -93,7 +93,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldSayWhichWayDatagramsArrive() {
+  void reportsWhenDatagramsArriveButResponsesDoNot() {
     Traces.Builder path = Traces.path();
     path.udp = Traces.udp(3000, k -> false, k -> true);
 
@@ -102,7 +102,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldFailALossOnlyWhenItsIntervalIsBeyondTheLimit() {
+  void failsLossCheckOnlyIfTheConfidenceIntervalExceedsTheLimit() {
     Traces.Builder path = Traces.path();
     path.udp = Traces.udp(3000, k -> k % 300 == 0, k -> false);
     assertThat(check(path, Name.LOSS).status()).as("10 of 3000").isEqualTo(Status.WARNING);
@@ -118,7 +118,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldFailAnOutageThatMakesTcpSilentForLonger() {
+  void failsBurstCheckForAnOutageOver600Millis() {
     Traces.Builder path = Traces.path();
     path.udp = Traces.udp(3000, k -> false, k -> k >= 1000 && k < 1061);
 
@@ -128,12 +128,12 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldNotBlameThePathForOurOwnStandstill() {
+  void doesNotBlameTheLinkWhenTheProbeItselfWasPaused() {
     Traces.Builder path = Traces.path();
     path.udp = Traces.udp(3000, k -> false, k -> k >= 1000 && k < 1061);
     long[] after = new long[300];
     Arrays.fill(after, MILLI);
-    // Nothing comes for 700 ms, then all at once.
+    // No response arrives for 700ms, and then all arrive at once.
     for (int i = 0; i < 7; i++) {
       after[100 + i] = (700 - 100 * i) * MILLI;
     }
@@ -147,7 +147,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldNotBlameThePathForRoundTripsOfBusyProcessors() {
+  void doesNotBlameTheLinkForSlowRoundTripsCausedByBusyCpus() {
     Traces.Builder path = Traces.path();
     path.udp = Traces.late(3000, k -> k % 50 == 0, 80 * MILLI);
 
@@ -160,7 +160,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldNotBlameThePathForFewLongWaitsOnABusyHost() {
+  void doesNotBlameTheLinkForAFewLongDelaysOnABusyHost() {
     Traces.Builder path = Traces.path();
     path.udp = Traces.late(3000, k -> k % 60 == 0, 80 * MILLI);
     long[] after = new long[300];
@@ -169,7 +169,8 @@ class PathJudgeTest {
       after[100 + i] = (400 - 100 * i) * MILLI;
     }
     path.beats = Traces.stream(30_100 * MILLI, after);
-    // One waking in a thousand was late: neither its p99 nor its longest explains the silence.
+    // One wake-up in a thousand was late, so neither the p99 nor the maximum wake-up delay explains
+    // the silence.
     path.far = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, 70 * MILLI, MILLI / 10);
 
     assertThat(check(path, Name.RTT).status()).isEqualTo(Status.UNKNOWN);
@@ -181,7 +182,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldNotBlameThePathForABusyHostThatWokeUsInTime() {
+  void doesNotBlameTheLinkOnABusyHostEvenWithShortWakeUpDelays() {
     Traces.Builder path = Traces.path();
     path.udp = Traces.late(3000, k -> k % 50 == 0, 80 * MILLI);
     path.far = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, 20 * MILLI, MILLI / 10);
@@ -192,7 +193,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldStillWarnOfALongPathBetweenBusyHosts() {
+  void stillReportsAHighMedianRoundTripOnBusyHosts() {
     Traces.Builder path = Traces.path();
     path.udp = Traces.late(3000, k -> true, 50 * MILLI);
     path.near = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, 100 * MILLI, 60 * MILLI);
@@ -203,7 +204,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldPassAPathWhoseBandwidthNobodyAskedFor() {
+  void passesBandwidthCheckIfTheBulkTransferWasSkipped() {
     Traces.Builder path = Traces.path();
     path.bulk = Transfer.SKIPPED;
 
@@ -213,7 +214,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldSayThatAMemberCannotBeReached() {
+  void reportsAnUnreachableMember() {
     Traces.Builder path = Traces.path();
     path.failure = "no port of b can be reached";
     path.port = new PortCheck(2380, 0, "nothing listens there");
@@ -227,11 +228,11 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldTellTheClocksDifferenceWithItsError() {
+  void reportsTheClockOffsetWithItsError() {
     Traces.Builder path = Traces.path();
     PathCheck clock = check(path, Name.CLOCK);
 
-    // The two ways of the trace differ by 20 µs, of which half is taken for the clock's.
+    // The delays in the two directions differ by 20µs, and half of that appears as clock offset.
     assertThat(clock.reason()).isEqualTo("the other clock is 10µs behind (± 50µs)");
     UdpTrace whole = path.udp;
     path.udp =
@@ -253,7 +254,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldFailAPathThatSpoilsData() {
+  void failsALinkThatCorruptsData() {
     Traces.Builder path = Traces.path();
     path.requestUp = new Transfer(3 << 19, MILLI, true, false);
 
@@ -263,7 +264,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldReckonHowLongASnapshotTakes() {
+  void estimatesHowLongASnapshotTransferTakes() {
     Traces.Builder path = Traces.path();
     path.bulk = new Transfer(25_000_000, 2_000_000_000, true, true);
 
@@ -274,7 +275,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldNotBlameTheLinkForTheRateOfABusyHost() {
+  void doesNotBlameTheLinkForLowBandwidthOnABusyHost() {
     Traces.Builder path = Traces.path();
     path.far = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, MILLI, MILLI / 10);
     path.bulk = new Transfer(130_000_000, 2_000_000_000, true, true);
@@ -286,7 +287,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldInventNoRoundTripWhereTheConnectionBroke() {
+  void usesOnlyCompletedRoundTripsWhenTheConnectionBroke() {
     Traces.Builder path = Traces.path();
     path.udp = UdpTrace.NONE;
     path.notesLost = "the other side closed the connection";
@@ -309,7 +310,7 @@ class PathJudgeTest {
   }
 
   @Test
-  void shouldSayWhatDatagramsWouldTellWhereNonePass() {
+  void reportsUdpChecksAsUnknownWhenUdpIsBlocked() {
     Traces.Builder path = Traces.path();
     path.udp = Traces.udp(3000, k -> true, k -> true);
 

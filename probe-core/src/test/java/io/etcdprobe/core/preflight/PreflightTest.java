@@ -42,7 +42,7 @@ class PreflightTest {
   }
 
   @Test
-  void shouldAdviseOneAndAHalfRoundTripsAndTenHeartbeats() {
+  void recommendsAHeartbeatOfOneAndAHalfRoundTripsAndTenTimesThatAsElectionTimeout() {
     PreflightReport report = report(preflight(), slow(130 * MILLI));
 
     assertThat(report.status()).isEqualTo(Status.CRITICAL);
@@ -53,7 +53,7 @@ class PreflightTest {
   }
 
   @Test
-  void shouldTakeTheLargerDemandOfPathsAndDisks() {
+  void recommendsTheLargerOfTheTimingsThatLinksAndDisksNeed() {
     ElectionTiming disk = new ElectionTiming(Duration.ofMillis(150), Duration.ofSeconds(5));
     assertThat(report(preflight(), slow(130 * MILLI), new DiskNeed("d.json", disk)).advice())
         .satisfies(advice -> {
@@ -67,7 +67,7 @@ class PreflightTest {
   }
 
   @Test
-  void shouldNotSayThatADiskNeedsTheTimesOfItsOwnRun() {
+  void keepsTheClusterTimingIfItToleratesTheDisksStalls() {
     ElectionTiming quick = new ElectionTiming(Duration.ofMillis(50), Duration.ofMillis(500));
     long minute = Duration.ofMinutes(1).toNanos();
     StallHistory quiet = new StallHistory(List.of(), minute, 9000);
@@ -82,7 +82,7 @@ class PreflightTest {
   }
 
   @Test
-  void shouldNotAdviseWhatEtcdRefuses() {
+  void neverRecommendsATimingThatEtcdRejects() {
     PreflightReport report = report(preflight(), slow(4_000 * MILLI));
 
     assertThat(report.advice().timing()).isNull();
@@ -90,7 +90,7 @@ class PreflightTest {
   }
 
   @Test
-  void shouldNotCountAWaivedCheck() {
+  void ignoresAWaivedCheck() {
     assertThat(report(preflight("rtt:a>b"), slow(130 * MILLI)).status()).isEqualTo(Status.OK);
     assertThat(report(preflight("rtt"), slow(130 * MILLI)).status()).isEqualTo(Status.OK);
     assertThat(report(preflight("rtt:b>a"), slow(130 * MILLI)).status()).isEqualTo(Status.CRITICAL);
@@ -98,7 +98,7 @@ class PreflightTest {
   }
 
   @Test
-  void shouldRefuseAWaiverOfNothing() {
+  void rejectsAnUnknownOrMalformedWaiver() {
     assertThatThrownBy(() -> IgnoredCheck.of("mut", MEMBERS))
         .hasMessage(
             "'mut' is not a check. Use one of: names, ports, mtu, loss, burst, rtt, stream,"
@@ -110,13 +110,13 @@ class PreflightTest {
   }
 
   @Test
-  void shouldRefuseAWaiverOfAPairThatDoesNotExist() {
+  void rejectsAWaiverForAnUnknownMember() {
     assertThatThrownBy(() -> IgnoredCheck.of("mtu:A>b", MEMBERS))
         .hasMessage("'A' is not a member. Use one of: a, b");
   }
 
   @Test
-  void shouldNotHideAPathThatWasNotMeasuredBehindAWarning() {
+  void reportsUnknownInsteadOfWarningIfALinkWasNotMeasured() {
     Preflight preflight = preflight();
     Traces.Builder narrow = Traces.path();
     narrow.up = new PathMtu(1500, 1400, PathMtu.Kind.REPORTED);
@@ -131,7 +131,7 @@ class PreflightTest {
   }
 
   @Test
-  void shouldJudgeTheFirstAddressOnly() {
+  void basesOverallStatusOnFirstAddressesOnly() {
     Preflight preflight = preflight();
     List<PairReport> pairs = new ArrayList<>();
     for (String from : MEMBERS) {
@@ -148,7 +148,7 @@ class PreflightTest {
   }
 
   @Test
-  void shouldNotPassWhatWasStopped() {
+  void reportsUnknownForAnIncompleteRun() {
     Preflight preflight = preflight();
     PreflightReport half =
         preflight.report(
@@ -164,7 +164,7 @@ class PreflightTest {
   }
 
   @Test
-  void shouldCompareTwoAddressesDatagramByDatagram() {
+  void comparesTwoAddressesDatagramByDatagram() {
     Traces.Builder overlay = slow(130_000);
     List<PairReport> pairs =
         preflight().judge("a", "b", List.of(Traces.path().record(), overlay.record()));
@@ -175,7 +175,7 @@ class PreflightTest {
   }
 
   @Test
-  void shouldNotCompareWhatWasHardlyAnswered() {
+  void comparesOnlyIfEnoughPairsGotAResponse() {
     assertThat(PairedDifference.of(Traces.whole(5), Traces.whole(5))).isNull();
     assertThat(
             PairedDifference.of(Traces.whole(3000), Traces.udp(3000, k -> k % 2 == 0, k -> false)))

@@ -5,7 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/** Traces as a prober would write them down. */
+/**
+ * Builds test traces like those that a real probe records.
+ */
 final class Traces {
 
   static final long INTERVAL = 10_000_000;
@@ -15,7 +17,9 @@ final class Traces {
 
   private Traces() {}
 
-  /** A stream on a path of 100 µs, on which some datagrams or their answers are lost. */
+  /**
+   * Returns a UDP trace with a 100µs round trip, in which the selected datagrams or responses are lost.
+   */
   static UdpTrace udp(int size, IntPredicate lostUp, IntPredicate lostDown) {
     long[] sent = new long[size];
     long[] taken = new long[size];
@@ -24,7 +28,7 @@ final class Traces {
     for (int k = 0; k < size; k++) {
       sent[k] = 1 + k * INTERVAL;
       if (!lostUp.test(k)) {
-        // The other side's clock began a second earlier.
+        // The remote clock started one second earlier.
         taken[k] = sent[k] + UP + 1_000_000_000;
         answered[k] = taken[k] + TURN;
         got[k] = lostDown.test(k) ? 0 : sent[k] + UP + TURN + DOWN;
@@ -45,7 +49,9 @@ final class Traces {
         -1_000_000_000);
   }
 
-  /** Some answers come later by some time. */
+  /**
+   * Returns a UDP trace in which the selected responses are delayed by {@code nanos}.
+   */
   static UdpTrace late(int size, IntPredicate which, long nanos) {
     UdpTrace whole = whole(size);
     long[] got = new long[size];
@@ -69,7 +75,9 @@ final class Traces {
     return udp(size, k -> false, k -> false);
   }
 
-  /** Messages each 100 ms, answered after some time each; 0 for never. */
+  /**
+   * Returns a stream with one message every 100ms and the given response delays. A delay of 0 means no response.
+   */
   static StreamTrace stream(long end, long... after) {
     long[] due = new long[after.length];
     long[] answered = new long[after.length];
@@ -78,19 +86,25 @@ final class Traces {
     return new StreamTrace(Ticks.of(due), Ticks.of(answered), end, 0, "");
   }
 
-  /** 300 messages, each answered after 0.1 ms. */
+  /**
+   * Returns a stream of 300 messages that each get a response after 0.1ms.
+   */
   static StreamTrace quick() {
     long[] after = new long[300];
     Arrays.fill(after, 100_000);
     return stream(30_100_000_000L, after);
   }
 
-  /** All is well. */
+  /**
+   * Returns a builder for a healthy link.
+   */
   static Builder path() {
     return new Builder();
   }
 
-  /** Makes a record of a path that is well but for what is changed. */
+  /**
+   * Builds the record of a link. The link is healthy unless a test changes a field.
+   */
   static final class Builder {
     String failure = "";
     Lookup lookup = new Lookup("", -1, 1_000_000, "");

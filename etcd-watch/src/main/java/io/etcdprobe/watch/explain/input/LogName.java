@@ -7,24 +7,25 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What the path of a log shows about its writer.
+ * Information about the source of a log, derived from its path.
  *
- * @param key equal for the rotated files of one log
- * @param label the pod or node, or the file's name if that looks like a host name; else empty
+ * @param key a key shared by all rotated files of one log
+ * @param label the pod or node, or the file name if it looks like a host name; otherwise empty
  * @param directory the nearest directory whose name is not generic; empty if there is none
- * @param file the name of the file, without what rotation and compression added
- * @param program that wrote it
+ * @param file the file name without rotation and compression suffixes
+ * @param program the program that wrote the log
  */
 public record LogName(String key, String label, String directory, String file, Program program) {
 
-  /** Only the end of a longer path is matched, because archives can have paths of any length. */
+  /**
+   * Only this many trailing characters of a path are matched, because paths in archives can have any length.
+   */
   private static final int LONGEST = 1_000;
 
   private static final Pattern PACKED = Pattern.compile("\\.(gz|zst|xz)$");
 
   /**
-   * What rotation adds: a number after {@code .log}, a date, or the mark of a container that has
-   * exited. A number alone after a name may be a member's.
+   * Matches a rotation suffix: a number after {@code .log}, a date, or the marker of an exited container. A number after any other name is kept, because it may identify a member.
    */
   private static final Pattern ROTATED =
       Pattern.compile(
@@ -33,8 +34,7 @@ public record LogName(String key, String label, String directory, String file, P
               + "|[-.](previous|exited)(?=(\\.log|\\.txt)?$)");
 
   /**
-   * Where collectors put the log of one container or service. The group {@code log} is equal for
-   * all of its files, and {@code where} is its pod or node.
+   * The path layouts that log collectors use for one container or service. The group {@code log} is the same for all files of one log, and {@code where} is the pod or node.
    */
   private static final List<Pattern> CONTAINERS =
       Stream.of(
@@ -56,28 +56,38 @@ public record LogName(String key, String label, String directory, String file, P
           .map(layout -> Pattern.compile("(?<log>(?:.*/)?" + layout))
           .toList();
 
-  /** The top directory of a bundle from one node: a sosreport, or Rancher's log collector. */
+  /**
+   * Patterns for the top directory of a single-node bundle from sosreport or Rancher's log collector.
+   */
   private static final List<Pattern> NODES =
       List.of(
           Pattern.compile(
               "(?:.*/)?sosreport-([^/]+?)(?:-\\d{7,})?-\\d{4}-\\d\\d-\\d\\d-[a-z]{7}/.*"),
           Pattern.compile("(?:.*/)?([^/]+)-\\d{4}-\\d\\d-\\d\\d_\\d\\d_\\d\\d_\\d\\d/.*"));
 
-  /** The logs of a container's restarts, outside a known layout. */
+  /**
+   * Matches the per-restart log files of a container outside a known layout.
+   */
   private static final Pattern RESTART =
       Pattern.compile("(\\d+|current|previous)(\\.insecure)?\\.log");
 
-  /** A pod's status quotes the last lines of its containers. */
+  /**
+   * Matches YAML manifests. They are not logs, although a pod's status can quote its last log lines.
+   */
   private static final Pattern MANIFEST = Pattern.compile(".*\\.ya?ml");
 
   private static final Pattern EXTENSION = Pattern.compile("\\.(log|txt|out|jsonl?|[ct]sv)$");
 
-  /** What people add to a host name: {@code m1-etcd.log}, {@code dmesg-m1.txt}. */
+  /**
+   * Matches the words that users add to a host name, as in {@code m1-etcd.log} and {@code dmesg-m1.txt}.
+   */
   private static final Pattern CONTENT =
       Pattern.compile(
           "^(dmesg|journal|logs?)[-_.]|([-_.](logs?|journal|dmesg|etcd|k3s|rke2)){1,3}$");
 
-  /** An address, or a name with a number that is no date, container ID or way of counting files. */
+  /**
+   * Matches an IP address, or a name with a number that is not a date, container ID or file counter.
+   */
   private static final Pattern HOST =
       Pattern.compile(
           "(?i)(?!crictl_|(?:paste|logs?|file|out|output|part|dump|export|excerpt|snippet|attachment|tmp"
@@ -103,7 +113,9 @@ public record LogName(String key, String label, String directory, String file, P
           "messages",
           "syslog");
 
-  /** Parses a path, with all directories that are known. */
+  /**
+   * Parses a path, which should include all known parent directories.
+   */
   public static LogName of(String path) {
     String key = ROTATED.matcher(PACKED.matcher(path).replaceFirst("")).replaceFirst("");
     int cut = Math.max(0, key.length() - LONGEST);
@@ -158,7 +170,9 @@ public record LogName(String key, String label, String directory, String file, P
         .orElse("");
   }
 
-  /** Returns the word that tells this log from others, where a line has the path as its prefix. */
+  /**
+   * Returns the word that distinguishes this log from others, for lines that are prefixed with its path.
+   */
   String shortName() {
     if (!label.isEmpty()) {
       return label;

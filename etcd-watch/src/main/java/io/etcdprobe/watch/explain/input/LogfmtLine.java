@@ -4,12 +4,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A line of a program that runs etcd and writes its output into messages of its own, as k0s does:
- * {@code time="2026-12-01 06:30:00" level=info msg="{\"level\":...}" component=etcd}.
+ * Parses lines of a supervisor such as k0s, which wraps etcd's output in its own log messages: {@code time="2026-12-01 06:30:00" level=info msg="{\"level\":...}" component=etcd}.
  */
 public final class LogfmtLine {
 
-  /** Only messages with this field are etcd's. */
+  /**
+   * Only messages with this field come from etcd.
+   */
   public static final String FIELD = " component=etcd";
 
   private static final String MESSAGE = " msg=\"";
@@ -18,10 +19,10 @@ public final class LogfmtLine {
   private LogfmtLine() {}
 
   /**
-   * The line of etcd in a message; without text if there is none.
+   * Extracts the wrapped etcd line. The result has empty text if there is none.
    *
-   * @param line with {@link #FIELD}
-   * @param number of the line in the file, from 1
+   * @param line a line that contains {@link #FIELD}
+   * @param number the line number in the file, starting at 1
    */
   public static StoredLine of(String line, long number) {
     int begin = line.indexOf(MESSAGE);

@@ -8,40 +8,50 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Lines between the logs of several members in one file, which name the member whose log follows:
- * {@code ==> m1.log <==} of tail, {@code ### etcd-1} and {@code m1:} of a ticket, or the command
- * that was copied with its output. Use from one thread.
+ * Recognizes headings that separate the logs of several members in one file. A heading names the member whose log follows. Examples are {@code ==> m1.log <==} from tail, {@code ### etcd-1} or {@code m1:} in a ticket, and a command pasted with its output. Not thread-safe.
  */
 public final class MemberHeading {
 
-  /** Begins the description of a member whose name is unknown. */
+  /**
+   * The prefix of the description of a member whose name is unknown.
+   */
   public static final String UNNAMED = "the member ";
 
   private static final int LONGEST = 200;
 
   private static final Pattern TAIL = Pattern.compile("==> (.+) <==");
 
-  /** {@code minikube logs}, before the log of a container: {@code ==> etcd [ID] <==}. */
+  /**
+   * Matches the heading that {@code minikube logs} prints before a container's log: {@code ==> etcd [ID] <==}.
+   */
   private static final Pattern MINIKUBE = Pattern.compile("==> (\\S+) \\[\"?[0-9a-f]+\"?] <==");
 
-  /** {@code kubectl cluster-info dump}. */
+  /**
+   * Matches the heading that {@code kubectl cluster-info dump} prints before a container's log.
+   */
   private static final Pattern DUMP =
       Pattern.compile("=+ START logs for container (\\S+) of pod (?:.*/)?(\\S+) =+");
 
-  /** Ansible's line before the output of a host. */
+  /**
+   * Matches the line that Ansible prints before the output of a host.
+   */
   private static final Pattern ANSIBLE =
       Pattern.compile("(\\S+) \\| (?:CHANGED|SUCCESS|FAILED) \\| rc=\\d+ >>");
 
-  /** The name of a pod or a container, alone or as the title of a part that GitHub folds. */
+  /**
+   * Matches a pod or container name, alone or as the title of a collapsed section on GitHub.
+   */
   private static final Pattern POD =
       Pattern.compile("(?:<details>)?(?:<summary>)?(etcd-[\\w.-]*\\d[\\w.-]*)(?:</summary>)?");
 
-  /** A command behind a prompt, which may name its host. */
+  /**
+   * Matches a shell prompt, which may include the host name, followed by a command.
+   */
   private static final Pattern PROMPT =
       Pattern.compile("(?:\\[?[\\w.-]+@([\\w.-]+)[: ][^#$]*[#$]|\\$) (.*)");
 
   /**
-   * Options whose value names no member: of ssh, and of the programs that print containers' logs.
+   * Matches options of ssh and container log commands whose value is not a member name.
    */
   private static final Pattern OPTION_WITH_VALUE =
       Pattern.compile("-[ilopFJnc]|--(?:namespace|container|selector|context|kubeconfig)");
@@ -50,43 +60,59 @@ public final class MemberHeading {
   private static final Pattern ENGINE = Pattern.compile("(?:.*/)?(?:docker|podman|crictl|nerdctl)");
   private static final Pattern PRINTS_FILE = Pattern.compile("z?cat|z?grep|head|tail|less");
 
-  /** A file in the working directory with a number in its name, which somebody has collected. */
+  /**
+   * Matches a log file name with a number and no directory, which suggests a manually collected log.
+   */
   private static final Pattern COLLECTED =
       Pattern.compile("[A-Za-z][\\w-]*\\d[\\w-]*\\.(?:log|txt)");
 
   private static final Pattern FILE = Pattern.compile("\\S+\\.(?:log|txt)");
 
-  /** What people call a member instead of its name. */
+  /**
+   * Matches words that refer to a member by its role instead of its name.
+   */
   private static final Pattern ROLE =
       Pattern.compile("(?i)\\b(?:leader|follower|(?:an)?other (?:node|member))\\b");
 
-  /** Marks of a title around a few words, or a colon behind them. */
+  /**
+   * Matches a title, which is a few words with markup around them or a colon after them.
+   */
   private static final Pattern TITLE =
       Pattern.compile("(?:[#*=>`\\[-]+ *([^#*=`\\]]+?):?[ *=`\\]:-]*|([^:]{1,40}):)");
 
-  /** A name has a digit or ends like a file; "leader" and "before the restart" may be anything. */
+  /**
+   * Matches a member name, which must contain a digit or end in {@code .log}. Titles such as "leader" or "before the restart" do not identify a member.
+   */
   private static final Pattern NAME =
       Pattern.compile(
           "(?<![\\w.-])((?:[A-Za-z][\\w.-]*\\d[\\w.-]*|\\d+(?:\\.\\d+){3}|[\\w-]+\\.log))(?![\\w-])");
 
-  /** Stands for a name where a title has none: {@code Node 3}. */
+  /**
+   * Matches a numbered label such as {@code Node 3}, used when a title has no name.
+   */
   private static final Pattern NUMBERED =
       Pattern.compile("\\b((?i:node|member|master|server|host) \\d{1,2})(?![\\w-]|\\.\\d)");
 
   private String member = "";
   private Program program = Program.UNKNOWN;
 
-  /** The marks before the last title that named a member, such as {@code ###}. */
+  /**
+   * The markup before the last title that named a member, such as {@code ###}.
+   */
   private String marks = "";
 
-  /** Begins a file. */
+  /**
+   * Resets the state before a new file is read.
+   */
   public void forget() {
     member = "";
     program = Program.UNKNOWN;
     marks = "";
   }
 
-  /** The member whose lines follow; empty before the first heading. */
+  /**
+   * Returns the member whose lines follow, or an empty string before the first heading.
+   */
   public String member() {
     return member;
   }
@@ -96,7 +122,9 @@ public final class MemberHeading {
     return program;
   }
 
-  /** Whether a line may be one, at a glance. */
+  /**
+   * Returns whether a line could be a heading, using only a fast check.
+   */
   public static boolean maybe(byte[] bytes, int from, int to) {
     if (to - from < 3 || to - from > LONGEST) {
       return false;
@@ -116,22 +144,23 @@ public final class MemberHeading {
   }
 
   /**
-   * Takes a line that may be a heading. One that names nobody ends the part of the member before
-   * it, since a wrong name is worse than none.
+   * Processes a line that may be a heading. A heading without a name still ends the previous member's section, because a wrong name is worse than none.
    *
-   * @param number of the line in the file, from 1
+   * @param number the line number in the file, starting at 1
    */
   public void line(String line, long number) {
     String text = line.strip();
-    // A tool's section ends only at its next heading, whatever the lines in it look like.
-    // Older versions of minikube begin each line with an asterisk.
+    // A tool's section ends only at that tool's next heading, even if other lines look like
+    // headings. Older versions of minikube start each line with an asterisk.
     if (!section(text.startsWith("* ") ? text.substring(2) : text) && program == Program.UNKNOWN) {
       title(text, number);
       member = FILE.matcher(member).matches() ? ofFile(LogName.of(member)) : member;
     }
   }
 
-  /** Takes the heading of a tool that prints several logs, and returns whether it is one. */
+  /**
+   * Parses the heading of a tool that prints several logs. Returns false if the text is not such a heading.
+   */
   private boolean section(String text) {
     Matcher dump = DUMP.matcher(text);
     Matcher minikube = MINIKUBE.matcher(text);
@@ -201,10 +230,9 @@ public final class MemberHeading {
   }
 
   /**
-   * The member whose log a command prints; empty if it prints several, or a pod's without naming
-   * it.
+   * Returns the member whose log a command prints. The result is empty if the command prints several logs, or a pod's log without naming the pod.
    *
-   * @param host where it was typed
+   * @param host the host where the command was run
    */
   private static Optional<String> ofCommand(String command, String host) {
     List<String> words = operands(command.split("\\|", 2)[0]);
@@ -233,12 +261,14 @@ public final class MemberHeading {
         : Optional.of(files.isEmpty() ? where : files.getFirst());
   }
 
-  /** The words of a command without its options. */
+  /**
+   * Returns the words of a command, without options and their values.
+   */
   private static List<String> operands(String command) {
     List<String> operands = new ArrayList<>();
     String before = "";
     for (String word : command.strip().split("[\\s\"'`]+", -1)) {
-      // Behind "logs", -p asks for the previous container.
+      // After "logs", -p selects the previous container and takes no value.
       boolean value =
           OPTION_WITH_VALUE.matcher(before).matches()
               && !(before.equals("-p") && operands.contains("logs"));

@@ -3,14 +3,18 @@ package io.etcdprobe.watch.explain.input;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Labels before a line, as logcli prints them: {@code {app="etcd", pod="etcd-m3"}}. */
+/**
+ * Parses the labels that logcli prints before a line: {@code {app="etcd", pod="etcd-m3"}}.
+ */
 final class MemberLabels {
 
   private static final Pattern LABEL = Pattern.compile("([\\w.]+)=\"([^\"]*)\"");
 
   private MemberLabels() {}
 
-  /** The pod, host or container that the labels name; empty if they name none. */
+  /**
+   * Returns the pod, host or container named in the labels, or an empty string if there is none.
+   */
   static String member(String labels) {
     StoredFields fields = new StoredFields("");
     Matcher label = LABEL.matcher(labels);

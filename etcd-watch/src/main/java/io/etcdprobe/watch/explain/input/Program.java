@@ -7,7 +7,9 @@ import java.util.regex.Pattern;
  * log in its format, so the writer is determined before a line is interpreted.
  */
 public enum Program {
-  /** A member, in a container or service of its own. */
+  /**
+   * An etcd member that runs in its own container or service.
+   */
   ETCD("etcd(?:-member|-container)?"),
   /** The Kubernetes API server. */
   API_SERVER("kube-apiserver(?:-.*)?"),
@@ -22,7 +24,9 @@ public enum Program {
   OTHER(
       "etcd-(?:metrics|readyz|rev|operator|health-monitor|ensure-env-vars|resources-copy)|etcdctl"
           + "|kubelet|containerd|kube-proxy|coredns|cilium-(?:agent|operator)"),
-  /** Any program, or several, as in a journal or a paste. Each line's format decides. */
+  /**
+   * An unknown program or a mix of programs, as in a journal or pasted text. Each line is classified by its format.
+   */
   UNKNOWN("");
 
   @SuppressWarnings("ImmutableEnumChecker") // Pattern is immutable.
@@ -42,12 +46,16 @@ public enum Program {
     return UNKNOWN;
   }
 
-  /** Returns whether a line that does not show its writer, such as a panic, may be etcd's. */
+  /**
+   * Returns whether etcd may have written an unattributed line, such as a panic, in this program's log.
+   */
   public boolean mayBeEtcd() {
     return this == ETCD || this == UNKNOWN;
   }
 
-  /** Returns whether its lines can show what happened to a member's process or host. */
+  /**
+   * Returns whether this program's log can show what happened to a member's process or host.
+   */
   public boolean mayBeHost() {
     return mayBeEtcd() || this == KERNEL;
   }

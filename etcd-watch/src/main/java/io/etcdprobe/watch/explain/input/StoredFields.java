@@ -12,21 +12,25 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The fields of one record of a log store, in whatever order they come: the lines that are in it,
- * and whose they are. Some stores take zap's JSON apart and keep {@code level}, {@code msg} and the
- * rest as fields of their own; these are put together again.
+ * Collects the fields of one log store record, in any order, to find its log lines and the member that wrote them. Some stores split zap's JSON into separate fields such as {@code level} and {@code msg}. This class reassembles those into a line.
  */
 final class StoredFields {
 
-  /** More come from garbage only. */
+  /**
+   * Limits the cache of field names. Only garbage input has more distinct names.
+   */
   private static final int MOST_NAMES = 10_000;
 
   private static final int MOST_FIELDS = 200;
 
-  /** No line of etcd is shorter. */
+  /**
+   * The minimum length of an etcd log line.
+   */
   private static final int SHORTEST = 8;
 
-  /** Azure has these in a field that is called the source. */
+  /**
+   * Azure puts these stream names in its source field, where they do not identify a member.
+   */
   private static final List<String> OUTPUTS = List.of("stderr", "stdout");
 
   private static final Pattern PORT = Pattern.compile(":\\d+$");
@@ -35,27 +39,35 @@ final class StoredFields {
 
   private record Text(String text, String time, long number) {}
 
-  /** A field as zap may have written it. */
+  /**
+   * A field that may be part of a zap log line.
+   */
   private record Own(String name, String value, boolean quoted) {}
 
   private final String name;
   private final List<Text> lines = new ArrayList<>();
   private final List<Own> own = new ArrayList<>();
 
-  /** The first field of each meaning that is not empty. */
+  /**
+   * The first non-empty value for each field meaning.
+   */
   private final Map<FieldMeaning, String> known = new EnumMap<>(FieldMeaning.class);
 
   private boolean ofEtcd;
   private boolean pair;
 
   /**
-   * @param name of the object that has the fields; empty for a whole record
+   * Creates an empty set of fields.
+   *
+   * @param name the name of the enclosing object; empty for a top-level record
    */
   StoredFields(String name) {
     this.name = name;
   }
 
-  /** What a field of this record is for. */
+  /**
+   * Returns the meaning of a field in this record.
+   */
   FieldMeaning meaning(String field) {
     String path = name.isEmpty() ? field : name + '.' + field;
     FieldMeaning known = MEANINGS.get(path);
@@ -69,10 +81,10 @@ final class StoredFields {
   }
 
   /**
-   * Takes a field.
+   * Adds a field.
    *
-   * @param quoted whether it is a text, not a number or the like
-   * @param number of the line in the file
+   * @param quoted whether the value is a string rather than a number or other literal
+   * @param number the line number in the file
    */
   void add(String field, String value, boolean quoted, long number) {
     FieldMeaning meaning = meaning(field);
@@ -92,27 +104,32 @@ final class StoredFields {
     }
   }
 
-  /** Takes a field whose name and value are fields of their own, {@code key} and {@code value}. */
+  /**
+   * Adds a field that was exported as an object with separate {@code key} and {@code value} fields.
+   */
   void pair(String key, String value, long number) {
     pair = true;
     add(key, value, true, number);
   }
 
-  /** Whether it is one such field, and no record. */
+  /**
+   * Returns whether this object is a single key-value pair rather than a record.
+   */
   boolean isPair() {
     return pair;
   }
 
   /**
-   * Whether a field that looks like a store's is etcd's own: the host of a URL with its port, or a
-   * file in the data directory.
+   * Returns whether a field that looks like log store metadata was logged by etcd itself. This applies to a URL host with a port, and to a file in the data directory.
    */
   private static boolean isOfEtcd(String field, String value) {
     return (field.equals("host") && PORT.matcher(value).find())
         || (field.equals("filename") && value.indexOf('/') < 0 && !value.endsWith(".log"));
   }
 
-  /** Takes what may be a line, or several. */
+  /**
+   * Adds text that may contain one or more log lines.
+   */
   void line(String text, String at, long number) {
     if (text.indexOf('\n') < 0) {
       if (text.length() >= SHORTEST) {
@@ -125,13 +142,17 @@ final class StoredFields {
     }
   }
 
-  /** Whether a text has what only lines of etcd have, whatever the field is called. */
+  /**
+   * Returns whether a value looks like an etcd log line, regardless of its field name.
+   */
   private static boolean mayBeLine(String text) {
     return text.length() > 40
         && (text.startsWith("{\"level\"") || text.contains(" | ") || text.startsWith("raft2"));
   }
 
-  /** Puts the fields together, if they are those of one line of zap. */
+  /**
+   * Reassembles the fields into one log line if they came from zap.
+   */
   void end(long number) {
     String level = "";
     String at = "";
@@ -147,7 +168,7 @@ final class StoredFields {
       }
     }
     if (message.isEmpty() && caller) {
-      // Some builds of etcd give zap's keys other names.
+      // Some builds of etcd use different names for zap's keys.
       message = first("message");
       level = level.isEmpty() ? first("severity") : level;
       at = at.isEmpty() ? first("timestamp", "time", "@timestamp") : at;
@@ -179,7 +200,9 @@ final class StoredFields {
     own.clear();
   }
 
-  /** The value of the first of these fields that there is; empty without one. */
+  /**
+   * Returns the value of the first of these fields that exists, or an empty string.
+   */
   private String first(String... names) {
     return Stream.of(names)
         .flatMap(wanted -> own.stream().filter(each -> each.name.equals(wanted)))
@@ -208,14 +231,18 @@ final class StoredFields {
     }
   }
 
-  /** Takes what an object within this record has. */
+  /**
+   * Merges the lines and fields of a nested object into this record.
+   */
   void addAll(StoredFields inner) {
     takeLines(inner);
     inner.known.forEach(known::putIfAbsent);
     ofEtcd |= inner.ofEtcd;
   }
 
-  /** Takes only the lines: their member must be named elsewhere in this record. */
+  /**
+   * Moves only the lines of a nested object into this record. Another field of this record must name their member.
+   */
   void takeLines(StoredFields inner) {
     for (Text each : inner.lines) {
       lines.add(
@@ -234,7 +261,9 @@ final class StoredFields {
     return known.getOrDefault(meaning, "");
   }
 
-  /** The writer of the lines; empty if no field names it. */
+  /**
+   * Returns the member that wrote the lines, or an empty string if no field names it.
+   */
   String member() {
     if (known.containsKey(FieldMeaning.POD)) {
       return known(FieldMeaning.POD);
@@ -247,7 +276,9 @@ final class StoredFields {
     return where.isEmpty() ? known(FieldMeaning.STREAM) : where;
   }
 
-  /** Gives the lines away. */
+  /**
+   * Passes the collected lines to the handler and clears them.
+   */
   void give(Taker taker) throws IOException {
     if (!lines.isEmpty()) {
       String member = member();

@@ -5,49 +5,64 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Puts lines together that a terminal or a mail program broke, or that jq wrote over several lines
- * amid other text. Use from one thread.
+ * Rejoins lines that a terminal or mail client wrapped, and JSON that jq printed on several lines between other text. Not thread-safe.
  */
 public final class WrappedLines {
 
-  /** Takes whole lines. */
+  /**
+   * Receives the rejoined lines.
+   */
   public interface Taker {
 
     /**
-     * Takes a line.
+     * Handles one complete line.
      *
-     * @param number of its first part in the file, from 1
+     * @param number the file line number of its first part, starting at 1
      */
     void line(String line, long number) throws IOException;
   }
 
-  /** Terminals are seldom wider. */
+  /**
+   * The maximum expected terminal width, in columns.
+   */
   private static final int WIDEST = 300;
 
   private static final int LONGEST = 1 << 18;
 
-  /** A mail program breaks a line before the word that does not fit. */
+  /**
+   * Mail clients wrap at word boundaries, so a wrapped line can be this much shorter than the width.
+   */
   private static final int LONG_WORD = 30;
 
-  /** How a line of etcd begins, behind what a tool puts before it. */
+  /**
+   * Matches the start of an etcd log line, with an optional prefix added by a tool.
+   */
   private static final Pattern BEGIN =
       Pattern.compile(
           ".{0,100}\\{\"level\":\".*|.{0,60}?\\d{4}[-/]\\d\\d[-/]\\d\\d[ T]\\d\\d:\\d\\d:.*"
               + "|[A-Z][a-z]{2} [ \\d]\\d \\d\\d:\\d\\d:.*");
 
-  /** The same where a field of JSON may be a time. */
+  /**
+   * A stricter line start pattern for use inside open JSON, where a field value may be a timestamp.
+   */
   private static final Pattern BEGIN_AMID_JSON =
       Pattern.compile(
           ".{0,100}\\{\"level\":\".*|\\[?\\d{4}[-/]\\d\\d[-/]\\d\\d[ T].*"
               + "|[A-Z][a-z]{2} [ \\d]\\d \\d\\d:\\d\\d:.*");
 
-  /** How lines of Go and of k0s begin. */
+  /**
+   * Matches the start of a line from the Go runtime or k0s.
+   */
   private static final Pattern OTHER_BEGIN = Pattern.compile("\\s*(panic: |fatal error: |time=\")");
 
-  /** zap's JSON in a {@link LogfmtLine}. */
+  /**
+   * The start of zap's JSON inside a {@link LogfmtLine}.
+   */
   private static final String LOGFMT = " msg=\"{\\\"level\\\"";
 
-  /** What journald or syslog put before a line, and nothing more. */
+  /**
+   * Matches a journald or syslog prefix with no message after it.
+   */
   private static final Pattern HEADER =
       Pattern.compile("[^{]{0,40}\\d\\d:\\d\\d:\\d\\d[^{]{1,120}:");
 
@@ -73,7 +88,7 @@ public final class WrappedLines {
   /**
    * Creates a reader for a file.
    *
-   * @param head its beginning
+   * @param head the start of the file, used to detect the wrap width
    */
   public static WrappedLines of(String head, Taker taker) {
     List<String> lines = head.lines().map(WrappedLines::unquoted).toList();
@@ -90,7 +105,9 @@ public final class WrappedLines {
     return new WrappedLines(taker, width, 2 * full > parts);
   }
 
-  /** Whether lines are broken in a file, by its beginning. */
+  /**
+   * Returns whether the start of a file contains wrapped lines.
+   */
   public static boolean begins(String head) {
     if (!head.contains("\"level\"") && !head.contains(" | ") && !head.contains(LOGFMT)) {
       return false;
@@ -122,7 +139,9 @@ public final class WrappedLines {
     return line.length() > width - LONG_WORD;
   }
 
-  /** Whether a terminal's last column has a space. */
+  /**
+   * Returns whether the line fills the terminal width and has a space in the last column.
+   */
   private static boolean endsInSpace(String line, int width) {
     return line.length() == width && line.stripTrailing().length() == width - 1;
   }
@@ -131,10 +150,12 @@ public final class WrappedLines {
     return (line.startsWith(">") ? QUOTED.matcher(line).replaceFirst("") : line).stripTrailing();
   }
 
-  /** Takes a line as it stands in the file. */
+  /**
+   * Adds one physical line of the file.
+   */
   public void line(String line, long number) throws IOException {
     String part = unquoted(line);
-    // zap's JSON begins with a word so long that a mail program moves it to the next line.
+    // zap's JSON starts with a very long word, so a mail client moves it to the next line.
     boolean behindHeader = part.startsWith("{\"level\"") && HEADER.matcher(whole).matches();
     boolean goesOn =
         !whole.isEmpty()
@@ -157,7 +178,9 @@ public final class WrappedLines {
     return terminal ? length == width : length > width - LONG_WORD;
   }
 
-  /** Follows the braces of JSON, but for those within texts. */
+  /**
+   * Tracks the JSON nesting depth, ignoring braces inside strings.
+   */
   private void count(int one) {
     if (escaped) {
       escaped = false;
@@ -172,7 +195,9 @@ public final class WrappedLines {
     }
   }
 
-  /** Gives the last line away. */
+  /**
+   * Emits the pending line.
+   */
   public void end() throws IOException {
     if (!whole.isEmpty()) {
       taker.line(whole.toString(), first);

@@ -1,6 +1,5 @@
 /**
- * Takes the lines of logs out of what log stores and tools export: JSON in any shape, and CSV. It
- * finds whose a line is by the names of the fields beside it, and does not know what a line means.
+ * Extracts log lines from the JSON and CSV exports of log stores and tools. Identifies the member of each line from the accompanying fields, but does not interpret the line itself.
  */
 @NullMarked
 package io.etcdprobe.watch.explain.input;

@@ -5,7 +5,9 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/** Searches in bytes, eight at a time: nearly all the time of reading a log is spent here. */
+/**
+ * Searches byte arrays eight bytes at a time, because searching takes nearly all the time of reading a log.
+ */
 final class ByteSearch {
 
   private static final VarHandle LONG =
@@ -20,12 +22,16 @@ final class ByteSearch {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** The eight bytes from here on. */
+  /**
+   * Returns the eight bytes at an index as a little-endian long.
+   */
   static long eight(byte[] bytes, int at) {
     return (long) LONG.get(bytes, at);
   }
 
-  /** The position of a byte, or -1. */
+  /**
+   * Returns the index of a byte, or -1 if it is not found.
+   */
   static int find(byte[] bytes, int from, int to, byte wanted) {
     long pattern = pattern(wanted);
     int at = from;
@@ -44,7 +50,9 @@ final class ByteSearch {
     return -1;
   }
 
-  /** The position of a text, or -1. Eight bytes after the end can be read. */
+  /**
+   * Returns the index of a text, or -1 if it is not found. The array must have eight readable bytes after {@code to}.
+   */
   static int find(byte[] bytes, int from, int to, SearchText wanted) {
     int last = to - wanted.length();
     int first = wanted.firstIndex;
@@ -63,17 +71,23 @@ final class ByteSearch {
     return -1;
   }
 
-  /** The first byte whose high bit is set. The first JIT has no intrinsic that counts zeros. */
+  /**
+   * Returns the index of the first byte whose high bit is set. Uses arithmetic because the C1 compiler has no intrinsic for counting zeros.
+   */
   private static int index(long highBits) {
     return (int) ((((highBits - 1) & ONES) * ONES) >>> 56) - 1;
   }
 
-  /** The same byte eight times. */
+  /**
+   * Returns a long that repeats the byte eight times.
+   */
   static long pattern(byte one) {
     return ONES * (one & 0xff);
   }
 
-  /** Whether a text begins here. Eight bytes after the end can be read. */
+  /**
+   * Returns whether the text starts at this index. The array must have eight readable bytes after {@code to}.
+   */
   static boolean startsWith(byte[] bytes, int at, int to, SearchText wanted) {
     if (to - at < wanted.length() || ((eight(bytes, at) ^ wanted.head) & wanted.mask) != 0) {
       return false;
@@ -86,7 +100,9 @@ final class ByteSearch {
     return true;
   }
 
-  /** The quotation mark that ends a string of JSON; the end of the line if it is cut. */
+  /**
+   * Returns the index of the quote that closes a JSON string, or {@code end} if the line is truncated.
+   */
   static int closing(byte[] bytes, int from, int end) {
     for (int at = from; ; at++) {
       at = ByteSearch.find(bytes, at, end, (byte) '"');

@@ -32,10 +32,14 @@ final class ControlPlaneLines {
 
   private static final String API_SERVER = "kube-apiserver";
 
-  /** k8s.io/apiserver, responsewriters/status.go: the response has status 500. */
+  /**
+   * Logged for a response with status 500 (k8s.io/apiserver, responsewriters/status.go).
+   */
   private static final SearchText INTERNAL_ERROR = SearchText.of("not an metav1.Status");
 
-  /** k8s.io/apiserver, filters/timeout.go. Other lines about the same timeout are ignored. */
+  /**
+   * Marks a request timeout (k8s.io/apiserver, filters/timeout.go). Other lines about the same timeout are ignored.
+   */
   private static final SearchText TIMEOUT_FILTER = SearchText.of(" timeout.go:");
 
   private static final SearchText POST_TIMEOUT = SearchText.of("ost-timeout activity");
@@ -44,15 +48,21 @@ final class ControlPlaneLines {
   private static final SearchText GRPC_ERROR = SearchText.of("rpc error: ");
   private static final SearchText RETRY = SearchText.of("retrying of unary invoker failed");
 
-  /** Status calls only feed metrics, and membership calls come from installers. */
+  /**
+   * These calls are ignored, because status calls only feed metrics and membership calls come from installers.
+   */
   private static final SearchText MAINTENANCE = SearchText.of("etcdserverpb.Maintenance/");
 
   private static final SearchText MEMBERSHIP = SearchText.of("etcdserverpb.Cluster/");
 
-  /** The file leaderelection.go of client-go, and the message "Leaderelection lost". */
+  /**
+   * Matches both client-go's file name leaderelection.go and the message "Leaderelection lost".
+   */
   private static final SearchText LEADER_ELECTION = SearchText.of("eaderelection");
 
-  /** Errors that show trouble in etcd, the most specific first. A bad request isn't one. */
+  /**
+   * Errors that indicate a problem in etcd, most specific first. Errors caused by a bad request are excluded.
+   */
   private static final List<Pattern> REASONS =
       List.of(
           Pattern.compile(
@@ -65,7 +75,9 @@ final class ControlPlaneLines {
                   + " EOF"),
           Pattern.compile("context deadline exceeded"));
 
-  /** The outermost trace of a request has its URL. Traces of its steps don't count again. */
+  /**
+   * Matches the outermost trace of a request, which has the URL, so that nested traces are not counted again.
+   */
   private static final Pattern REQUEST_TRACE =
       Pattern.compile("Trace\\[\\d+]: \"(?:Get|List|Create|Update|Patch|Delete)(?:\" .*url:| /)");
 
@@ -78,7 +90,9 @@ final class ControlPlaneLines {
       Pattern.compile(
           "Failed to update (?:lock|lease)|[Ee]rror retrieving (?:resource|lease) lock");
 
-  /** A shutdown, a race between two candidates, and missing permissions in a new cluster. */
+  /**
+   * Matches harmless errors from a shutdown, a race between two candidates, or missing permissions in a new cluster.
+   */
   private static final Pattern HARMLESS =
       Pattern.compile("context canceled|has been modified|is forbidden");
 
@@ -97,18 +111,21 @@ final class ControlPlaneLines {
   private final long toNanos;
 
   /**
-   * The first events by the hash of their line, which includes its time, because bundles often
-   * contain a log twice. They go into the stores at the end.
+   * Deduplicates the first events by the hash of their line, including its timestamp, because bundles often contain a log twice. The events move to the stores after all logs are read.
    */
   private final Map<Integer, LineEvent> remembered = new LinkedHashMap<>();
 
   /** Whether this file has a line that only an API server writes. */
   private boolean apiServer;
 
-  /** The time of this file's last lost lease, since the epoch. */
+  /**
+   * The time of the last lost lease in this file, in nanoseconds since the epoch.
+   */
   private long lostNanos;
 
-  /** Creates a reader that ignores lines outside the two times, which are since the epoch. */
+  /**
+   * Creates a reader that ignores lines outside the given range, in nanoseconds since the epoch.
+   */
   ControlPlaneLines(LogTimestamp stamp, long fromNanos, long toNanos) {
     this.line = new KubernetesLine(stamp);
     this.fromNanos = fromNanos;
@@ -123,9 +140,9 @@ final class ControlPlaneLines {
   }
 
   /**
-   * Reads a line that is not etcd's own.
+   * Reads a line that etcd did not write.
    *
-   * @param program that wrote the file or its current section
+   * @param program the program that wrote the file or its current section
    */
   void read(byte[] bytes, int from, int to, Program program, long number) {
     if (program == Program.OTHER || program == Program.KERNEL) {
@@ -139,7 +156,9 @@ final class ControlPlaneLines {
     }
   }
 
-  /** Adds the events of later logs. */
+  /**
+   * Adds the events from another reader, which read later files.
+   */
   void merge(ControlPlaneLines later) {
     later.remembered.forEach(this::addOnce);
     dated.moveFrom(later.dated);
@@ -147,10 +166,9 @@ final class ControlPlaneLines {
   }
 
   /**
-   * Returns the events of all lines, the earliest first. Those without a year get the year that is
-   * closest to the other sources, so that the logs of an old bundle stay together.
+   * Returns all events in chronological order. An event without a year gets the year closest to the other sources, so that the logs of an old bundle stay together.
    *
-   * @param members whose logs or metrics were read
+   * @param members the members whose logs or metrics were read
    */
   List<Event> events(List<MemberCoverage> members) {
     remembered.values().forEach(this::store);
@@ -183,7 +201,9 @@ final class ControlPlaneLines {
         event.requests());
   }
 
-  /** Reads a line that is from an API server if it is {@code known}, or if the message shows it. */
+  /**
+   * Reads a line about an API request. Generic etcd errors count only if the log is {@code known} to be from an API server.
+   */
   private void request(boolean known) {
     if (line.contains(TRACE)) {
       trace();
@@ -226,7 +246,8 @@ final class ControlPlaneLines {
     if (HARMLESS.matcher(text).find()) {
       return;
     }
-    // Many of these lines don't name their lease. Operators use the same library.
+    // Many of these lines don't name their lease, and operators log the same messages, so look for
+    // a controller name in the file name too.
     Matcher name = CONTROLLER.matcher(text + " " + line.source());
     String controller = name.find() ? name.group() : null;
     if (text.contains("eaderelection lost")) {
@@ -246,7 +267,9 @@ final class ControlPlaneLines {
     }
   }
 
-  /** Counts "leaderelection lost" unless the failed renewal before it has been counted. */
+  /**
+   * Records "leaderelection lost" as a lost lease, unless the preceding failed renewal was already recorded.
+   */
   private void exit(@Nullable String controller) {
     if (line.timed().filter(time -> Math.abs(time.nanos() - lostNanos) > EXIT_NANOS).isEmpty()) {
       return;

@@ -2,12 +2,13 @@ package io.etcdprobe.watch.explain.log;
 
 import java.util.Set;
 
-/** The packages of etcd's server, as its lines name them. Other programs write in the same form. */
+/**
+ * Recognizes the etcd server's Go packages in log lines, because other programs use the same log format.
+ */
 final class EtcdPackages {
 
   /**
-   * Those that no other program is likely to have: zap writes the folder of the file, capnslog the
-   * package with or without the folders above it.
+   * Package names that are unlikely in other programs. zap logs the directory of the source file, and capnslog logs the package.
    */
   private static final Set<String> NAMES =
       Set.of(
@@ -28,15 +29,17 @@ final class EtcdPackages {
           "osutil",
           "netutil");
 
-  /** Those that others may have, too. */
+  /**
+   * Package names that etcd uses but that other programs may also use.
+   */
   private static final Set<String> COMMON = Set.of("backend", "storage", "apply", "txn", "flags");
 
   private EtcdPackages() {}
 
   /**
-   * Whether a line of etcd's server begins so.
+   * Returns whether the package belongs to the etcd server.
    *
-   * @param writer a folder or a package, such as {@code rafthttp} or {@code etcdserver/api/v3rpc}
+   * @param writer a directory or package, such as {@code rafthttp} or {@code etcdserver/api/v3rpc}
    */
   static boolean contains(String writer) {
     int slash = writer.indexOf('/');
@@ -45,12 +48,12 @@ final class EtcdPackages {
   }
 
   /**
-   * Whether etcd's server may have written a line that begins so, and others as well.
+   * Returns whether the package could belong to the etcd server, including names that other programs also use.
    *
-   * @param writer empty if unknown
+   * @param writer a directory or package; empty if unknown
    */
   static boolean mayContain(String writer) {
-    // raft is a module of its own, whose folder is its version.
+    // Raft is a separate Go module, so its directory name is its version.
     return writer.isEmpty()
         || writer.startsWith("v3@")
         || COMMON.contains(writer)

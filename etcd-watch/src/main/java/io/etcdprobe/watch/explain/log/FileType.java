@@ -8,19 +8,29 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/** What a file is, by its beginning. */
+/**
+ * The type of an input file, detected from its first bytes.
+ */
 enum FileType {
-  /** A log, or lines of anything else. */
+  /**
+   * A log or any other line-based text.
+   */
   LINES,
-  /** A page of metrics, a dump of them, or the answer of a server with one. */
+  /**
+   * A metrics page, a metrics dump, or an HTTP response that contains a metrics page.
+   */
   METRICS,
-  /** The answer of a Prometheus to a query of series. */
+  /**
+   * A Prometheus response to a time series query.
+   */
   QUERY,
   /** A tar archive. */
   TAR,
   /** A zip archive. */
   ZIP,
-  /** Packed by bzip2, which is not read. */
+  /**
+   * A bzip2 file, which is not supported.
+   */
   PACKED,
   /** A result of etcd-probe: a JSON object, or the saved text of {@code explain}. */
   RESULT;
@@ -31,15 +41,16 @@ enum FileType {
   private static final Pattern SAMPLE =
       Pattern.compile("[a-zA-Z_:][\\w:]*(\\{[^\\n]*\\})? [-+0-9.eENaIinf]+( [0-9.]+)?( # .*)?");
 
-  /** {@code disk}, {@code preflight} and others begin so; a watch writes no space there. */
+  /**
+   * Matches the start of the JSON from {@code disk}, {@code preflight} and other commands. The JSON from {@code watch} has no spaces there, so it does not match.
+   */
   private static final Pattern OURS = Pattern.compile("\\{\\s+\"schema\" : \"etcd-probe/");
 
   /** A row of the text that {@code explain} prints. It quotes log lines, but is not a log. */
   private static final Pattern SAVED_ROW = Pattern.compile(" {2}(culprit|evidence) {2,}\\S");
 
   /**
-   * Returns the beginning and leaves the stream where it was. Of a truncated stream it returns what
-   * there is; the reader of the content then gets the error.
+   * Returns the start of the stream without consuming it. For a truncated stream, returns the available bytes and leaves the error for the next reader.
    */
   static String head(BufferedInputStream in) throws IOException {
     in.mark(MARKED);
@@ -58,7 +69,9 @@ enum FileType {
     return new String(head, 0, length, StandardCharsets.ISO_8859_1);
   }
 
-  /** Looks at the beginning and leaves the stream where it was. */
+  /**
+   * Detects the file type without consuming the stream.
+   */
   static FileType of(BufferedInputStream in) throws IOException {
     String text = head(in);
     if (text.startsWith("PK\3\4")) {

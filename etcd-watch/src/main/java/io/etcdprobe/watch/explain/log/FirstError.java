@@ -4,21 +4,24 @@ import io.etcdprobe.core.explain.evidence.LoggedError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first error in a log that makes no event. One of level error or above comes before those in
- * warnings, and before those in lines whose level journald does not keep.
+ * Tracks the first error in a log that produces no event. A line at level error or above takes priority over warnings and over lines whose level journald dropped.
  */
 final class FirstError {
 
   private @Nullable LoggedError first;
   private boolean grave;
 
-  /** Begins a file. */
+  /**
+   * Resets the state before a new file is read.
+   */
   void forget() {
     first = null;
     grave = false;
   }
 
-  /** Null if there is none. */
+  /**
+   * Returns the first error, or null if there is none.
+   */
   @Nullable LoggedError first() {
     return first;
   }
@@ -28,9 +31,9 @@ final class FirstError {
   }
 
   /**
-   * Takes a line that made no event.
+   * Checks a line that produced no event.
    *
-   * @param number of the line in the file, from 1
+   * @param number the line number in the file, starting at 1
    */
   void take(LineParts shape, LineFields words, long number) {
     boolean counts = shape.grave() ? !grave : first == null && shape.mayFail() && fails(words);

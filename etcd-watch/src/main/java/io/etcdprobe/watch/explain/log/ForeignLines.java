@@ -10,10 +10,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What lines that are not in etcd's form show of etcd: the kernel or systemd, that it was killed as
- * there was no memory left ({@code dmesg -T}, {@code journalctl -k}); Go, that the process ended
- * ({@code panic: ...}); systemd, that it got SIGKILL; clients, that its database is full, or that
- * they do not reach it.
+ * Finds evidence about etcd in lines that are not in etcd's log format. This includes OOM kills from the kernel or systemd ({@code dmesg -T}, {@code journalctl -k}), Go panics ({@code panic: ...}), SIGKILL reports from systemd, and client errors about a full database or an unreachable etcd.
  */
 final class ForeignLines {
 
@@ -48,29 +45,39 @@ final class ForeignLines {
   private static final SearchText USER = SearchText.of("user: ");
   private static final SearchText SYSTEMD = SearchText.of(" systemd[");
 
-  /** Whatever stands before the message is shorter. */
+  /**
+   * The maximum length of the prefix before a message.
+   */
   private static final int PREFIX_BYTES = 100;
 
-  /** Zones differ by quarters of an hour, and by 26 hours at most. */
+  /**
+   * 15 minutes. Time zone offsets are multiples of this value and differ by at most 26 hours.
+   */
   private static final long QUARTER_NANOS = 900_000_000_000L;
 
   private static final int MOST_QUARTERS = 104;
 
   private static final int YEAR_BYTES = 5;
 
-  /** As much of a container's identifier as {@code crictl ps} shows. */
+  /**
+   * The length of a container ID as {@code crictl ps} shows it.
+   */
   private static final int SHORT_ID = 13;
 
-  /** A client that has trouble with etcd repeats itself. */
+  /**
+   * Only this many lines are searched for client errors, because a failing client repeats its error.
+   */
   private static final long LINES_OF_CLIENTS = 100_000;
 
-  /** A line that has more on a client's trouble than one can read. */
+  /**
+   * The maximum number of bytes of a client error line that are examined.
+   */
   private static final int LONGEST_COMPLAINT = 4_000;
 
   /**
    * A container that was killed at its memory limit.
    *
-   * @param container its identifier
+   * @param container the container ID
    */
   private record Killed(LogStream stream, long at, long number, String container) {}
 
@@ -81,19 +88,22 @@ final class ForeignLines {
   private final long fromNanos;
   private final long toNanos;
 
-  /** The last container that was killed, until a line names the process. */
+  /**
+   * The last killed container. Cleared when a later line names the killed process.
+   */
   private @Nullable Killed killed;
 
   private @Nullable ClientLogError client;
   private boolean untimed;
 
   /**
-   * @param stamp reads the times of etcd's lines too, so that each takes a missing year from the
-   *     other
-   * @param shape reads prefixes
-   * @param writers gives the member of a line from the one in its prefix, which may be empty
-   * @param fromNanos what clients complained of before this time, since the epoch, does not count
-   * @param toNanos the same after this time
+   * Creates a reader.
+   *
+   * @param stamp the timestamp parser, shared with etcd's lines so that either kind of line can supply a missing year
+   * @param shape the parser for line prefixes
+   * @param writers maps the member name in a line's prefix, which may be empty, to the line's member
+   * @param fromNanos client errors before this time, in nanoseconds since the epoch, are ignored
+   * @param toNanos client errors after this time are ignored
    */
   ForeignLines(
       LogTimestamp stamp,
@@ -109,23 +119,26 @@ final class ForeignLines {
     this.stamp = stamp;
   }
 
-  /** Begins a file. */
+  /**
+   * Resets the state before a new file is read.
+   */
   void forget() {
     killed = null;
     client = null;
     untimed = false;
   }
 
-  /** Whether the file has a kill of etcd without a time. */
+  /**
+   * Returns whether the file reports a kill of etcd without a timestamp.
+   */
   boolean untimed() {
     return untimed;
   }
 
   /**
-   * By how much the time in the prefix of a line of etcd is ahead, as journald names no zone; 0 if
-   * it has no such time.
+   * Returns how many nanoseconds the prefix timestamp of an etcd line is ahead of etcd's own, or 0 if there is no such timestamp. The two can differ because journald omits the time zone.
    *
-   * @param nanos etcd's own time in that line, since the epoch
+   * @param nanos etcd's own timestamp in that line, since the epoch
    */
   long prefixOffset(int from, long nanos) {
     long prefix = time(shape.bytes(), from, shape.time());
@@ -136,16 +149,17 @@ final class ForeignLines {
     return Math.abs(quarters) > MOST_QUARTERS ? 0 : quarters * QUARTER_NANOS;
   }
 
-  /** What the first client that had trouble complained of; null if none did. */
+  /**
+   * Returns the first client error in the file, or null if there is none.
+   */
   @Nullable ClientLogError client() {
     return client;
   }
 
   /**
-   * Ends a file. The kernel names the process some lines after its container. Who copies only the
-   * first of them asks about that container.
+   * Finishes a file. The kernel names a killed process a few lines after its container. If an excerpt ends between the two, the container is reported, since the user is evidently asking about it.
    *
-   * @return whether it ends with a container that was killed
+   * @return whether the file ends with a killed container
    */
   boolean end(String source) {
     Killed last = killed;
@@ -159,7 +173,9 @@ final class ForeignLines {
     return true;
   }
 
-  /** Looks for the kernel's lines on containers, and clients' lines on their connections. */
+  /**
+   * Looks for kernel messages about killed containers and for client connection errors.
+   */
   private void note(byte[] line, int from, int to, LogStreams streams, long number) {
     int task = ByteSearch.find(line, from, Math.min(to, from + PREFIX_BYTES), CONTAINER);
     int limit = task < 0 ? -1 : ByteSearch.find(line, task, to, LIMIT);
@@ -185,7 +201,9 @@ final class ForeignLines {
     }
   }
 
-  /** Whether a line with the word etcd may be the complaint of a client. */
+  /**
+   * Returns whether a line that mentions etcd may be a client error.
+   */
   private static boolean complains(byte[] line, int from, int to) {
     return ByteSearch.find(line, from, to, ANSWER) >= 0
         || ByteSearch.find(line, from, to, STATUS) >= 0
@@ -193,14 +211,18 @@ final class ForeignLines {
         || ByteSearch.find(line, from, to, HANDSHAKE) >= 0;
   }
 
-  /** Whether a line is of the time that was asked for, or may be as it has no time. */
+  /**
+   * Returns whether a line is in the requested time range or has no timestamp.
+   */
   boolean asked(byte[] line, int from, int to) {
     long klog = stamp.klog(line, from, to);
     long at = klog == LogTimestamp.NONE ? time(line, from, to) : klog;
     return at == LogTimestamp.NONE || (at >= fromNanos && at <= toNanos);
   }
 
-  /** Takes a line that is not in etcd's form, and returns whether it is about etcd. */
+  /**
+   * Reads a line that is not in etcd's format, and returns whether it is about etcd.
+   */
   boolean read(byte[] line, int from, int to, LogStreams streams, String source, long number) {
     note(line, from, to, streams, number);
     EventType type = type(line, from, to);
@@ -218,11 +240,13 @@ final class ForeignLines {
       return false;
     }
     LogStream stream = streams.of(writers.apply(host));
-    // Every Go program ends by a panic. It counts if that program wrote lines of etcd before.
+    // Any Go program can panic, so count a panic only if the same program logged etcd lines
+    // earlier.
     if (stream == null || (panic >= 0 && !(stream.isMember() && stream.runsAs(shape.program())))) {
       return false;
     }
-    // A panic may name any number, such as a page's.
+    // Look for the timestamp only before a panic, whose text may contain any number, such as a page
+    // ID.
     long at = time(line, from, panic >= 0 ? panic : to);
     at -= at == LogTimestamp.NONE || stamp.zoned() ? 0 : stream.prefixOffset();
     if (panic >= 0) {
@@ -231,7 +255,7 @@ final class ForeignLines {
       stream.runsEtcd();
       stream.seen(at, stamp.zoned());
     } else if (type == EventType.OUT_OF_MEMORY && killsProcess(line, from, to)) {
-      // dmesg without -T has only the seconds since the kernel's start.
+      // dmesg without -T shows only the seconds since boot.
       at = LineOrder.FIRST_NANOS;
       untimed = true;
       if (!stream.isMember()) {
@@ -248,7 +272,9 @@ final class ForeignLines {
     return true;
   }
 
-  /** Takes a disk error of the kernel, or a fatal error of k3s, in which etcd is embedded. */
+  /**
+   * Records a kernel disk error, or a fatal error from k3s, which embeds etcd.
+   */
   private boolean add(
       HostError error, byte[] line, int from, LogStreams streams, String source, long number) {
     boolean kernel = error.type() == EventType.STORAGE_ERROR;
@@ -273,7 +299,9 @@ final class ForeignLines {
     return true;
   }
 
-  /** Takes a client's line about a full database. Its writer is not a member. */
+  /**
+   * Records a client's error about a full database. The event belongs to the cluster, not to a member.
+   */
   private void quota(byte[] line, int from, int to, LogStream cluster, String source, long number) {
     long klog = stamp.klog(line, from, to);
     long at = klog == LogTimestamp.NONE ? time(line, from, to) : klog;
@@ -287,13 +315,17 @@ final class ForeignLines {
         || ByteSearch.find(line, from, to, KILLED_PROCESS) >= 0;
   }
 
-  /** The last part of a control group: {@code /kubepods/burstable/pod812/0f0f0f0f0f0f}. */
+  /**
+   * Returns the short container ID from a cgroup path such as {@code /kubepods/burstable/pod812/0f0f0f0f0f0f}.
+   */
   private static String container(String group) {
     String id = group.substring(group.lastIndexOf('/') + 1);
     return id.length() > SHORT_ID ? id.substring(0, SHORT_ID) : id;
   }
 
-  /** Index of a panic, or of a fatal error of Go's runtime; -1 without one. */
+  /**
+   * Returns the index of a panic or a fatal Go runtime error, or -1 if there is none.
+   */
   private static int panic(byte[] line, int from, int to) {
     return ByteSearch.startsWith(line, from, to, FATAL)
         ? from
@@ -304,7 +336,7 @@ final class ForeignLines {
     int panic = panic(line, from, to);
     int etcd = ByteSearch.find(line, from, to, ETCD);
     if ((panic == from || (panic > from && line[panic - 1] == ' '))
-        // A client may end by what etcd answers.
+        // A panic that quotes an etcd error response comes from a client.
         && !(etcd >= 0 && ByteSearch.find(line, panic, to, ANSWER) >= 0)) {
       return EventType.DIED;
     }
@@ -332,7 +364,9 @@ final class ForeignLines {
     return full ? EventType.QUOTA_REACHED : null;
   }
 
-  /** The first timestamp in the line. Seconds since the kernel's start do not count. */
+  /**
+   * Returns the first timestamp in the line. Seconds since boot do not count as a timestamp.
+   */
   private long time(byte[] line, int from, int to) {
     int end = Math.min(to, from + PREFIX_BYTES);
     for (int at = from; at < end; at++) {
@@ -346,7 +380,9 @@ final class ForeignLines {
     return LogTimestamp.NONE;
   }
 
-  /** {@code dmesg -T} writes the year behind the time: {@code [Tue Jan 25 10:36:07 2022]}. */
+  /**
+   * Applies the year that {@code dmesg -T} writes after the time, as in {@code [Tue Jan 25 10:36:07 2022]}.
+   */
   private long dated(byte[] line, int at, long nanos) {
     int year = stamp.end() + 1;
     if (ByteSearch.digit(line[at]) || line[year + YEAR_BYTES - 1] != ']') {
@@ -360,7 +396,9 @@ final class ForeignLines {
     return guessed.withYear(Integer.parseInt(text)).toEpochSecond() * 1_000_000_000L;
   }
 
-  /** The host, as syslog and talosctl write it before the message; empty if there is none. */
+  /**
+   * Returns the host name that syslog or talosctl writes before the message, or an empty string.
+   */
   private static String host(byte[] line, int from, int to) {
     int program = ByteSearch.find(line, from, to, KERNEL);
     int end = program >= 0 ? program : ByteSearch.find(line, from, to, SYSTEMD);

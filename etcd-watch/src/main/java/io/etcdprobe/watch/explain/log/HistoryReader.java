@@ -50,17 +50,20 @@ import org.apache.commons.io.input.ProxyInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads files and folders of the past, whatever mixture of logs and metrics they are, and explains
- * them. Use from one thread.
+ * Reads any mix of saved logs and metrics from files and directories, and explains the incidents in them. Not thread-safe.
  */
 public final class HistoryReader {
 
-  /** A must-gather of a large cluster has some tens of thousands. */
+  /**
+   * The maximum number of files per directory tree. A must-gather of a large cluster has tens of thousands.
+   */
   static final int MAX_FILES = 200_000;
 
   private static final int DEEPEST = 40;
 
-  /** A smaller log takes less than 50ms, or half a second if it is compressed. */
+  /**
+   * The minimum size of a log that is read in parallel. A smaller log takes less than 50ms, or 500ms if it is compressed.
+   */
   private static final long LARGE_BYTES = 4_000_000;
 
   private static final String TRUNCATED = "cannot be read completely: ";
@@ -68,19 +71,23 @@ public final class HistoryReader {
   private static final String NO_ETCD = "has no etcd log in its ";
   private static final String COLLECT = "Collect it from a node that runs etcd";
 
-  /** An archive may contain itself. */
+  /**
+   * Limits the nesting depth, because an archive may contain itself.
+   */
   private static final int MOST_ARCHIVES = 4;
 
-  /** Who copies lines about trouble out of a log takes those of some minutes. */
+  /**
+   * Input that covers less than 10 minutes may be an excerpt, because users typically copy a few minutes around a problem.
+   */
   private static final long EXCERPT_NANOS = 600_000_000_000L;
 
   /**
-   * What the user knows.
+   * The settings that the user provided.
    *
-   * @param zone of times that name none
-   * @param fromNanos what was before this time, since the epoch, is left out
-   * @param toNanos what was after this time is left out
-   * @param timing of the cluster; null to take it from the sources
+   * @param zone the time zone for timestamps that have none
+   * @param fromNanos data before this time, in nanoseconds since the epoch, is ignored
+   * @param toNanos data after this time is ignored
+   * @param timing the cluster's heartbeat interval and election timeout; null to take them from the sources
    */
   public record Given(ZoneId zone, long fromNanos, long toNanos, @Nullable ElectionTiming timing) {}
 
@@ -92,23 +99,33 @@ public final class HistoryReader {
   private final List<SourceFacts> sources = new ArrayList<>();
   private final MetricsSources metrics = new MetricsSources();
 
-  /** The first file of a folder in which a client of etcd complains. */
+  /**
+   * The first file in a directory that contains an etcd client error.
+   */
   private @Nullable SourceFacts client;
 
   private volatile boolean truncated;
 
-  /** How many files of folders and archives have nothing of etcd. */
+  /**
+   * The number of files in directories and archives that contain no etcd data.
+   */
   private int passed;
 
-  /** How many of these could not be read, and the first one with the reason. */
+  /**
+   * The number of skipped files that could not be read. The next field has the first such file and the reason.
+   */
   private int unread;
 
   private String firstUnread = "";
 
-  /** How many archives are around the file that is being read. */
+  /**
+   * The archive nesting depth of the current file.
+   */
   private int archives;
 
-  /** Creates a reader that has read nothing. */
+  /**
+   * Creates a reader without progress reporting.
+   */
   public HistoryReader(Given given) {
     this(given, _ -> {});
   }
@@ -116,7 +133,7 @@ public final class HistoryReader {
   /**
    * Creates a reader that reports its progress.
    *
-   * @param progress takes the size of each read from a file or stream, in bytes, on any thread
+   * @param progress receives the size of each read from a file or stream, in bytes; may be called on any thread
    */
   public HistoryReader(Given given, LongConsumer progress) {
     this(given, progress, LARGE_BYTES);
@@ -135,8 +152,7 @@ public final class HistoryReader {
   }
 
   /**
-   * Reads files and directories, the large logs among them in parallel. Links that lead out of a
-   * directory are not followed, because their targets may be files that its owner cannot read.
+   * Reads files and directories, processing large logs in parallel. Symbolic links that point outside a directory are not followed, because their targets may be files that the directory's owner cannot read.
    *
    * @throws IOException if a path does not exist or cannot be opened
    */
@@ -161,7 +177,7 @@ public final class HistoryReader {
   /**
    * The files at a path that the user gave.
    *
-   * @param linksOut how many links lead out of the directory
+   * @param linksOut the number of symbolic links that point outside the directory
    */
   private record Listing(Path path, boolean directory, List<InputFile> files, long linksOut) {
 
@@ -219,7 +235,9 @@ public final class HistoryReader {
     }
   }
 
-  /** Takes one of many files. Most have nothing of etcd. */
+  /**
+   * Records one file from a directory or archive. Files without etcd data, usually the majority, are only counted.
+   */
   private void among(@Nullable SourceFacts facts) {
     if (facts == null) {
       return;
@@ -240,9 +258,9 @@ public final class HistoryReader {
   }
 
   /**
-   * Summarizes the files of a directory or archive that have nothing of etcd.
+   * Summarizes the files in a directory or archive that contain no etcd data.
    *
-   * @param listed how many sources there were before it
+   * @param listed the number of sources before this directory or archive was read
    */
   private SourceFacts others(String where, int files, int listed) {
     if (sources.size() == listed && unread == 0) {
@@ -253,7 +271,9 @@ public final class HistoryReader {
         where + ": " + files + (files == 1 ? " other file" : " other files"), null);
   }
 
-  /** Adds what the user gave, with the first file in it that could not be read. */
+  /**
+   * Adds the source for a path that the user gave, noting the first file in it that could not be read.
+   */
   private void add(@Nullable SourceFacts facts) {
     if (facts == null) {
       return;
@@ -265,7 +285,9 @@ public final class HistoryReader {
     unread = 0;
   }
 
-  /** What is left to report of an archive; null if each of its files is a source by itself. */
+  /**
+   * Reads an archive and returns a summary of its remaining files or its error. Returns null if every file was already added as a source.
+   */
   private @Nullable SourceFacts archive(
       FileType type, BufferedInputStream in, String name, String path) {
     if (archives == MOST_ARCHIVES) {
@@ -293,7 +315,9 @@ public final class HistoryReader {
         : others(name, passed - before, listed);
   }
 
-  /** Whether it is a link to something outside. What is inside is read without the link. */
+  /**
+   * Returns whether the path is a symbolic link that points outside the directory. Targets inside the directory are read directly.
+   */
   private static boolean leadsOut(Path each, Path folder) {
     try {
       return Files.isSymbolicLink(each) && !each.toRealPath().startsWith(folder);
@@ -312,7 +336,9 @@ public final class HistoryReader {
     }
   }
 
-  /** Reads a file on any thread, if it is a log. */
+  /**
+   * Reads a file if it is a log, and otherwise returns empty. May be called on any thread.
+   */
   private Optional<SourceFacts> readAhead(LogReader reader, InputFile file) {
     try (InputStream raw = Files.newInputStream(file.path())) {
       BufferedInputStream in = open(counted(raw), Decompression.XZ_DEFAULT_KIB);
@@ -340,7 +366,7 @@ public final class HistoryReader {
   /**
    * Reads a stream to its end and leaves it open.
    *
-   * @param name for people
+   * @param name the name to show to the user
    */
   public void read(InputStream raw, String name) {
     add(content(counted(raw), name, name));
@@ -374,7 +400,7 @@ public final class HistoryReader {
       logs.read(in, name, path);
       problem = logs.problem();
     } catch (IOException cut) {
-      // A broken manifest or another program's log hides nothing about etcd.
+      // A truncated manifest or log of another program does not make the etcd data incomplete.
       truncated |= LogName.of(path).program() != Program.OTHER;
       problem = TRUNCATED + Decompression.reason(cut);
     }
@@ -383,23 +409,25 @@ public final class HistoryReader {
   }
 
   /**
-   * Reads what a Prometheus has of the given time.
+   * Reads the metrics for the requested time range from a Prometheus server.
    *
-   * @param selector further matchers, such as {@code cluster="prod"}; empty for none
-   * @throws SourceException with a line for the user if it does not answer as it should
+   * @param selector additional label matchers, such as {@code cluster="prod"}; empty for none
+   * @throws SourceException if the server does not return a valid response; the message is one line for the user
    */
   public void read(PrometheusServer server, String selector) throws SourceException {
     sources.add(metrics.server(server, selector, given.fromNanos(), given.toNanos()));
   }
 
-  /** Explains all that was read. Call it once. */
+  /**
+   * Analyzes everything that was read. Call this method only once.
+   */
   public Explanation explain(String toolVersion) {
     if (client != null && sources.stream().noneMatch(SourceFacts::useful)) {
       sources.add(client);
     }
     MemberLogs assigned = logs.finish();
     if (sources.stream().anyMatch(SourceFacts::useful)) {
-      // A directory without an etcd log is no problem next to one that has it.
+      // Don't warn about a directory without an etcd log when another source has useful data.
       sources.replaceAll(each ->
           each.problem() != null && each.problem().startsWith(NO_ETCD)
               ? SourceFacts.unread(each.name(), null)
@@ -420,7 +448,7 @@ public final class HistoryReader {
           new ScrapeReader(given, events, timing, totals)
               .read(each.target(), (from, to) -> metrics.scrapesOfOthers(each, from, to));
       if (summary != null) {
-        // Peers know a member that was replaced by its own identifier.
+        // Add the IDs of replaced members too, because peers refer to them by those IDs.
         each.target().memberIds().stream()
             .filter(id -> !id.equals(summary.id()))
             .map(summary::formerly)
@@ -433,7 +461,7 @@ public final class HistoryReader {
         key -> logs.member(key, log -> assigned.leftOut(log) ? "" : directory.name(log));
     EventStore named = KnownErrors.classify(events.named(names));
     Set<String> unmeasured = names(scraped, directory, false);
-    // Somebody may have saved each metric in a file of its own.
+    // The user may have saved each metric in a separate file.
     unmeasured.removeAll(names(scraped, directory, true));
     List<MemberCoverage> members =
         directory.members().stream()
@@ -470,7 +498,9 @@ public final class HistoryReader {
         ControlPlaneImpact.add(incidents, controlPlane, members));
   }
 
-  /** The members whose metrics have how long each fdatasync took, or do not. */
+  /**
+   * Returns the members whose metrics include fdatasync latency, or lack it if {@code measured} is false.
+   */
   private static Set<String> names(
       List<Scraped> scraped, MemberDirectory directory, boolean measured) {
     return scraped.stream()
@@ -479,7 +509,9 @@ public final class HistoryReader {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  /** How long the time is that all sources cover together. */
+  /**
+   * Returns the length of the time range that spans all sources, in nanoseconds.
+   */
   private static double nanos(List<SourceSummary> summaries) {
     return summaries.stream()
         .map(SourceSummary::time)
@@ -488,7 +520,9 @@ public final class HistoryReader {
         .orElse(0.0);
   }
 
-  /** Whether a member's lines show that the cluster worked, and cover the time. */
+  /**
+   * Returns whether any member's data covers the requested time and shows that the cluster was working.
+   */
   private Working working(List<SourceSummary> summaries) {
     List<SourceSummary> covering =
         summaries.stream()

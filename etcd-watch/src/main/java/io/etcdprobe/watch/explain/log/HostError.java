@@ -7,13 +7,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A known error in a line of the kernel, k3s or RKE2.
+ * A known error in a log line from the kernel, k3s or RKE2.
  *
- * @param header index of the end of the part that has the time and the host
+ * @param header the end index of the prefix that contains the time and the host
  */
 record HostError(EventType type, int header, String quote) {
 
-  /** The time, the host and the program take fewer bytes. */
+  /**
+   * The maximum length of a prefix with the time, host and program.
+   */
   private static final int HEADER_BYTES = 130;
 
   private static final SearchText FATAL = SearchText.of(" level=fatal msg=\"");
@@ -71,7 +73,7 @@ record HostError(EventType type, int header, String quote) {
     } else if (from == to || line[from] != '[') {
       return -1;
     }
-    // The kernel's own time stands in brackets.
+    // The kernel's own timestamp is in square brackets.
     int at = ByteSearch.find(line, bracket, to, (byte) ']');
     if (at < 0) {
       return -1;

@@ -5,74 +5,113 @@ import io.etcdprobe.watch.explain.errors.KnownErrors;
 import java.util.List;
 
 /**
- * The messages of etcd that are about its health, as they begin. The texts are those of etcd 3.4 to
- * 3.7; zap's come first, capnslog's behind.
+ * The health-related log messages of etcd 3.4 to 3.7, identified by their prefixes. Each constant lists the zap messages first and then the capnslog messages.
  */
 enum KnownMessage {
-  /** wal.go. */
+  /**
+   * A slow WAL fdatasync (wal.go).
+   */
   FDATASYNC("slow fdatasync", "sync duration of "),
-  /** etcdserver/raft.go. */
+  /**
+   * The leader sent a heartbeat late (etcdserver/raft.go).
+   */
   HEARTBEAT("leader failed to send out heartbeat on time", "failed to send out heartbeat on time"),
-  /** etcdserver/util.go. capnslog begins with what was asked. */
+  /**
+   * A slow request (etcdserver/util.go). The capnslog message starts with the request.
+   */
   REQUEST(
       "apply request took too long",
       "apply entries took too long [",
       "read-only range request ",
       "request "),
-  /** etcdserver/v3_server.go: the leader did not confirm a read. */
+  /**
+   * The leader did not confirm a read (etcdserver/v3_server.go).
+   */
   READ_INDEX(
       "waiting for ReadIndex response took too long",
       "timed out waiting for read index response",
       "ignored out-of-date read index response"),
-  /** rafthttp/stream.go. */
+  /**
+   * The streaming connection to a peer was lost (rafthttp/stream.go).
+   */
   STREAM_LOST(
       "lost TCP streaming connection with remote peer",
       "lost the TCP streaming connection with peer "),
-  /** rafthttp/peer_status.go. */
+  /**
+   * A peer became inactive (rafthttp/peer_status.go).
+   */
   PEER_INACTIVE("peer became inactive"),
-  /** rafthttp/peer_status.go. */
+  /**
+   * A peer became active (rafthttp/peer_status.go).
+   */
   PEER_ACTIVE("peer became active"),
-  /** rafthttp/peer_status.go of capnslog: {@code peer ID became inactive (...)}. */
+  /**
+   * A peer status change in capnslog format: {@code peer ID became inactive (...)} (rafthttp/peer_status.go).
+   */
   PEER("peer "),
-  /** etcdserver/cluster_util.go. */
+  /**
+   * A peer URL is unreachable (etcdserver/cluster_util.go).
+   */
   PEER_URL("failed to reach the peer URL", "failed to reach the peerURL("),
-  /** rafthttp/peer_status.go of capnslog: {@code failed to dial ID on stream Message (...)}. */
+  /**
+   * A failed connection attempt in capnslog format: {@code failed to dial ID on stream Message (...)} (rafthttp/peer_status.go).
+   */
   PEER_DIALLED("failed to dial "),
-  /** The same as PEER, until etcd 2.3. */
+  /**
+   * A peer status change, as logged up to etcd 2.3.
+   */
   CONNECTION("the connection with "),
-  /** The same of a connection that ended. */
+  /**
+   * A read from a peer failed because the connection ended.
+   */
   PEER_READ("failed to read "),
-  /** embed/config_logging.go: at a port for clients or for peers. */
+  /**
+   * A connection was rejected on the client or peer port (embed/config_logging.go).
+   */
   REJECTED("rejected connection"),
-  /** rafthttp/http.go, stream.go and util.go. */
+  /**
+   * A peer has a different cluster ID (rafthttp/http.go, stream.go and util.go).
+   */
   OTHER_CLUSTER(
       "request sent was ignored due to cluster ID mismatch",
       "request sent was ignored by remote peer due to cluster ID mismatch",
       "request sent was ignored (cluster ID mismatch: ",
       "request cluster ID mismatch"),
-  /** etcdserver/server.go: the member ends itself then. */
+  /**
+   * This member was removed from the cluster and then exits (etcdserver/server.go).
+   */
   REMOVED(
       "the member has been permanently removed from the cluster",
       "server error",
       "data-dir used by this member must be removed",
       "the data-dir used by this member must be removed"),
-  /** rafthttp/http.go and etcdserver/server.go. */
+  /**
+   * A message from a removed member was rejected (rafthttp/http.go and etcdserver/server.go).
+   */
   PEER_REMOVED(
       "rejected stream from remote peer because it was removed",
       "rejected the stream from peer ",
       "rejected Raft message from removed member",
       "reject message from removed member "),
-  /** rafthttp/http.go: the caller is not known as a member, or wants another member. */
+  /**
+   * The caller is not a known member, or its request is for a different member (rafthttp/http.go).
+   */
   UNKNOWN_PEER(
       "failed to find remote peer in cluster",
       "failed to find member ",
       "ignored streaming request; ID mismatch",
       "streaming request ignored (ID mismatch "),
-  /** etcdhttp: the answer to a health check. */
+  /**
+   * A health check failed because there is no leader (etcdhttp).
+   */
   NO_LEADER("serving /health false; no leader", "/health error; no leader"),
-  /** etcdserver/server.go: after the start, if there is no quorum. */
+  /**
+   * The member found no quorum after startup (etcdserver/server.go).
+   */
   NOT_PUBLISHED("failed to publish local member to cluster through raft", "publish error: "),
-  /** etcdserver/corrupt.go, api/snap/snapshotter.go and embed/etcd.go. */
+  /**
+   * Data corruption was detected (etcdserver/corrupt.go, api/snap/snapshotter.go and embed/etcd.go).
+   */
   DAMAGED(
       "found hash mismatch",
       "found different hash values from remote peer",
@@ -83,7 +122,9 @@ enum KnownMessage {
       "checkInitialHashKV failed",
       "snap file is corrupt",
       "corrupted snapshot file "),
-  /** etcdmain/etcd.go and embed/etcd.go: the process ends after it. Go's own lines are the last. */
+  /**
+   * A fatal error, after which the process exits (etcdmain/etcd.go and embed/etcd.go). The last prefixes are from the Go runtime.
+   */
   ENDS(
       "failed to verify flags",
       "error verifying flags",
@@ -93,7 +134,7 @@ enum KnownMessage {
       "problem loading JWT options",
       "--initial-cluster ",
       "flag provided but not defined: ",
-      // Under systemd the lines of etcd 3.4 have no level, so these are known by their words.
+      // Under systemd, etcd 3.4 logs no level, so these fatal errors are recognized by their text.
       "open wal error: ",
       "read wal error",
       "create wal error: ",
@@ -110,15 +151,23 @@ enum KnownMessage {
       "Refusing to run etcd on unsupported architecture",
       "panic: ",
       "fatal error: "),
-  /** Go's HTTP server, whose lines etcd leaves out since 3.0. */
+  /**
+   * An accept error from Go's HTTP server. etcd has not logged these since 3.0.
+   */
   ACCEPT("http: Accept error: "),
-  /** pkg/netutil, at the start: the name of a member has no address. */
+  /**
+   * A member's host name could not be resolved at startup (pkg/netutil).
+   */
   NAME_LOOKUP("failed to resolve URL Host", "failed resolving host ", "could not resolve host "),
-  /** etcdserver/backend.go, at the start. */
+  /**
+   * Another process holds the database lock at startup (etcdserver/backend.go).
+   */
   DATABASE_LOCKED(
       "db file is flocked by another process, or taking too long",
       "another etcd process is using "),
-  /** etcdserver/server.go and api/membership/cluster.go. */
+  /**
+   * A membership change was rejected (etcdserver/server.go and api/membership/cluster.go).
+   */
   CHANGE_REFUSED(
       "not enough started members, rejecting ",
       "not healthy for reconfigure, rejecting ",
@@ -128,19 +177,29 @@ enum KnownMessage {
       "Reject promote member request",
       "Reject remove member request",
       "Validation on configuration change failed"),
-  /** etcdserver/api/v3rpc/interceptor.go. */
+  /**
+   * The statistics of one client request (etcdserver/api/v3rpc/interceptor.go).
+   */
   REQUEST_STATS("request stats"),
-  /** etcdserver/server.go, apply.go and the client: writes are refused. */
+  /**
+   * Writes are rejected because of the database quota (etcdserver/server.go, apply.go and the client).
+   */
   QUOTA(
       "message exceeded backend quota",
       "applying raft message exceeded backend quota",
       "failed to apply request",
       "retrying of unary invoker failed"),
-  /** etcdserver/api/membership/cluster.go. */
+  /**
+   * A member was added (etcdserver/api/membership/cluster.go).
+   */
   PEER_ADDED("added member", "recovered/added member from store"),
-  /** etcdserver/api/membership/cluster.go. */
+  /**
+   * A member was removed (etcdserver/api/membership/cluster.go).
+   */
   PEER_GONE("removed member"),
-  /** What only a member of a cluster with a leader writes. */
+  /**
+   * Messages that a member logs only when the cluster has a leader.
+   */
   SERVES(
       "published local member to cluster through raft",
       "published {Name:",
@@ -148,56 +207,94 @@ enum KnownMessage {
       "updated cluster version",
       "updated the cluster version from ",
       "/health OK"),
-  /** rafthttp/probing_status.go. */
+  /**
+   * The health probe of a peer failed (rafthttp/probing_status.go).
+   */
   UNREACHABLE("prober detected unhealthy status", "health check for peer "),
-  /** rafthttp/probing_status.go. */
+  /**
+   * A peer's clock differs too much (rafthttp/probing_status.go).
+   */
   CLOCK("prober found high clock drift", "the clock difference against peer "),
-  /** rafthttp/peer.go. */
+  /**
+   * A Raft message was dropped because the send buffer is full (rafthttp/peer.go).
+   */
   QUEUE_FULL(
       "dropped internal Raft message since sending buffer is full",
       "dropped Raft message since sending buffer is full",
       "dropped internal raft message to "),
-  /** etcdserver/api/v3rpc/maintenance.go: begun and ended. */
+  /**
+   * A snapshot transfer to a client started or finished (etcdserver/api/v3rpc/maintenance.go).
+   */
   SNAPSHOT_SAVED(
       "sending database snapshot to client",
       "successfully sent database snapshot to client",
       "sent database snapshot to client"),
-  /** rafthttp/snapshot_sender.go. */
+  /**
+   * A snapshot was sent to a peer (rafthttp/snapshot_sender.go).
+   */
   SNAPSHOT_SENT("sent database snapshot"),
-  /** rafthttp/snapshot_sender.go. */
+  /**
+   * A snapshot transfer between peers failed (rafthttp/snapshot_sender.go).
+   */
   SNAPSHOT_FAILED("failed to send database snapshot", "failed to save incoming database snapshot"),
-  /** rafthttp/snapshot_sender.go of capnslog: sent or failed. */
+  /**
+   * A successful or failed snapshot transfer in capnslog format (rafthttp/snapshot_sender.go).
+   */
   SNAPSHOT("database snapshot [index: "),
-  /** rafthttp/http.go. */
+  /**
+   * A snapshot was received from a peer (rafthttp/http.go).
+   */
   SNAPSHOT_RECEIVED(
       "received and saved database snapshot", "successfully received and saved database snapshot"),
-  /** etcdserver/apply.go until 3.5; since 3.6 it is only in the answer to a health check. */
+  /**
+   * An alarm was raised (etcdserver/apply.go up to 3.5). Since 3.6, alarms appear only in health check messages.
+   */
   ALARM("alarm raised", "serving /health false due to an alarm", "alarm NOSPACE raised by peer "),
-  /** wal/file_pipeline.go. */
+  /**
+   * Space for a new WAL segment could not be allocated (wal/file_pipeline.go).
+   */
   NO_SEGMENT(
       "failed to preallocate space when creating a new WAL",
       "failed to allocate space when creating new wal file"),
-  /** mvcc/backend/backend.go. */
+  /**
+   * A defragmentation finished (mvcc/backend/backend.go).
+   */
   DEFRAGMENTED("finished defragmenting directory"),
-  /** mvcc/kvstore_compaction.go. */
+  /**
+   * A compaction finished (mvcc/kvstore_compaction.go).
+   */
   COMPACTED("finished scheduled compaction"),
-  /** etcdserver/server.go and embed/etcd.go. */
+  /**
+   * The server is starting (etcdserver/server.go and embed/etcd.go).
+   */
   STARTED("starting an etcd server", "starting server... [version"),
-  /** mvcc/kvstore.go: a compaction that was pending when the database was opened. */
+  /**
+   * A compaction that was pending when the database was opened has resumed (mvcc/kvstore.go).
+   */
   COMPACTION_RESUMED("resume scheduled compaction"),
-  /** mvcc/kvstore.go since 3.5: the revision of the database that was opened. */
+  /**
+   * Reports the revision of the database that was opened (mvcc/kvstore.go, since 3.5).
+   */
   REVISION("kvstore restored"),
-  /** etcdserver/raft.go: has the member's identifier. */
+  /**
+   * A startup message that contains the member ID (etcdserver/raft.go).
+   */
   MEMBER(
       "starting local member", "restarting local member", "starting member ", "restarting member "),
-  /** embed/etcd.go of capnslog: has the member's name. */
+  /**
+   * A capnslog startup message that contains the member name (embed/etcd.go).
+   */
   NAME("name = "),
-  /** pkg/osutil. */
+  /**
+   * The process received a signal and is shutting down (pkg/osutil).
+   */
   STOPPED(
       "received signal; shutting down",
       "received terminated signal, shutting down",
       "received interrupt signal, shutting down"),
-  /** What a healthy member writes now and then: it shows that the log is etcd's. */
+  /**
+   * Routine messages of a healthy member, which show that the log is from etcd.
+   */
   ROUTINE(
       "established TCP streaming connection with remote peer",
       "established a TCP streaming connection with peer ",
@@ -206,14 +303,20 @@ enum KnownMessage {
       "saved snapshot",
       "compacted Raft logs",
       "compacted raft log at "),
-  /** The same without the member's identifier. */
+  /**
+   * Routine messages that do not contain the member ID.
+   */
   ANONYMOUS_ROUTINE("purged file", "compact tree index", "store.index: compact "),
-  /** raft/node.go: {@code raft.node: ID elected leader ID at term N} and the like. */
+  /**
+   * A leader change such as {@code raft.node: ID elected leader ID at term N} (raft/node.go).
+   */
   NODE("raft.node: "),
-  /** May be a fatal error from the table of known errors. Only its beginning is checked here. */
+  /**
+   * A possible fatal error from the table of known errors. Only the prefix is checked here.
+   */
   MAY_END(KnownErrors.beginnings(Writer.ETCD).toArray(String[]::new));
 
-  @SuppressWarnings("ImmutableEnumChecker") // List.of
+  @SuppressWarnings("ImmutableEnumChecker") // The list comes from List.of, so it is immutable.
   private final List<String> texts;
 
   KnownMessage(String... texts) {

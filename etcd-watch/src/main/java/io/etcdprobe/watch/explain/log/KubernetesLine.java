@@ -9,8 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of a Kubernetes component, in klog's format or from its etcd client. One instance is
- * reused for all lines, and it decodes only those that are asked for.
+ * A log line of a Kubernetes component, in klog format or from its etcd client. One instance is reused for all lines, and a line is decoded only on demand.
  */
 final class KubernetesLine {
 
@@ -38,9 +37,9 @@ final class KubernetesLine {
   private long number;
 
   /**
-   * A line's time.
+   * The timestamp and message of a line.
    *
-   * @param nanos since the epoch
+   * @param nanos nanoseconds since the epoch
    * @param yearKnown false if only klog's header has the time, so that the year is a guess
    * @param message the line without the prefix of a container runtime or journal
    */

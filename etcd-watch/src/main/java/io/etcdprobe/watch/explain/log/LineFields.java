@@ -7,21 +7,29 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The texts, names and durations in the line that a {@link LineParts} found last. */
+/**
+ * Extracts text, names and durations from the line that a {@link LineParts} parsed last.
+ */
 final class LineFields {
 
   private static final int LONGEST_QUOTE = 280;
 
-  /** Of a longer error, the quote keeps this much of the beginning. The reason is at the end. */
+  /**
+   * A shortened error keeps this many leading characters. The rest of the quote is the end of the error, which gives the reason.
+   */
   private static final int QUOTED_HEAD = 100;
 
   /** etcd 3.5 and later log any error at startup with this message, even without discovery. */
   private static final String AT_STARTUP = "discovery failed";
 
-  /** Begins with a rare byte, for a quick search. */
+  /**
+   * The end of a size field's name. It starts with a rare byte to make the search fast.
+   */
   private static final SearchText SIZE = SearchText.of("ze\":");
 
-  /** Stands in no message. */
+  /**
+   * A sentinel character that appears in no message.
+   */
   private static final char LAST = '\0';
 
   private static final SearchText CALLER = SearchText.of("\"caller\":\"");
@@ -40,12 +48,16 @@ final class LineFields {
     this.shape = shape;
   }
 
-  /** Whether the message or the fields behind it contain a text. */
+  /**
+   * Returns whether the message or the fields after it contain the text.
+   */
   boolean contains(String text) {
     return find(shape.message(), shape.end(), texts.computeIfAbsent(text, SearchText::of)) >= 0;
   }
 
-  /** Whether the line's slow request changes nothing: a read, or a login. */
+  /**
+   * Returns whether the slow request in this line is a read or a login, which changes no data.
+   */
   boolean readOnly() {
     return find(shape.message(), shape.end(), READ_ONLY) >= 0
         || find(shape.message(), shape.end(), LOGIN) >= 0;
@@ -56,10 +68,10 @@ final class LineFields {
   }
 
   /**
-   * A duration in seconds, NaN if there is none.
+   * Returns a duration in seconds, or NaN if there is none.
    *
-   * @param field the name of zap's field
-   * @param before the text in front of it in capnslog's message; null if that has none
+   * @param field the name of the zap field
+   * @param before the text that precedes the value in a capnslog message; null if capnslog does not log it
    */
   double seconds(String field, @Nullable String before) {
     byte[] bytes = shape.bytes();
@@ -76,10 +88,10 @@ final class LineFields {
   }
 
   /**
-   * A name, an address or an identifier; empty if there is none.
+   * Returns a name, address or ID from the line, or an empty string if there is none.
    *
-   * @param field the name of zap's field; null if it is in the message
-   * @param before the text in front of it in the message; null if that has none
+   * @param field the name of the zap field; null if the value is in the message
+   * @param before the text that precedes the value in the message; null if the message does not contain it
    */
   String word(@Nullable String field, @Nullable String before) {
     int from = shape.json() && field != null ? value(field) : after(before);
@@ -90,7 +102,7 @@ final class LineFields {
     int to = from;
     boolean bracket = false;
     while (to < shape.end() && (isPart(bytes[to]) || (bracket && bytes[to] == ']'))) {
-      // An address such as [::1]:2380.
+      // Keep the brackets of an IPv6 address such as [::1]:2380.
       bracket = bytes[to] == '[' || (bracket && bytes[to] != ']');
       to++;
     }
@@ -102,7 +114,9 @@ final class LineFields {
     return word(field, null).replaceFirst("\\D.*", "");
   }
 
-  /** The sum of {@code request size} and {@code response size}, in bytes. -1 counts as 0. */
+  /**
+   * Returns the sum of {@code request size} and {@code response size}, in bytes. A size of -1 counts as 0.
+   */
   long sizes() {
     byte[] bytes = shape.bytes();
     int end = shape.end();
@@ -119,7 +133,9 @@ final class LineFields {
     return sum;
   }
 
-  /** The word behind the last place of a text in the message; empty if there is none. */
+  /**
+   * Returns the word after the last occurrence of a text in the message, or an empty string.
+   */
   String lastWord(String before) {
     SearchText wanted = texts.computeIfAbsent(before, SearchText::of);
     int last = -1;
@@ -135,12 +151,16 @@ final class LineFields {
     return last < 0 ? "" : ByteSearch.text(shape.bytes(), last, to);
   }
 
-  /** Whether a byte may be part of a word. */
+  /**
+   * Returns whether a byte can be part of a word.
+   */
   private static boolean isPart(byte one) {
     return one > ' ' && one != '"' && one != ',' && one != ')' && one != ']' && one != '\\';
   }
 
-  /** Index behind a text in the message or the fields; -1 without it. */
+  /**
+   * Returns the index after a text in the message or the fields, or -1 if it is not found.
+   */
   private int after(@Nullable String text) {
     if (text == null) {
       return -1;
@@ -150,12 +170,14 @@ final class LineFields {
     return at < 0 ? -1 : at + wanted.length();
   }
 
-  /** Index of the value of a field, behind its quotation mark; -1 if there is none. */
+  /**
+   * Returns the index of a field's value, after any opening quote, or -1 if the field is missing.
+   */
   private int value(String name) {
     SearchText wanted = fields.computeIfAbsent(name, field -> SearchText.of("\"" + field + "\":"));
     int at = find(shape.messageEnd(), shape.end(), wanted);
     if (at < 0) {
-      // Others may have put the fields into another order.
+      // Other tools may have reordered the fields.
       at = find(shape.time(), shape.message(), wanted);
     }
     if (at < 0) {
@@ -163,14 +185,16 @@ final class LineFields {
     }
     byte[] bytes = shape.bytes();
     at += wanted.length();
-    // Of several texts the first one.
+    // If the value is an array, use its first element.
     while (at < shape.end() && (bytes[at] == ' ' || bytes[at] == '[')) {
       at++;
     }
     return at < shape.end() && bytes[at] == '"' ? at + 1 : at;
   }
 
-  /** What the line states: its message and the error in its fields, shortened. */
+  /**
+   * Returns the line's message and its error field, shortened for quoting.
+   */
   String quote() {
     String message = ByteSearch.text(shape.bytes(), shape.message(), shape.messageEnd());
     String error = shape.json() ? field(ERROR) : "";
@@ -180,7 +204,9 @@ final class LineFields {
     return plain(message.equals(AT_STARTUP) ? error : message + ": " + error);
   }
 
-  /** Messages of raft begin with the member's identifier. Empty for any other message. */
+  /**
+   * Returns the member ID that starts a Raft message, or an empty string for any other message.
+   */
   String raftId() {
     byte[] bytes = shape.bytes();
     int from = shape.message();
@@ -192,16 +218,18 @@ final class LineFields {
     return id ? ByteSearch.text(bytes, from, end) : "";
   }
 
-  /** The error that the line states. In etcd 3.4 it may stand behind a long request. */
+  /**
+   * Returns the error in the line. In etcd 3.4 the error may come after a long request.
+   */
   String failure() {
     String reason = shape.json() ? "" : between(", err is ", LAST);
     return reason.isEmpty() ? quote() : plain(reason);
   }
 
   /**
-   * What the line's slow request did; empty if it names no key.
+   * Returns what the line's slow request read or wrote, or empty if it names no key.
    *
-   * @param seconds how long it took
+   * @param seconds the duration of the request
    */
   Optional<SlowRequestGroup> slowRequest(double seconds) {
     SlowRequest request = new SlowRequest(shape.bytes());
@@ -226,7 +254,7 @@ final class LineFields {
   }
 
   /**
-   * Returns an error as it is quoted: without escapes, and with the middle of a long one left out.
+   * Prepares an error for quoting by removing escapes and shortening the middle of a long text.
    */
   static String plain(String text) {
     String plain = text.replace("\\\"", "'").replace("\\t", " ").replace("\\n", " ").strip();
@@ -243,7 +271,9 @@ final class LineFields {
             + plain.substring(plain.length() - (LONGEST_QUOTE - QUOTED_HEAD));
   }
 
-  /** The error that the line names, without its message; the whole message if it names none. */
+  /**
+   * Returns only the error part of the line, or the whole message if it has no error part.
+   */
   String error() {
     String error = shape.json() ? field(ERROR) : between("(error ", LAST);
     int names = error.indexOf(", ServerName");
@@ -251,7 +281,9 @@ final class LineFields {
     return all.isEmpty() ? quote() : plain(all);
   }
 
-  /** The value of a text field of zap's; empty without one. */
+  /**
+   * Returns the value of a zap string field, or an empty string if the field is missing.
+   */
   String field(String name) {
     return field(SearchText.of("\"" + name + "\":\""));
   }
@@ -269,7 +301,9 @@ final class LineFields {
     return ByteSearch.text(shape.bytes(), from, Math.min(to, shape.end()));
   }
 
-  /** What stands in the message between a text and a character, or its end; empty if nothing. */
+  /**
+   * Returns the message text after {@code before}, up to the character {@code after} or the end. Returns an empty string if {@code before} is not found.
+   */
   String between(String before, char after) {
     SearchText begin = SearchText.of(before);
     int at = ByteSearch.find(shape.bytes(), shape.message(), shape.messageEnd(), begin);
@@ -282,8 +316,7 @@ final class LineFields {
   }
 
   /**
-   * The line's origin: the folder of zap's caller, or capnslog's package. Empty if it does not have
-   * one.
+   * Returns the directory of zap's caller or capnslog's package, or an empty string if the line has neither.
    */
   String writer() {
     byte[] bytes = shape.bytes();
@@ -305,7 +338,9 @@ final class LineFields {
     return from < to ? ByteSearch.text(bytes, from, to) : "";
   }
 
-  /** The folder of the file that stands before the message: {@code wal/wal.go:1}. */
+  /**
+   * Returns the directory of the source file before the message, such as {@code wal} in {@code wal/wal.go:1}.
+   */
   private String console() {
     int end = shape.message() - 1;
     int from = end;

@@ -3,56 +3,78 @@ package io.etcdprobe.watch.explain.log;
 import io.etcdprobe.watch.explain.input.LinePrefix;
 
 /**
- * Finds the parts of one line of etcd's log: the member, the time, the level, and the message. The
- * line may have the form of capnslog, of zap's JSON or of zap's console, behind the prefix of
- * another program. {@link LineFields} reads the message.
+ * Splits an etcd log line into member, timestamp, level and message. Supports the capnslog, zap JSON and zap console formats, with an optional prefix from another program. {@link LineFields} reads the message.
  */
 final class LineParts {
 
-  /** A line of zap begins so. */
+  /**
+   * The start of a zap JSON line.
+   */
   private static final SearchText ZAP = SearchText.of("{\"level\":\"");
 
   private static final SearchText TIME = SearchText.of("\",\"ts\":");
   private static final SearchText MESSAGE = SearchText.of("\"msg\":\"");
 
-  /** A line of etcd's client, which is part of other programs, such as kube-apiserver. */
+  /**
+   * Marks a line from the etcd client library, which programs such as kube-apiserver embed.
+   */
   private static final SearchText CLIENT = SearchText.of("\"logger\":\"etcd-client\"");
 
-  /** A line of the client of etcd 3.4. */
+  /**
+   * Marks a line from the etcd 3.4 client library.
+   */
   private static final SearchText OLD_CLIENT = SearchText.of("\"caller\":\"clientv3/");
 
-  /** Part of both, and of few other lines. */
+  /**
+   * A fast pre-check for both client markers. Few other lines contain this word.
+   */
   private static final SearchText ANY_CLIENT = SearchText.of("client");
 
-  /** {@code 2026-12-01T06:30:00.123456789+03:00",}. */
+  /**
+   * The length of the longest timestamp with its delimiters: {@code 2026-12-01T06:30:00.123456789+03:00",}.
+   */
   private static final int LONGEST_TIME_BYTES = 37;
 
   private static final SearchText BAR = SearchText.of(" | ");
 
-  /** The bar in a table of Markdown. */
+  /**
+   * The capnslog separator as it is escaped in a Markdown table.
+   */
   private static final SearchText ESCAPED_BAR = SearchText.of("\\| ");
 
   private static final SearchText COLON = SearchText.of(": ");
 
-  /** A line of raft begins so beside capnslog. */
+  /**
+   * The start of a Raft library line in a capnslog log.
+   */
   private static final SearchText RAFT = SearchText.of("raft");
 
-  /** {@code 2026/12/01 06:30:00 INFO: }. */
+  /**
+   * The length of the timestamp in {@code 2026/12/01 06:30:00 INFO: }.
+   */
   private static final int RAFT_TIME_BYTES = 19;
 
   private static final SearchText CALLER = SearchText.of(".go:");
   private static final SearchText LOGRUS = SearchText.of(" level=");
 
-  /** Prefixes of other programs are shorter. */
+  /**
+   * The maximum length of a prefix that another program adds.
+   */
   private static final int PREFIX_BYTES = 600;
 
-  /** {@code 2026-12-01 06:30:00}. */
+  /**
+   * The length of {@code 2026-12-01 06:30:00}.
+   */
   private static final int SECOND_BYTES = 19;
 
-  /** {@code 2026-12-01 06:30:00.123456}. */
+  /**
+   * The length of {@code 2026-12-01 06:30:00.123456}.
+   */
   private static final int STAMP_BYTES = 26;
 
-  /** The same with {@code W} behind it. */
+  /**
+   * The length of a capnslog timestamp followed by a level such as {@code W}.
+   */
   private static final int CAPNSLOG_BYTES = 28;
 
   private final LogTimestamp stamp;
@@ -73,14 +95,18 @@ final class LineParts {
     this.stamp = stamp;
   }
 
-  /** Begins another file, whose lines may have another prefix. */
+  /**
+   * Resets the state for a new file, whose lines may have a different prefix.
+   */
   void forget() {
     prefixBytes = 0;
     stamp.forget();
     prefix.forget();
   }
 
-  /** Whether this is a line of etcd. If so, the other methods return its parts. */
+  /**
+   * Parses a line and returns whether it is in an etcd log format. If so, the other methods return its parts.
+   */
   boolean of(byte[] line, int from, int to) {
     bytes = line;
     coarse = false;
@@ -104,7 +130,7 @@ final class LineParts {
       if (at - from >= CAPNSLOG_BYTES - 1 && capnslog(from, at)) {
         return of(from, time);
       }
-      // docker compose logs has a bar of its own.
+      // Try the next bar, because docker compose logs adds its own.
       at = ByteSearch.find(line, at + 1, near, BAR);
     }
     at = ByteSearch.find(line, from, near, ESCAPED_BAR);
@@ -118,7 +144,9 @@ final class LineParts {
     return console(from) && of(from, time);
   }
 
-  /** Index of the first JSON in the line that is not zap's; -1 without one. */
+  /**
+   * Returns the index of the first JSON object in a line that is not in zap format, or -1 if there is none.
+   */
   static int json(byte[] line, int from, int to) {
     int at = ByteSearch.find(line, from, Math.min(to, from + PREFIX_BYTES), (byte) '{');
     while (at >= 0 && !isObject(line, at + 1, to)) {
@@ -156,16 +184,21 @@ final class LineParts {
     return true;
   }
 
-  /** Whether etcd's client wrote the line, whose field of the message begins here. */
+  /**
+   * Returns whether the etcd client library wrote the line, given the index of its message field.
+   */
   private boolean ofClient(int field) {
-    // zap writes the logger and the caller before the message. A log store may put them behind it.
+    // zap writes the logger and the caller before the message, but a log store may move them after
+    // it.
     int to = field - time > LONGEST_TIME_BYTES ? field : end;
     return ByteSearch.find(bytes, time, to, ANY_CLIENT) >= 0
         && (ByteSearch.find(bytes, time, to, CLIENT) >= 0
             || ByteSearch.find(bytes, time, to, OLD_CLIENT) >= 0);
   }
 
-  /** {@code 2026-12-01 06:30:00.123456 W | etcdserver: message}. */
+  /**
+   * Parses the capnslog format: {@code 2026-12-01 06:30:00.123456 W | etcdserver: message}.
+   */
   private boolean capnslog(int from, int bar) {
     int stampEnd = bytes[bar - 3] == ']' ? beforeBracket(bar - 3) : bar - 2;
     time = stampEnd - STAMP_BYTES;
@@ -185,7 +218,7 @@ final class LineParts {
   }
 
   /**
-   * With {@code --debug} the source file stands before the level: {@code [pkg_logger.go:114] W}.
+   * Returns the index before the source location that {@code --debug} adds ahead of the level, as in {@code [pkg_logger.go:114] W}.
    */
   private int beforeBracket(int bracket) {
     int at = bracket;
@@ -195,7 +228,9 @@ final class LineParts {
     return at - 1;
   }
 
-  /** {@code raft2026/12/01 06:30:00 INFO: message}: etcd 3.4 beside its capnslog lines. */
+  /**
+   * Parses the Raft format that etcd 3.4 mixes with capnslog lines: {@code raft2026/12/01 06:30:00 INFO: message}.
+   */
   private boolean raft(int from) {
     int colon = ByteSearch.find(bytes, from, Math.min(end, from + 30), COLON);
     if (colon < from + RAFT_TIME_BYTES || bytes[from + 4] != '/') {
@@ -210,7 +245,9 @@ final class LineParts {
     return message < end;
   }
 
-  /** {@code TIME LEVEL [LOGGER] FILE.go:LINE MESSAGE {FIELDS}} with tabs between. */
+  /**
+   * Parses zap's tab-separated console format: {@code TIME LEVEL [LOGGER] FILE.go:LINE MESSAGE {FIELDS}}.
+   */
   private boolean console(int from) {
     int tab = ByteSearch.find(bytes, from, Math.min(end, from + PREFIX_BYTES), (byte) '\t');
     if (tab < 0) {
@@ -241,8 +278,7 @@ final class LineParts {
   }
 
   /**
-   * {@code Aug 27 16:59:14 HOST etcd[14786]: message}: capnslog leaves the time and the package to
-   * journald. Other lines of the process look the same, so only known messages count.
+   * Parses a journald line such as {@code Aug 27 16:59:14 HOST etcd[14786]: message}, where capnslog omits its own timestamp and package. Other output of the process looks the same, so only known messages count.
    */
   boolean ofJournal(byte[] line, int from, int to) {
     bytes = line;
@@ -263,7 +299,8 @@ final class LineParts {
       return false;
     }
     if (again) {
-      // Go's own log writes the time as well, and etcd 2 its package behind that.
+      // Skip the second timestamp from Go's standard logger, and the package name that etcd 2 adds
+      // after it.
       message += SECOND_BYTES + 1;
       int colon = ByteSearch.find(line, message, end, COLON);
       if (colon >= 0 && EtcdPackages.contains(ByteSearch.text(line, message, colon))) {
@@ -274,8 +311,7 @@ final class LineParts {
   }
 
   /**
-   * Returns whether a text has the header of klog or of logrus. Kubernetes and its operators log
-   * with these, so anything of etcd after it is a quotation.
+   * Returns whether the text has a klog or logrus header. Kubernetes and its operators use these loggers, so any etcd text after such a header is only quoted.
    */
   static boolean hasClientHeader(byte[] line, int from, int to) {
     int file = ByteSearch.find(line, from, to, CALLER);
@@ -288,7 +324,7 @@ final class LineParts {
         return true;
       }
     }
-    // A log store's labels have quotation marks.
+    // A quoted level is a log store label, not a logrus header.
     int level = ByteSearch.find(line, from, to, LOGRUS);
     return level >= 0 && line[level + LOGRUS.length()] != '"';
   }
@@ -302,18 +338,24 @@ final class LineParts {
     return true;
   }
 
-  /** The member or host in the prefix; empty if there is none. */
+  /**
+   * Returns the member or host in the prefix, or an empty string if there is none.
+   */
   String member() {
     return prefix.member();
   }
 
-  /** The same for the prefix of JSON that contains a line of etcd. */
+  /**
+   * Parses the given prefix, such as the text before a JSON record, and returns its member or host.
+   */
   String member(byte[] line, int from, int at) {
     prefix.look(line, from, at);
     return prefix.member();
   }
 
-  /** The program that the last prefix names; empty without one. */
+  /**
+   * Returns the program named in the last prefix, or an empty string if there is none.
+   */
   String program() {
     return prefix.program();
   }
@@ -331,9 +373,9 @@ final class LineParts {
   }
 
   /**
-   * The time in nanoseconds since the epoch, or {@link LogTimestamp#NONE}.
+   * Returns the line's time in nanoseconds since the epoch, or {@link LogTimestamp#NONE}.
    *
-   * @param stored the time from a log store, for a line without its own
+   * @param stored the log store's timestamp, used if the line has none
    */
   long nanos(String stored) {
     long nanos = stamp.parse(bytes, time, end);
@@ -344,52 +386,72 @@ final class LineParts {
     return stamp.parse(text, 0, stored.length());
   }
 
-  /** Index of the time. */
+  /**
+   * Returns the index of the timestamp.
+   */
   int time() {
     return time;
   }
 
-  /** Index behind the line and its fields. */
+  /**
+   * Returns the end index of the line, including its fields.
+   */
   int end() {
     return end;
   }
 
-  /** Whether it is a line of zap, with fields. */
+  /**
+   * Returns whether the line is in a zap format, which has named fields.
+   */
   boolean json() {
     return json;
   }
 
-  /** Whether the time has whole seconds only: the line may be up to a second later. */
+  /**
+   * Returns whether the timestamp has only whole seconds, so the real time may be up to 1s later.
+   */
   boolean coarse() {
     return coarse;
   }
 
-  /** Whether the time has a zone. */
+  /**
+   * Returns whether the timestamp includes a time zone.
+   */
   boolean zoned() {
     return stamp.zoned();
   }
 
-  /** Whether the line that {@link #ofJournal} took is of etcd itself. */
+  /**
+   * Returns whether etcd itself wrote the line that {@link #ofJournal} parsed.
+   */
   boolean ofEtcd() {
     return ofEtcd;
   }
 
-  /** Whether the level is error or above. */
+  /**
+   * Returns whether the level is error or above.
+   */
   boolean grave() {
     return level == 'e' || fatal();
   }
 
-  /** Whether the level is warning, or unknown. */
+  /**
+   * Returns whether the level is warning or unknown.
+   */
   boolean mayFail() {
     return level == 'w' || level == 0;
   }
 
-  /** Whether the level is below warning, or unknown. */
+  /**
+   * Returns whether the level is info, debug or unknown.
+   */
   boolean informs() {
     return !grave() && level != 'w' && level != 'n';
   }
 
-  /** Whether the process ended with this line: level panic, fatal or critical. */
+  /**
+   * Returns whether the level is panic, fatal or critical, which means that the process exited.
+   */
   boolean fatal() {
     return level == 'f' || level == 'p' || level == 'c';
   }

@@ -20,27 +20,31 @@ final class LineSplitter {
 
   static final int BLOCK_BYTES = 1 << 18;
 
-  /** The searches read eight bytes at a time, and may do so behind the end of a line. */
+  /**
+   * Padding after each block, because searches read eight bytes at a time and may pass the end of a line.
+   */
   static final int SLACK = 16;
 
   private final Block[] blocks = {new Block(), new Block()};
 
-  /** Takes one line, without its end. */
+  /**
+   * Receives lines without their line terminator.
+   */
   interface Taker {
 
     /**
-     * Takes one line.
+     * Handles one line.
      *
-     * @param bytes valid during this call; sixteen bytes behind the line can be read
-     * @param number of the line, from 1
+     * @param bytes valid only during this call; 16 bytes after the line are readable
+     * @param number the line number, starting at 1
      */
     void line(byte[] bytes, int from, int to, long number) throws IOException;
   }
 
   /**
-   * Reads to the end and leaves the stream open. No thread uses the stream after this call.
+   * Reads the stream to its end and leaves it open. No thread uses the stream after this call.
    *
-   * @throws IOException if the stream fails, after all complete lines before the failure
+   * @throws IOException if the stream fails. All complete lines before the failure are delivered first.
    */
   void read(InputStream in, Taker taker) throws IOException {
     // The executor starts its thread at the first task, so a short file needs none.
@@ -134,7 +138,9 @@ final class LineSplitter {
       ends[lines++] = end;
     }
 
-    /** Passes the lines on, numbered from {@code before + 1}, and returns the last number. */
+    /**
+     * Passes the lines to the handler, numbered from {@code before + 1}, and returns the last number.
+     */
     private long pass(Taker taker, long before) throws IOException {
       for (int i = 0; i < lines; i++) {
         taker.line(bytes, i == 0 ? first : ends[i - 1] + 1, ends[i], before + i + 1);

@@ -7,38 +7,45 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A line of etcd, and the member that wrote it.
+ * An etcd log line and the member that wrote it.
  *
- * @param writer takes the events that the line shows
- * @param at its time, since the epoch
- * @param latest the same, or the end of that second if the time has whole seconds only
- * @param source the file, for people
- * @param number of the line in the file
+ * @param writer receives the events from this line
+ * @param at the line's time, in nanoseconds since the epoch
+ * @param latest equal to {@code at}, or the end of that second if the timestamp has only whole seconds
+ * @param source the file name to show to the user
+ * @param number the line number in the file
  */
 record LogLine(LogStream writer, long at, long latest, String source, long number) {
 
-  /** Adds an event. */
   void add(EventType type) {
     about(type, "");
   }
 
-  /** Adds an event that is about another member; empty if the line does not name it. */
+  /**
+   * Adds an event about a peer. The peer is empty if the line does not name it.
+   */
   void about(EventType type, String peer) {
     took(type, peer, Double.NaN);
   }
 
-  /** Adds an event that took so many seconds; NaN if the line does not have its duration. */
+  /**
+   * Adds an event with a duration in seconds, which is NaN if the line has none.
+   */
   void took(EventType type, String peer, double seconds) {
     writer.add(type, peer, this, seconds, Origin.line(source, number), List.of());
   }
 
-  /** Adds an event with the error in the line's own words. */
+  /**
+   * Adds an event that quotes the error text from the line.
+   */
   void quoted(EventType type, String peer, String quote) {
     Origin origin = new Origin(source, number, null, quote.isEmpty() ? null : quote);
     writer.add(type, peer, this, Double.NaN, origin, List.of());
   }
 
-  /** Adds a request that took so many seconds, with what it read or wrote. */
+  /**
+   * Adds a request event with its duration in seconds and what it read or wrote.
+   */
   void request(EventType type, double seconds, Optional<SlowRequestGroup> request) {
     writer.add(
         type,

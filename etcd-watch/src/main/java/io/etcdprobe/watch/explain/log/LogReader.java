@@ -25,20 +25,22 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads etcd's logs line by line. Lines may come in any order. What is not etcd's passes. It keeps
- * one buffer, however long the log is, and cuts lines that are longer than that: etcd's are not.
- * Use from one thread.
+ * Reads etcd logs line by line, in any order, and skips unrelated lines. The buffer has a fixed size regardless of the log's length. Longer lines are truncated, but etcd's own lines always fit. Not thread-safe.
  */
 public final class LogReader {
 
-  /** A time in whole seconds may be so much later. */
+  /**
+   * The maximum error of a timestamp that has only whole seconds.
+   */
   private static final long COARSE_NANOS = 999_999_999;
 
   private static final SearchText LOGFMT = SearchText.of(LogfmtLine.FIELD);
   private static final SearchText LOGFMT_MESSAGE = SearchText.of("msg=");
   private static final SearchText TIME = SearchText.of("time=\"");
 
-  /** Messages that have the ID of the writer's cluster. */
+  /**
+   * Messages that contain the ID of the member's cluster.
+   */
   private static final Set<KnownMessage> WITH_CLUSTER =
       Set.of(KnownMessage.MEMBER, KnownMessage.PEER_ADDED, KnownMessage.SERVES);
 
@@ -65,14 +67,18 @@ public final class LogReader {
           },
           this::stored);
 
-  /** What a log store has on the line; {@link StoredLine#NONE} if it was in none. */
+  /**
+   * The log store's metadata for the current line, or {@link StoredLine#NONE} if it is not from a log store.
+   */
   private StoredLine store = StoredLine.NONE;
 
-  /** The member of the JSON that is being read, by the prefix before it. */
+  /**
+   * The member named in the prefix before the current JSON record.
+   */
   private String around = "";
 
   /**
-   * Whether the first record of the file was looked at, and names a member beside etcd's fields.
+   * Whether the file's first JSON record has been checked for a member name next to etcd's fields. The next field holds the result.
    */
   private boolean looked;
 
@@ -83,16 +89,20 @@ public final class LogReader {
   private long omitted;
   private boolean timeless;
 
-  /** Lines in etcd's form, which count only if a member wrote them. */
+  /**
+   * The number of lines in etcd's format. They count only if a member wrote them.
+   */
   private long formed;
 
   private boolean fromMember;
 
   /**
-   * @param eventStore takes what the lines show; members have the keys of their logs
-   * @param zone of times that name none, as capnslog's
-   * @param fromNanos of lines before this time, since the epoch, only whose they are is read
-   * @param toNanos the same of lines after this time
+   * Creates a reader for a time range.
+   *
+   * @param eventStore receives the events, with each member identified by the key of its log
+   * @param zone the time zone for timestamps that have none, such as capnslog's
+   * @param fromNanos lines before this time, in nanoseconds since the epoch, are used only to identify members
+   * @param toNanos lines after this time are used only to identify members
    */
   public LogReader(EventStore eventStore, ZoneId zone, long fromNanos, long toNanos) {
     this.eventStore = eventStore;
@@ -110,10 +120,10 @@ public final class LogReader {
   /**
    * Reads a log to its end and leaves the stream open.
    *
-   * @param in whose beginning can be read twice
-   * @param file for people
-   * @param path of the file; files that rotation made of one log are taken as one
-   * @throws IOException if the stream fails; what was read before counts
+   * @param in a stream whose start can be read twice
+   * @param file the file name to show to the user
+   * @param path the file's path, used to treat rotated files as one log
+   * @throws IOException if the stream fails. Events from earlier lines are kept.
    */
   public void read(BufferedInputStream in, String file, String path) throws IOException {
     source = file;
@@ -173,7 +183,9 @@ public final class LogReader {
     }
   }
 
-  /** What is missing of the log that was read last; null if nothing is. */
+  /**
+   * Returns a description of what the last log lacks, or null if nothing is missing.
+   */
   public @Nullable String problem() {
     if (streams.mixed()) {
       return "mixes lines of several members, and many do not name their member. Pass each member's"
@@ -193,43 +205,52 @@ public final class LogReader {
   }
 
   /**
-   * Whose an event is.
+   * Returns the member that logged the events with this key.
    *
-   * @param names gives the name for the key of a member
+   * @param names maps a member's key to its name
    */
   String member(String key, UnaryOperator<String> names) {
     return streams.member(key, names);
   }
 
-  /** How many lines of the log that was read last were etcd's or ours. */
+  /**
+   * Returns the number of lines in the last log that came from etcd or etcd-probe.
+   */
   public long understood() {
     return understood + (fromMember ? formed : 0);
   }
 
-  /** What a client of etcd complained of, if no line of the log that was read last is etcd's. */
+  /**
+   * Returns the first etcd client error in the last log. Returns null if there is none or the log has etcd's own lines.
+   */
   public @Nullable ClientLogError client() {
     return understood() == 0 ? foreign.client() : null;
   }
 
-  /** The first error in the log that was read last that made no event; null if there is none. */
+  /**
+   * Returns the first error in the last log that produced no event, or null if there is none.
+   */
   public @Nullable LoggedError error() {
     return understood() == 0 ? null : errors.first();
   }
 
-  /** How many lines the log that was read last has. */
+  /**
+   * Returns the number of lines in the last log.
+   */
   public long lines() {
     return number;
   }
 
   /**
-   * Returns whether another reader can {@linkplain #merge merge} this one. It cannot after one of
-   * etcd-probe's own records, because these are matched across files while they are read.
+   * Returns whether another reader can {@linkplain #merge merge} this one. This is false once an etcd-probe record has been read, because those records are matched across files during reading.
    */
   boolean canBeMerged() {
     return own.summaries().isEmpty();
   }
 
-  /** Takes over what another reader found in later logs. That reader must not be used again. */
+  /**
+   * Merges the results of another reader that read later logs. That reader must not be used again.
+   */
   void merge(LogReader later) {
     eventStore.moveFrom(later.eventStore);
     streams.merge(later.streams);
@@ -239,7 +260,9 @@ public final class LogReader {
     controlPlane.merge(later.controlPlane);
   }
 
-  /** Assigns the logs to members. Call it once, when all are read. */
+  /**
+   * Assigns the logs to members. Call this once, after all logs are read.
+   */
   MemberLogs finish() {
     raft.finish(eventStore);
     return new MemberLogs(streams.logs(), peers, eventStore);
@@ -250,7 +273,9 @@ public final class LogReader {
     return own.summaries();
   }
 
-  /** What the members' lines have on each other. */
+  /**
+   * Returns the peer names and addresses that the members logged.
+   */
   public PeerNames peers() {
     return peers;
   }
@@ -260,12 +285,16 @@ public final class LogReader {
     return controlPlane;
   }
 
-  /** The clients of slow requests. */
+  /**
+   * Returns the counts of slow requests by client.
+   */
   ClientCounter clients() {
     return clients;
   }
 
-  /** Whether the logs would show elections. Those that leave out the level info do not. */
+  /**
+   * Returns whether elections would be visible in the logs, which requires lines at level info.
+   */
   public boolean showElections() {
     return streams.showElections() || own.showsElections();
   }
@@ -298,7 +327,9 @@ public final class LogReader {
     }
   }
 
-  /** Takes a line out of what a log store wrote. */
+  /**
+   * Processes a line that was extracted from a log store export.
+   */
   private void stored(StoredLine line) {
     number = line.number();
     store = line.member().isEmpty() ? line.of(around) : line;
@@ -307,14 +338,18 @@ public final class LogReader {
     }
   }
 
-  /** Returns whether a text may be a message of etcd 3.4 that left its header to the journal. */
+  /**
+   * Returns whether the text may be an etcd 3.4 message that was sent to the journal without a header.
+   */
   private static boolean mayBeBareMessage(String text) {
     byte[] bytes = ByteSearch.ascii(text + " ".repeat(LineSplitter.SLACK));
     return !text.startsWith("{")
         && !LineParts.hasClientHeader(bytes, 0, bytes.length - LineSplitter.SLACK);
   }
 
-  /** Takes a line that was broken. */
+  /**
+   * Processes a line that was rejoined after wrapping.
+   */
   private void whole(String text, long line) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     line(Arrays.copyOf(bytes, bytes.length + LineSplitter.SLACK), 0, bytes.length, line);
@@ -337,9 +372,7 @@ public final class LogReader {
   }
 
   /**
-   * Takes a line, and returns whether etcd or etcd-probe wrote it. A complete line in etcd's format
-   * counts unless the source is known to be no member. A bare message counts only where the source
-   * may be etcd.
+   * Processes a line and returns whether etcd or etcd-probe wrote it. A complete line in etcd's format counts unless the source is known not to be a member. A message without a header counts only if the source may be etcd.
    */
   private boolean line(byte[] buffer, int from, int to) {
     Program program = streams.program();
@@ -364,8 +397,7 @@ public final class LogReader {
   }
 
   /**
-   * Takes a line without a known message, of which only journald has the time. That may be in
-   * another zone than etcd's own times, so it does not count for what the log covers.
+   * Processes a journald line with an unknown message. Its timestamp may be in a different time zone than etcd's own, so it does not extend the time range that the log covers.
    */
   private boolean passed(byte[] buffer, int from, int to) {
     if (shape.ofEtcd()) {
@@ -378,9 +410,9 @@ public final class LogReader {
   }
 
   /**
-   * The line's member, by anything but its own words; empty if unknown.
+   * Returns the line's member from the log store metadata, prefix or heading, or an empty string if unknown.
    *
-   * @param prefix the member that its prefix names; empty if none
+   * @param prefix the member named in the line's prefix; empty if none
    */
   private String writer(String prefix) {
     String member = store.member().isEmpty() ? prefix : store.member();
@@ -396,12 +428,13 @@ public final class LogReader {
     }
     KnownMessage phrase = phrases.of(shape.bytes(), shape.message(), shape.messageEnd());
     if (!stream.isMember() && shape.json() && !EtcdPackages.mayContain(words.writer())) {
-      // Other programs write some of the same, such as "failed to start".
+      // Other programs log some of the same messages, such as "failed to start".
       phrase = null;
     }
     String raftId = phrase == null ? words.raftId() : "";
     if (raftId.length() < LogStreams.ID_DIGITS && !stream.isMember()) {
-      // Words such as "add" are hexadecimal too, and other users of raft count members from 1.
+      // Ignore short IDs. Words such as "add" are also hexadecimal, and other Raft users number
+      // their members from 1.
       raftId = "";
     }
     stream = phrase == null ? streams.withId(stream, raftId) : whose(stream, phrase);
@@ -441,7 +474,9 @@ public final class LogReader {
     }
   }
 
-  /** The member whose line it is, as far as its message names it. */
+  /**
+   * Returns the stream of the member named in the message, or the given stream if it names none.
+   */
   private LogStream whose(LogStream stream, KnownMessage phrase) {
     return switch (phrase) {
       case STARTED -> streams.withName(stream, words.word("name", null));

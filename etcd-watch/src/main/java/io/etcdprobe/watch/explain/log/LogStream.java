@@ -14,33 +14,49 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of one member in one source. */
+/**
+ * Tracks the log lines of one member in one source.
+ */
 final class LogStream {
 
-  /** A killed member writes no last line, so a log that ends this soon before the range counts. */
+  /**
+   * A log that ends within this time before the requested range still counts, because a killed member logs no final line.
+   */
   private static final long JUST_BEFORE_NANOS = 60_000_000_000L;
 
-  /** A process that ended longer ago than this is known by its peers' lines. */
+  /**
+   * The longest downtime that is assumed before a start. Longer downtime is detected from the peers' logs.
+   */
   private static final long UNSEEN_NANOS = 60_000_000_000L;
 
-  /** All lines of one end of a process come within this time. */
+  /**
+   * All lines about one process exit are logged within this time.
+   */
   private static final long END_NANOS = 1_000_000_000L;
 
-  /** A member stands for election at most once in an election timeout, which is 1 s and more. */
+  /**
+   * A member starts at most one election per election timeout, which is at least 1s.
+   */
   private static final long ELECTION_NANOS = 900_000_000L;
 
   /**
-   * A refused peer tries again each 100 ms (rafthttp/stream.go). Members learn of it in seconds.
+   * How long a peer must be rejected before it is reported. It retries every 100ms (rafthttp/stream.go), and members normally learn about it within seconds.
    */
   private static final long REFUSING_NANOS = 20_000_000_000L;
 
-  /** The offset of the times in prefixes is taken again after so long. */
+  /**
+   * The interval after which the time offset of line prefixes is measured again.
+   */
   private static final long OFFSET_NANOS = 600_000_000_000L;
 
-  /** The keys of so many slow requests are always read. They are some 15 MB of log. */
+  /**
+   * The number of slow requests whose keys are always parsed. This corresponds to about 15 MB of log.
+   */
   static final int REQUESTS_WITH_KEYS = 50_000;
 
-  /** An incident ends after a minute without trouble. */
+  /**
+   * An incident ends after one minute without problems.
+   */
   private static final long AFTER_TROUBLE_NANOS = 60_000_000_000L;
 
   private final String key;
@@ -80,8 +96,10 @@ final class LogStream {
   private long died = Long.MIN_VALUE / 2;
 
   /**
-   * @param fromNanos events before this time, since the epoch, are left out
-   * @param toNanos those after this time are left out
+   * Creates a stream for a time range.
+   *
+   * @param fromNanos events before this time, in nanoseconds since the epoch, are ignored
+   * @param toNanos events after this time are ignored
    */
   LogStream(String key, String label, EventStore events, long fromNanos, long toNanos) {
     this.key = key;
@@ -93,88 +111,114 @@ final class LogStream {
     this.toNanos = toNanos;
   }
 
-  /** Whether a time is within the one that was asked for. */
+  /**
+   * Returns whether a time is within the requested range.
+   */
   boolean asked(long at) {
     return at >= fromNanos && at <= toNanos;
   }
 
-  /** The key of events of lines that name no member, but stand near some that name this one. */
+  /**
+   * Returns the event key for lines that name no member but are near lines that name this member.
+   */
   String nearbyKey() {
     return nearbyKey;
   }
 
-  /** How many events its lines have made. */
+  /**
+   * Returns the number of events that this stream's lines have produced.
+   */
   long added() {
     return added;
   }
 
-  /** Under which its events stand in the {@link EventStore}. */
+  /**
+   * Returns the key of this stream's events in the {@link EventStore}.
+   */
   String key() {
     return key;
   }
 
-  /** A line of level info. Those of elections are. */
+  /**
+   * Records that the log has a line at level info, the level at which elections are logged.
+   */
   void informed() {
     informed = true;
   }
 
-  /** Whether it would show an election at the time that was asked for. */
+  /**
+   * Returns whether an election in the requested time range would be visible in this log.
+   */
   boolean showsElections() {
     return informed && present && isMember();
   }
 
-  /** There was a line that only etcd writes. */
+  /**
+   * Records that the log has a line that only etcd writes.
+   */
   void known() {
     ofEtcd = true;
   }
 
-  /** Records a line that names etcd as a process of this host, such as the kernel's. */
+  /**
+   * Records a line, such as a kernel message, that shows etcd running on this host.
+   */
   void runsEtcd() {
     ofEtcd = true;
     running = true;
   }
 
-  /** Returns whether a line shows that etcd runs on this host, as opposed to a disk error. */
+  /**
+   * Returns whether a line shows that etcd runs on this host. A disk error alone does not.
+   */
   boolean running() {
     return running;
   }
 
-  /** Whether the lines are those of a member. Other programs write in etcd's form, too. */
+  /**
+   * Returns whether the lines come from an etcd member. Other programs also log in etcd's format.
+   */
   boolean isMember() {
     return ofEtcd || !id.isEmpty() || !name.isEmpty();
   }
 
   /**
-   * Under which key the events of the next line stand: the member's own if the line names it, or
-   * one of {@link LogStreams}.
+   * Sets the key for the events of the next line. This is the member's own key if the line names the member, and otherwise a key chosen by {@link LogStreams}.
    */
   void writer(String next) {
     writer = next;
   }
 
-  /** Under which key the events of this line stand. */
+  /**
+   * Returns the key for the events of the current line.
+   */
   String lineKey() {
     return writer;
   }
 
-  /** Its lines have this program in their prefix; empty for none. */
+  /**
+   * Records the program name from the line prefix, which is empty if there is none.
+   */
   void program(String name) {
     program = name;
   }
 
-  /** Whether a line with this program in its prefix, or with none, may be of its process. */
+  /**
+   * Returns whether a line with this program name in its prefix may come from this member's process. An empty name always matches.
+   */
   boolean runsAs(String name) {
     return name.isEmpty() || name.equals(program);
   }
 
-  /** By how much the times in the prefixes are ahead of etcd's own: those of the host's zone. */
+  /**
+   * Returns how many nanoseconds the prefix timestamps, which use the host's time zone, are ahead of etcd's own.
+   */
   long prefixOffset() {
     return prefixOffset;
   }
 
   /**
-   * Whether the offset was taken so long before or after a time that summer time may have changed
-   * it.
+   * Returns whether the offset must be measured again, because daylight saving time may have changed it.
    */
   boolean needsPrefixOffset(long at) {
     return Math.abs(at - prefixOffsetAt) > OFFSET_NANOS;
@@ -185,31 +229,37 @@ final class LogStream {
     prefixOffset = nanos;
   }
 
-  /** The time of its last line, since the epoch. */
+  /**
+   * Returns the time of the last line, in nanoseconds since the epoch.
+   */
   long latest() {
     return lives.latest();
   }
 
-  /** Whether its process began, and has no leader yet. */
+  /**
+   * Returns whether the member has started but has no leader yet.
+   */
   boolean starting() {
     return starting;
   }
 
-  /** There was a line that only a member of a cluster with a leader writes. */
+  /**
+   * Records a line that a member logs only when the cluster has a leader.
+   */
   void worked(long at) {
     starting = false;
     worked |= asked(at);
   }
 
-  /** Records the Raft term in which it became a follower. */
+  /**
+   * Records the Raft term in which the member became a follower.
+   */
   void term(String term) {
     firstTerm = term.equals("1");
   }
 
   /**
-   * Records that it opens a database with this revision, and returns whether that was restored from
-   * a snapshot. The first leader has term 2, so data in term 1 can only come from a restore, which
-   * resets the term. An empty database has revision 1.
+   * Records that the member opened a database at this revision, and returns whether it was restored from a snapshot. The first leader has term 2, so data in term 1 can only come from a restore, which resets the term. An empty database has revision 1.
    */
   boolean opensRestored(String revision) {
     boolean restored = firstTerm && !revision.isEmpty() && !revision.equals("1");
@@ -218,12 +268,16 @@ final class LogStream {
     return restored;
   }
 
-  /** Returns whether the database that it opened last was restored and has this revision. */
+  /**
+   * Returns whether the most recently opened database was restored at this revision.
+   */
   boolean restoredAt(String revision) {
     return revision.equals(restoredRevision);
   }
 
-  /** It stands for election; returns whether this is another one than before. */
+  /**
+   * Records that the member is campaigning, and returns whether this is a new election.
+   */
   boolean campaigns(long at) {
     boolean another = Math.abs(at - campaign) >= ELECTION_NANOS;
     campaign = another ? at : campaign;
@@ -231,8 +285,7 @@ final class LogStream {
   }
 
   /**
-   * It refused a peer that it does not know. Returns whether that has gone on for longer than at a
-   * start or a change of the members.
+   * Records that the member rejected an unknown peer. Returns whether the rejections have lasted longer than is normal after a start or membership change.
    */
   boolean keepsRefusing(long at) {
     firstRefusal = Math.abs(at - lastRefusal) > REFUSING_NANOS ? at : firstRefusal;
@@ -241,16 +294,18 @@ final class LogStream {
   }
 
   /**
-   * It asked for votes, or got one.
+   * Records that the member requested or received a vote.
    *
-   * @param own whether it was its own vote
+   * @param own whether the vote was its own
    */
   void vote(boolean own) {
     ownVote |= own;
     otherVotes |= !own;
   }
 
-  /** Whether it needed no vote but its own to be elected now. */
+  /**
+   * Returns whether the member won the election with only its own vote, and resets the recorded votes.
+   */
   boolean votesAlone() {
     boolean alone = ownVote && !otherVotes;
     ownVote = false;
@@ -258,29 +313,39 @@ final class LogStream {
     return alone;
   }
 
-  /** Returns the ID of its cluster; empty if no line has it. */
+  /**
+   * Returns the cluster ID, or an empty string if no line contains it.
+   */
   String cluster() {
     return cluster;
   }
 
-  /** Takes the word of a line that may be the ID of its cluster. */
+  /**
+   * Records a word as the cluster ID if it looks like one.
+   */
   void cluster(String word) {
     if (word.length() >= LogStreams.ID_DIGITS && word.chars().allMatch(HexFormat::isHexDigit)) {
       cluster = word;
     }
   }
 
-  /** Whether it may be of the member with this identifier. */
+  /**
+   * Returns whether this stream's member has this ID or has no known ID yet.
+   */
   boolean hasId(String other) {
     return id.isEmpty() || id.equals(other);
   }
 
-  /** Whether it may be of the member with this name. */
+  /**
+   * Returns whether this stream's member has this name or has no known name yet.
+   */
   boolean hasName(String other) {
     return name.isEmpty() || name.equals(other);
   }
 
-  /** Whether it is of the member with this identifier or name. */
+  /**
+   * Returns whether this stream's member has this ID or name.
+   */
   boolean is(String other) {
     return id.equals(other) || name.equals(other);
   }
@@ -291,7 +356,9 @@ final class LogStream {
     }
   }
 
-  /** Empty if it is unknown. */
+  /**
+   * Returns the member name, or an empty string if it is unknown.
+   */
   String name() {
     return name;
   }
@@ -302,7 +369,9 @@ final class LogStream {
     }
   }
 
-  /** The member runs with this timing; NaN for what is unknown. */
+  /**
+   * Records the member's heartbeat interval and election timeout. An unknown value is NaN.
+   */
   void timing(double heartbeatSeconds, double electionSeconds) {
     try {
       timing =
@@ -310,7 +379,7 @@ final class LogStream {
               Duration.ofMillis(Math.round(heartbeatSeconds * 1e3)),
               Duration.ofMillis(Math.round(electionSeconds * 1e3)));
     } catch (IllegalArgumentException impossible) {
-      // The line is damaged, or does not have it.
+      // The line is damaged or does not contain the timing.
     }
   }
 
@@ -322,12 +391,16 @@ final class LogStream {
     present |= at <= toNanos && at + JUST_BEFORE_NANOS >= fromNanos;
   }
 
-  /** The first lines of a process were written. */
+  /**
+   * Records the first log lines of a new process.
+   */
   void opened(long at) {
     lives.began(at);
   }
 
-  /** A process began. The one before it ended at some time since its own last line. */
+  /**
+   * Records a process start. The previous process exited at some time after its last line.
+   */
   void started(LogLine line) {
     long at = line.at();
     long before = lives.began(at);
@@ -342,10 +415,10 @@ final class LogStream {
   }
 
   /**
-   * Adds what a line shows, if it is of the time that was asked for.
+   * Adds the event from a line if the line is in the requested time range.
    *
-   * @param seconds how long it took; NaN if it has no duration
-   * @param requests of slow requests, what they read or wrote
+   * @param seconds the duration of the event; NaN if it has none
+   * @param requests what a slow request read or wrote
    */
   void add(
       EventType type,
@@ -356,7 +429,7 @@ final class LogStream {
       List<SlowRequestGroup> requests) {
     added++;
     if (type == EventType.DIED && Math.abs(line.at() - died) < END_NANOS) {
-      // etcd, zap and Go each have a line of the same end.
+      // etcd, zap and the Go runtime each log the same exit, so count it only once.
       return;
     }
     died = type == EventType.DIED ? line.at() : died;
@@ -369,11 +442,9 @@ final class LogStream {
   }
 
   /**
-   * Whether the keys of a slow request are worth reading, which takes longer than all the rest of
-   * its line. They are shown in incidents only. So in a very long log they are read only in the
-   * minute after trouble.
+   * Returns whether the keys of a slow request are worth parsing, which costs more than the rest of its line. Keys are shown only in incidents, so in a very long log they are parsed only for very slow requests and in the minute after a problem.
    *
-   * @param seconds how long the request took
+   * @param seconds the duration of the request
    */
   boolean needsKeys(long at, double seconds) {
     return asked(at)
@@ -382,7 +453,9 @@ final class LogStream {
             || Math.abs(at - trouble) <= AFTER_TROUBLE_NANOS);
   }
 
-  /** Returns what its lines and their prefixes show about its member. */
+  /**
+   * Returns what the lines and their prefixes show about this stream's member.
+   */
   SourceSummary summary() {
     return new SourceSummary(
         key,

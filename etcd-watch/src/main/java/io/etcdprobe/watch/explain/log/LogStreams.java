@@ -15,22 +15,34 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Distinguishes the members that wrote the lines of all logs. */
+/**
+ * Determines which member wrote each line, across all logs.
+ */
 final class LogStreams {
 
-  /** Ends the key of events of lines that name no member, but stand near some that do. */
+  /**
+   * The event key suffix for lines that name no member but are near lines that do.
+   */
   static final String NEARBY = " (nearby)";
 
-  /** Ends the key of events of lines that name no member, at the beginning of a section. */
+  /**
+   * The event key suffix for lines at the start of a section that name no member.
+   */
   private static final String SECTION = " (section)";
 
-  /** Lines of one member may be out of order by this. */
+  /**
+   * The timestamps of one member may be out of order by up to this time.
+   */
   private static final long BACK_NANOS = 1_000_000_000L;
 
-  /** Members in all files. */
+  /**
+   * The maximum number of members across all files.
+   */
   private static final int MOST = 256;
 
-  /** An identifier has 16 digits, or a few less. Words such as "added" are hexadecimal, too. */
+  /**
+   * The minimum length of an ID, which usually has 16 hex digits. This rules out hexadecimal words such as "added".
+   */
   static final int ID_DIGITS = 10;
 
   private final EventStore events;
@@ -43,19 +55,27 @@ final class LogStreams {
 
   private final LogStream cluster;
 
-  /** Whose line was the last one of each log that several members wrote, by the log's key. */
+  /**
+   * The member that wrote the latest line of each log, by log key. Several members may share a log.
+   */
   private final Map<String, LogStream> latest = new HashMap<>();
 
-  /** Members that wrote into the log before the one that does now. */
+  /**
+   * The members that wrote to this file before the current member.
+   */
   private final Set<LogStream> left = new HashSet<>();
 
   /** Logs in which the lines of several members alternate, and no prefix names the member. */
   private final Set<String> mixed = new HashSet<>();
 
-  /** Sections that begin with lines that name no member, and the member that the next one names. */
+  /**
+   * Maps each section that starts with unattributed lines to the first member named in it.
+   */
   private final Map<String, String> sections = new HashMap<>();
 
-  /** The section that is being read, until a line names its member. */
+  /**
+   * The key of the current section, or empty once a line has named its member.
+   */
   private String open = "";
 
   private long latestNanos;
@@ -73,12 +93,13 @@ final class LogStreams {
   }
 
   /**
-   * Begins a file.
+   * Starts a new file.
    *
-   * @param path with all folders that are known
+   * @param path the file's path, with all known parent directories
    */
   void file(String path) {
-    // A bundle has more logs of other programs in etcd's format than there is room for members.
+    // Drop non-members, because a bundle can have enough logs of other programs in etcd's format to
+    // exceed the stream limit.
     streams.values().removeIf(stream -> !stream.isMember());
     latest.values().removeIf(stream -> !stream.isMember());
     files.keySet().retainAll(streams.keySet());
@@ -90,7 +111,9 @@ final class LogStreams {
     latestNanos = 0;
   }
 
-  /** Adds the members of other logs. No more lines of those logs may follow. */
+  /**
+   * Adds the members from other logs, which must have been read completely.
+   */
   void merge(LogStreams other) {
     streams.putAll(other.streams);
     files.putAll(other.files);
@@ -98,7 +121,9 @@ final class LogStreams {
     sections.putAll(other.sections);
   }
 
-  /** Begins a section of the file, under a heading that may name its program. */
+  /**
+   * Starts a section of the file, under a heading that may name its program.
+   */
   void section(Program program) {
     section = program;
   }
@@ -108,17 +133,19 @@ final class LogStreams {
     return section == Program.UNKNOWN ? name.program() : section;
   }
 
-  /** Returns the stream for what clients log about the cluster as a whole. It is no member. */
+  /**
+   * Returns the stream for client messages about the cluster as a whole. It does not represent a member.
+   */
   LogStream cluster() {
     return cluster;
   }
 
   /**
-   * The member whose line it is, as far as the file's name and what stands before the line show;
-   * null if there are too many.
+   * Returns the stream for a line, based on the file name and the line's prefix. Returns null if there are too many streams.
    */
   @Nullable LogStream of(String prefix) {
-    // The log of one container has one writer, even where its first line is cut off.
+    // A container's log has only one writer, so ignore the prefix, which may be part of a truncated
+    // first line.
     String origin = name.program() == Program.ETCD ? "" : prefix;
     identified = false;
     LogStream known = current;
@@ -154,7 +181,9 @@ final class LogStreams {
     return stream;
   }
 
-  /** The member that begins with this identifier. One that was replaced keeps its name. */
+  /**
+   * Returns the stream of a member that starts with this ID. A replaced member keeps its name.
+   */
   LogStream begun(LogStream stream, String id) {
     LogStream begun = withId(stream, id);
     if (begun.hasName("")) {
@@ -163,7 +192,9 @@ final class LogStreams {
     return begun;
   }
 
-  /** The member with this identifier, which the line of another one may contain. */
+  /**
+   * Returns the stream of the member with this ID, which may differ from the given stream.
+   */
   LogStream withId(LogStream stream, String id) {
     identified |= !id.isEmpty();
     if (id.length() < ID_DIGITS || stream.hasId(id)) {
@@ -172,13 +203,17 @@ final class LogStreams {
     return other(stream, id);
   }
 
-  /** The member with this name, which the line of another one may contain. */
+  /**
+   * Returns the stream of the member with this name, which may differ from the given stream.
+   */
   LogStream withName(LogStream stream, String member) {
     identified |= !member.isEmpty();
     return member.isEmpty() || stream.hasName(member) ? stream : other(stream, member);
   }
 
-  /** Another member wrote into the same log, or behind it. */
+  /**
+   * Switches to another member whose lines are mixed into or appended to the same log.
+   */
   private LogStream other(LogStream stream, String member) {
     String log = log(currentOrigin);
     String label = name.program() == Program.ETCD ? name.label() : "";
@@ -199,9 +234,7 @@ final class LogStreams {
   }
 
   /**
-   * Sets the key under which the events of a member's next line stand. If nothing before a line and
-   * nothing in it names a member, it may be the next member's where the time goes back: there the
-   * log of another one begins.
+   * Sets the event key for a member's next line. If the line names no member and its time jumps backward, it starts a new section, because another member's log may start there.
    */
   void at(LogStream stream, long at) {
     if (identified && !open.isEmpty()) {
@@ -219,10 +252,10 @@ final class LogStreams {
   }
 
   /**
-   * Whose an event is.
+   * Returns the member that logged the events with this key.
    *
-   * @param names gives the name for the key of a member
-   * @return {@link MemberCoverage#UNKNOWN} if the log has lines of several members in turns
+   * @param names maps a member's key to its name
+   * @return {@link MemberCoverage#UNKNOWN} if lines of several members alternate in the log
    */
   String member(String key, UnaryOperator<String> names) {
     String member = key;
@@ -236,7 +269,9 @@ final class LogStreams {
     return member.isEmpty() || isMixed(member) ? MemberCoverage.UNKNOWN : names.apply(member);
   }
 
-  /** The key of the member whose section it is; empty if it may be any of several. */
+  /**
+   * Returns the key of the member that wrote a section, or an empty string if that is ambiguous.
+   */
   private String section(String key) {
     String member = sections.getOrDefault(key, "");
     if (!member.isEmpty()) {
@@ -251,17 +286,23 @@ final class LogStreams {
     return mixed.stream().anyMatch(log -> isIn(log, key));
   }
 
-  /** Whether a key is that of a log, or of a member in it. */
+  /**
+   * Returns whether a key belongs to the log or to a member in it.
+   */
   private static boolean isIn(String log, String key) {
     return key.equals(log) || key.startsWith(log + " ");
   }
 
-  /** Whether the lines of several members alternate in the file that was read last. */
+  /**
+   * Returns whether the lines of several members alternate in the last file.
+   */
   boolean mixed() {
     return mixed.stream().anyMatch(log -> isIn(name.key(), log));
   }
 
-  /** Whether any log would show an election. */
+  /**
+   * Returns whether an election would be visible in any log.
+   */
   boolean showElections() {
     return streams.values().stream().anyMatch(LogStream::showsElections);
   }

@@ -8,20 +8,22 @@ import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the times of log lines:
+ * Parses the timestamps of log lines:
  *
  * <ul>
- *   <li>{@code 2026-12-01T06:30:00.123Z} and {@code 2026-12-01T06:30:00.123+0300}
- *   <li>{@code 2026-12-01 06:30:00.123456} and {@code 2026/12/01 06:30:00}, without a zone
- *   <li>{@code Dec 1 06:30:00}, without a year
- *   <li>{@code 1764570600.123}, seconds since the epoch
+ * <li>{@code 2026-12-01T06:30:00.123Z} and {@code 2026-12-01T06:30:00.123+0300}
+ * <li>{@code 2026-12-01 06:30:00.123456} and {@code 2026/12/01 06:30:00}, without a zone
+ * <li>{@code Dec 1 06:30:00}, without a year
+ * <li>{@code 1764570600.123}, seconds since the epoch
  * </ul>
  *
- * <p>Most lines are of the same minute as the line before. So the last minute is cached.
+ * <p>The last minute is cached, because most lines are in the same minute as the previous line.
  */
 final class LogTimestamp {
 
-  /** The result of {@link #parse} without a time. */
+  /**
+   * The result of {@link #parse} when there is no timestamp.
+   */
   static final long NONE = Long.MIN_VALUE;
 
   private static final int MINUTE_BYTES = 16;
@@ -30,24 +32,34 @@ final class LogTimestamp {
 
   private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
 
-  /** {@code Dec 1 06:30:00}. */
+  /**
+   * The length of a journal timestamp such as {@code Dec 21 06:30:00}.
+   */
   private static final int JOURNAL_BYTES = 15;
 
-  /** {@code W1201 06:30:00}. */
+  /**
+   * The length of a klog header such as {@code W1201 06:30:00}.
+   */
   private static final int KLOG_BYTES = 14;
 
   /** The zone in the output of {@code journalctl -o short-full}. */
   private static final SearchText UTC = SearchText.of(" UTC");
 
-  /** Between two leap years there are at most eight years. */
+  /**
+   * The maximum number of years between two leap years.
+   */
   private static final int LEAP_YEARS = 8;
 
   private final ZoneId zone;
 
-  /** The latest possible time: now and a day, as clocks may be wrong. */
+  /**
+   * The latest plausible time. It is one day from now, because clocks may be wrong.
+   */
   private final LocalDateTime latest;
 
-  /** The last time with a year in the same file. */
+  /**
+   * The last timestamp in the current file that had a year.
+   */
   private @Nullable LocalDateTime dated;
 
   private long firstHalf;
@@ -55,13 +67,17 @@ final class LogTimestamp {
   private long minuteNanos;
   private long zonedMinuteNanos;
 
-  /** Index behind the time that was parsed last. */
+  /**
+   * The index after the last parsed timestamp.
+   */
   private int end;
 
   private boolean zoned;
 
   /**
-   * @param zone for times without a zone
+   * Creates a parser.
+   *
+   * @param zone the time zone for timestamps that have none
    */
   LogTimestamp(ZoneId zone) {
     this.zone = zone;
@@ -76,15 +92,17 @@ final class LogTimestamp {
     return end;
   }
 
-  /** Whether the time that was parsed last had a zone. */
+  /**
+   * Returns whether the last parsed timestamp had a time zone.
+   */
   boolean zoned() {
     return zoned;
   }
 
   /**
-   * Nanoseconds since the epoch, or {@link #NONE}.
+   * Parses a timestamp and returns nanoseconds since the epoch, or {@link #NONE}.
    *
-   * @param to the end of the line; eight bytes after it can be read
+   * @param to the end of the line; eight more bytes must be readable
    */
   long parse(byte[] bytes, int from, int to) {
     if (to - from < 4) {
@@ -98,7 +116,9 @@ final class LogTimestamp {
         : epoch(bytes, from, to);
   }
 
-  /** Whether a time may begin here, as in a line of syslog. */
+  /**
+   * Returns whether a timestamp may start at this index, such as in a syslog line.
+   */
   static boolean begins(byte[] bytes, int at, int to) {
     return to - at >= JOURNAL_BYTES
         && (ByteSearch.digit(bytes[at])
@@ -158,8 +178,7 @@ final class LogTimestamp {
   }
 
   /**
-   * The time at the beginning of a line of Kubernetes' programs (klog), {@code W1201 06:30:00.123},
-   * in whole seconds. Nanoseconds since the epoch, or {@link #NONE}.
+   * Parses the klog timestamp at the start of a Kubernetes log line, such as {@code W1201 06:30:00.123}. Returns nanoseconds since the epoch, truncated to whole seconds, or {@link #NONE}.
    */
   long klog(byte[] bytes, int from, int to) {
     return to - from < KLOG_BYTES
@@ -171,7 +190,9 @@ final class LogTimestamp {
         : latest(two(bytes, from + 1), two(bytes, from + 3), bytes, from + 6);
   }
 
-  /** {@code Dec 1 06:30:00}. */
+  /**
+   * Parses a journal timestamp such as {@code Dec 1 06:30:00}.
+   */
   private long journal(byte[] bytes, int from, int to) {
     int month =
         to - from < JOURNAL_BYTES ? -1 : MONTHS.indexOf(ByteSearch.text(bytes, from, from + 3));
@@ -183,9 +204,9 @@ final class LogTimestamp {
   }
 
   /**
-   * A time without a year, in the latest year in which it is not in the future.
+   * Converts a timestamp without a year to nanoseconds since the epoch. Uses the year nearest to the file's last dated line, or else the latest year, but never a future time.
    *
-   * @param at where the hour begins: {@code 06:30:00}
+   * @param at the index of the hour in {@code 06:30:00}
    */
   private long latest(int month, int day, byte[] bytes, int at) {
     int hour = two(bytes, at);
@@ -215,20 +236,24 @@ final class LogTimestamp {
     return (time.atZone(zone).toEpochSecond() + second) * 1_000_000_000L;
   }
 
-  /** The year in which a month is nearest to a time. */
+  /**
+   * Returns the year that puts the month closest to the given time.
+   */
   private static int nearest(LocalDateTime time, int month) {
     int months = month - time.getMonthValue();
     return time.getYear() + (months > 6 ? -1 : months < -6 ? 1 : 0);
   }
 
-  /** Begins another file, which may be of another year. */
+  /**
+   * Resets the state for a new file, which may be from a different year.
+   */
   void forget() {
     dated = null;
   }
 
   private boolean minute(byte[] bytes, int from) {
     int year = two(bytes, from + 2);
-    // Outside these years nanoseconds since the epoch do not fit a long with room to spare.
+    // Accept only years whose nanoseconds since the epoch fit safely in a long.
     int full = two(bytes, from) * 100 + year;
     if (year < 0
         || full < 2000
@@ -262,7 +287,9 @@ final class LogTimestamp {
     return YearMonth.of(year, month).lengthOfMonth();
   }
 
-  /** Two decimal digits, or -1. */
+  /**
+   * Parses two decimal digits, or returns -1 if they are not digits.
+   */
   private static int two(byte[] bytes, int at) {
     int tens = bytes[at] - '0';
     int ones = bytes[at + 1] - '0';
@@ -270,8 +297,7 @@ final class LogTimestamp {
   }
 
   /**
-   * Time since the epoch: ten digits are seconds, from 2001 to 2286; more are fractions of them, as
-   * Loki and journald write them.
+   * Parses a Unix timestamp. The first ten digits are seconds, which covers 2001 to 2286. Further digits are a fraction of a second, as Loki and journald write it.
    */
   private long epoch(byte[] bytes, int from, int to) {
     int at = from;

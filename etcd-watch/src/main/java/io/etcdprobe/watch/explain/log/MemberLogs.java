@@ -24,21 +24,22 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Decides, after all files were read, which logs count and whose the unidentified ones are. The
- * result does not depend on the order of the files.
+ * Selects the relevant logs and assigns unidentified logs to members, after all files have been read. The result does not depend on the order of the files.
  */
 final class MemberLogs {
 
-  /** A numbered file continues the previous one only if it begins this soon after it. */
+  /**
+   * A numbered file continues the previous file only if the gap between them is at most this long.
+   */
   private static final long GAP_NANOS = 300_000_000_000L;
 
   /**
    * The lines of one writer in one log.
    *
-   * @param summary whose label is empty if neither a prefix nor the path names the writer
-   * @param cluster the cluster's ID; empty if no line has it
+   * @param summary the log's summary; its label is empty if neither a prefix nor the path names the writer
+   * @param cluster the cluster ID; empty if no line contains it
    * @param running whether etcd wrote a line, or a line names its process
-   * @param events how many events its lines made
+   * @param events the number of events that the lines produced
    */
   record Log(SourceSummary summary, LogName file, String cluster, boolean running, long events) {
 
@@ -58,7 +59,9 @@ final class MemberLogs {
       return !identified() && summary.label().isEmpty();
     }
 
-    /** Returns the best name that this log alone has for its member; empty if it has none. */
+    /**
+     * Returns the best member name found in this log alone, or an empty string if there is none.
+     */
     private String name() {
       if (!summary.name().isEmpty()) {
         return summary.name();
@@ -88,18 +91,20 @@ final class MemberLogs {
   private boolean severalClusters;
 
   /**
-   * Assigns the logs.
+   * Assigns the logs to members.
    *
-   * @param peers loses the members that only logs of other clusters name
+   * @param peers the known peers, from which members named only by other clusters are removed
    */
   MemberLogs(List<Log> read, PeerNames peers, EventStore events) {
     logs = new ArrayList<>(read);
-    // A file name shared by several directories comes first, so that its neighbors can follow.
+    // First label files that share a name across directories, so that other files in those
+    // directories can use the label.
     logs.replaceAll(log -> sharesFileName(log) ? log.withLabel(log.file.directory()) : log);
     logs.replaceAll(log -> inDirectoryOfMember(log) ? log.withLabel(log.file.directory()) : log);
     keepOneCluster(peers, events);
     leaveOutWorkers(peers);
-    // dmesg names no host. Next to the log of only one member, it is from that member's node.
+    // dmesg names no host. If there is only one member's log, assume that the kernel log is from
+    // its node.
     List<Log> kernel = logs.stream().filter(MemberLogs::ofKernel).toList();
     if (logs.size() - kernel.size() == 1) {
       logs.removeAll(kernel);
@@ -110,7 +115,9 @@ final class MemberLogs {
     }
   }
 
-  /** Returns whether it is one of {@code a/etcd.log}, {@code b/etcd.log} and so on. */
+  /**
+   * Returns whether an unlabeled log shares its file name with another, as in {@code a/etcd.log} and {@code b/etcd.log}.
+   */
   private boolean sharesFileName(Log log) {
     return log.summary.label().isEmpty()
         && logs.stream()
@@ -147,7 +154,9 @@ final class MemberLogs {
     logs.removeAll(others);
   }
 
-  /** Keeps the cluster with the most members, or else with the most events. */
+  /**
+   * Keeps only the cluster with the most members. A tie goes to the cluster with the most events.
+   */
   private void keepOneCluster(PeerNames peers, EventStore events) {
     Map<String, List<Log>> clusters =
         logs.stream()
@@ -187,7 +196,9 @@ final class MemberLogs {
     return severalClusters;
   }
 
-  /** Returns whether one cluster replaced the other, as a restore gives a cluster a new ID. */
+  /**
+   * Returns whether one cluster replaced the other. This happens because a restore changes the cluster ID.
+   */
   private static boolean related(List<Log> one, List<Log> other) {
     TimeRange time = time(other);
     return !Collections.disjoint(all(one, Log::key), all(other, Log::key))
@@ -216,7 +227,9 @@ final class MemberLogs {
     return log.anonymous() && (log.file.program() == Program.KERNEL || !log.running);
   }
 
-  /** Names the logs that nothing identifies, or joins them to the numbered file before them. */
+  /**
+   * Labels each unidentified log, or treats it as a continuation of the previous numbered file.
+   */
   private void joinPieces() {
     List<Log> sorted =
         logs.stream()
@@ -255,8 +268,7 @@ final class MemberLogs {
   }
 
   /**
-   * Returns what each log shows about its member. Only an identified member may lack a label. The
-   * only member is {@link MemberCoverage#THIS} if nothing names it.
+   * Returns what each log shows about its member. Only an identified member may lack a label. A single unnamed member is labeled {@link MemberCoverage#THIS}.
    */
   List<SourceSummary> summaries() {
     boolean alone = all(logs, log -> log.summary.label() + log.summary.id()).size() == 1;
@@ -270,12 +282,16 @@ final class MemberLogs {
         .toList();
   }
 
-  /** Returns what the user should know about these decisions, one line each. */
+  /**
+   * Returns one-line notes that tell the user which logs were joined or left out.
+   */
   List<SourceFacts> notes() {
     return List.copyOf(notes);
   }
 
-  /** Returns whether the events with this key do not count. */
+  /**
+   * Returns whether the events with this key are excluded from the analysis.
+   */
   boolean leftOut(String key) {
     return leftOut.contains(key);
   }

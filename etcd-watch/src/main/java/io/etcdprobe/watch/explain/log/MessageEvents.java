@@ -10,22 +10,27 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Makes events of etcd's messages. Use from one thread. */
+/**
+ * Converts etcd log messages to events. Not thread-safe.
+ */
 final class MessageEvents {
 
   private static final int MOST_MEMBERS = 30;
   private static final int LONGEST_ADDRESS = 64;
 
-  /** etcd warns from here on (v3rpc/interceptor.go). At level debug it logs every request. */
+  /**
+   * The latency at which etcd logs a warning (v3rpc/interceptor.go). At level debug it logs every request.
+   */
   private static final double SLOW_SECONDS = 0.3;
 
   /**
-   * Writes on which the members do not agree fail after this time and two election timeouts
-   * (etcdserver/config.go, ReqTimeout). Of shorter ones there is a line of its own.
+   * A write without consensus fails after this time plus two election timeouts (etcdserver/config.go, ReqTimeout). Shorter delays are logged in a separate message.
    */
   private static final double TIMED_OUT_SECONDS = 5;
 
-  /** The calls that write. Reads have a line of their own, and others take long by design. */
+  /**
+   * The gRPC methods that write. Slow reads have their own message, and other methods are slow by design.
+   */
   private static final List<String> WRITES =
       List.of(
           "etcdserverpb.KV/Put",
@@ -33,7 +38,9 @@ final class MessageEvents {
           "etcdserverpb.KV/DeleteRange",
           "etcdserverpb.Lease/");
 
-  /** Why a peer was not reached, in the words of Go and the kernel. */
+  /**
+   * Error texts from Go and the kernel that explain why a peer was unreachable.
+   */
   private static final List<String> REASONS =
       List.of(
           "i/o timeout",
@@ -48,7 +55,9 @@ final class MessageEvents {
   private static final String NO_SPACE = "no space left on device";
   private static final String NO_DESCRIPTOR = "too many open files";
 
-  /** What whoever uses TLS meets at a port without it. */
+  /**
+   * The errors that a TLS client gets from a port without TLS.
+   */
   private static final List<String> WITHOUT_TLS =
       List.of("HTTP response to HTTPS client", "malformed HTTP response");
 
@@ -58,9 +67,11 @@ final class MessageEvents {
   private final ClientCounter clients;
 
   /**
-   * @param shape of the line that is read
-   * @param peers takes other members' names and addresses
-   * @param clients takes the clients of slow requests
+   * Creates a converter.
+   *
+   * @param shape the parsed parts of the current line
+   * @param peers receives the names and addresses of other members
+   * @param clients receives the clients of slow requests
    */
   MessageEvents(LineParts shape, PeerNames peers, ClientCounter clients) {
     this.shape = shape;
@@ -69,7 +80,9 @@ final class MessageEvents {
     this.clients = clients;
   }
 
-  /** Takes a line with a known message. */
+  /**
+   * Adds the events for a line with a known message.
+   */
   void read(KnownMessage message, LogLine line) {
     LogStream writer = line.writer();
     switch (message) {
@@ -104,7 +117,8 @@ final class MessageEvents {
         }
       }
       case REJECTED -> rejected(line);
-      // capnslog names the peer in one of two ways, and none where a peer's request was refused.
+      // capnslog names the peer in one of two ways, and not at all when it rejects a peer's
+      // request.
       case OTHER_CLUSTER ->
           about(
               line,
@@ -133,7 +147,7 @@ final class MessageEvents {
       case DAMAGED -> line.quoted(EventType.DATA_DAMAGED, "", words.quote());
       case ENDS -> line.quoted(EventType.DIED, "", words.quote());
       case MAY_END -> {
-        // grave() takes the lines that are marked as fatal.
+        // Lines marked as fatal are handled with the other error-level lines.
         if (!shape.fatal() && KnownErrors.isMessageOf(Writer.ETCD, words.quote())) {
           line.quoted(EventType.DIED, "", words.quote());
         }
@@ -215,7 +229,9 @@ final class MessageEvents {
     }
   }
 
-  /** A member publishes its name after its start. */
+  /**
+   * Records the ID and name that a member publishes after it starts.
+   */
   private void published(LogStream writer) {
     writer.id(words.word("local-member-id", null));
     writer.name(words.word(null, "{Name:"));
@@ -225,7 +241,9 @@ final class MessageEvents {
     line.took(type, "", words.seconds(field, before));
   }
 
-  /** Adds an event if the line has one of these texts. */
+  /**
+   * Adds an event if the line contains any of these texts.
+   */
   private void addIf(LogLine line, EventType type, String... texts) {
     for (String text : texts) {
       if (words.contains(text)) {
@@ -240,7 +258,9 @@ final class MessageEvents {
     return word.isEmpty() ? words.word(otherField, otherBefore) : word;
   }
 
-  /** A read waits for the leader; what is no read was agreed on, and is only applied. */
+  /**
+   * Adds a slow request. A read waits for the leader, while any other request is already committed and was slow to apply.
+   */
   private void request(LogLine line) {
     double took = words.seconds("took", "took too long (");
     took = Double.isNaN(took) ? words.seconds("took", "took too long [") : took;
@@ -279,13 +299,14 @@ final class MessageEvents {
   private void about(LogLine line, EventType type, String peer) {
     peers.peer(peer);
     if (words.contains(NO_DESCRIPTOR)) {
-      // grave() takes the others.
+      // Lines at level error or above get this event elsewhere.
       if (!shape.grave()) {
         line.add(EventType.DESCRIPTORS_EXHAUSTED);
       }
       return;
     }
-    // A peer that has no certificate to show has refused none.
+    // "tls: internal error" means that the peer has no certificate to present, not that it rejected
+    // one.
     boolean refused =
         words.contains("remote error: tls: ") && !words.contains("tls: internal error");
     if (refused || words.contains("x509: ") || WITHOUT_TLS.stream().anyMatch(words::contains)) {
@@ -293,7 +314,7 @@ final class MessageEvents {
       return;
     }
     if (words.contains(" failed to find local node ")) {
-      // A member that stops answers so while it still listens.
+      // A member that is shutting down returns this error while its port is still open.
       line.quoted(EventType.CONNECTION_CLOSED, peer, "EOF");
     }
     line.quoted(type, peer, reason(type));
@@ -305,7 +326,9 @@ final class MessageEvents {
     }
   }
 
-  /** Returns what a full send buffer shows. It is no sign of a slow link if the peer is away. */
+  /**
+   * Returns the event type for a full send buffer. It does not indicate a slow link if the peer is inactive.
+   */
   private EventType dropped() {
     if (!words.contains("\"remote-peer-active\":false")) {
       return EventType.QUEUE_FULL;
@@ -321,7 +344,9 @@ final class MessageEvents {
     };
   }
 
-  /** A connection that a member ends itself, as it stops, is no loss. */
+  /**
+   * Records a lost stream, unless the member closed the connection itself while shutting down.
+   */
   private void lost(LogLine line, String peer) {
     if (words.contains("EOF")) {
       peers.peer(peer);
@@ -335,8 +360,7 @@ final class MessageEvents {
   }
 
   /**
-   * Somebody was refused at a port with TLS. Probes that open a port and close it, and clients
-   * without a certificate, are refused all the time; they are no trouble of the cluster.
+   * Handles a rejected connection on a TLS port. Port probes and clients without a certificate are ignored, because they are common and are not a cluster problem.
    */
   private void rejected(LogLine line) {
     boolean remote = words.contains("remote error: tls: ");
@@ -354,14 +378,13 @@ final class MessageEvents {
     if (ofMembers) {
       line.quoted(EventType.CERTIFICATE_REFUSED, host, words.error());
     } else if (!host.startsWith("127.") && !host.equals("[::1]")) {
-      // etcd's own gateway is refused at each start of some versions.
+      // Ignore loopback, because some versions reject etcd's own gateway at every start.
       line.quoted(EventType.DISTRUSTED, host, words.error());
     }
   }
 
   /**
-   * {@code added member ID [URL] to cluster ID}, and the same of a start with old data. A member
-   * that starts writes it again for all that were added before.
+   * Handles {@code added member ID [URL] to cluster ID} and the equivalent message after a restart with existing data. A starting member logs this again for every member that was added earlier.
    */
   private void added(LogLine line) {
     String id = words.word("added-peer-id", "added member ");
@@ -377,7 +400,9 @@ final class MessageEvents {
     }
   }
 
-  /** {@code m1=https://10.0.0.1:2380,m2=...}. */
+  /**
+   * Records the member names from a list such as {@code m1=https://10.0.0.1:2380,m2=...}.
+   */
   private void names(String cluster) {
     for (String member : cluster.split(",", MOST_MEMBERS)) {
       int equals = member.indexOf('=');
@@ -387,7 +412,9 @@ final class MessageEvents {
     }
   }
 
-  /** {@code raft.node: ID elected leader ID at term N}, changed, or lost. */
+  /**
+   * Handles {@code raft.node: ID elected leader ID at term N} and the messages for a changed or lost leader.
+   */
   private void node(LogLine line) {
     line.writer().id(words.word(null, "raft.node: "));
     if (words.contains(" elected leader ")) {
@@ -401,7 +428,9 @@ final class MessageEvents {
     }
   }
 
-  /** Takes a line of level error or above: what ends the process, and a full volume. */
+  /**
+   * Handles a line at level error or above, which may report an exit, a full volume or too many open files.
+   */
   void grave(@Nullable KnownMessage message, LogLine line) {
     if (message != KnownMessage.NO_SEGMENT) {
       addIf(line, EventType.VOLUME_FULL, NO_SPACE);

@@ -7,10 +7,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the {@link KnownMessage} that a message begins with, by its first bytes. */
+/**
+ * Finds the {@link KnownMessage} that a message starts with, using a hash table of the first bytes.
+ */
 final class MessageIndex {
 
-  /** The shortest text has five bytes. */
+  /**
+   * The length of the hash key, which is the length of the shortest known message.
+   */
   private static final int KEY_BYTES = 5;
 
   private static final long KEY_MASK = (1L << (KEY_BYTES * Byte.SIZE)) - 1;
@@ -37,7 +41,7 @@ final class MessageIndex {
         slot = (slot + 1) % SLOTS;
       }
       keys[slot] = key;
-      // The longest text that fits is the most specific.
+      // Try longer texts first, because they are more specific.
       list.sort(Comparator.comparingInt(entry -> -entry.text.length()));
       entries[slot] = list.toArray(Entry[]::new);
     });
@@ -49,9 +53,9 @@ final class MessageIndex {
   }
 
   /**
-   * The phrase, or null if the message is not relevant.
+   * Returns the known message at this position, or null if there is none.
    *
-   * @param to its end; eight bytes after it can be read
+   * @param to the end of the message; eight more bytes must be readable
    */
   @Nullable KnownMessage of(byte[] bytes, int from, int to) {
     long key = ByteSearch.eight(bytes, from) & KEY_MASK;

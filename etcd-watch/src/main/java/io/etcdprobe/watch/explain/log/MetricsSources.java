@@ -25,17 +25,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads metrics of the past from pages, dumps and servers, and keeps each member's once. */
+/**
+ * Reads historical metrics from pages, dumps and Prometheus servers, and removes duplicate members.
+ */
 final class MetricsSources {
 
   /**
    * A member that was scraped.
    *
-   * @param source all that was scraped from the same place
+   * @param source all metrics that came from the same file or server
    */
   record Scraped(ScrapedTarget target, MetricsDump source) {
 
-    /** Whether it has the same member, over most of the other's time. */
+    /**
+     * Returns whether this is the same member and covers most of the other's time range.
+     */
     private boolean covers(Scraped other) {
       long common =
           Math.min(target.toNanos(), other.target.toNanos())
@@ -44,7 +48,7 @@ final class MetricsSources {
           !target.memberId().isEmpty()
               && target.memberId().equals(other.target.memberId())
               && target.isSameMember(other.target);
-      // Two Prometheus servers may scrape the same for one store, which keeps both.
+      // Two Prometheus servers may scrape the same member into one store, which keeps both copies.
       boolean twice =
           source.equals(other.source)
               && target.isSameMember(other.target)
@@ -52,18 +56,24 @@ final class MetricsSources {
       return (known || twice) && 2 * common > other.target.toNanos() - other.target.fromNanos();
     }
 
-    /** The usual time between two scrapes; scrapes are never punctual. */
+    /**
+     * Returns the typical scrape interval, rounded to seconds because scrape times vary slightly.
+     */
     private long stepSeconds() {
       return Math.round(target.stepNanos() / 1e9);
     }
 
-    /** Each process of k3s shows etcd's metrics on all of its ports. */
+    /**
+     * Returns whether the scrape job is not an etcd job. k3s exposes etcd's metrics on all of its ports.
+     */
     private boolean isOfAnotherJob() {
       return !target.key().contains("etcd");
     }
   }
 
-  /** Reads into a dump. */
+  /**
+   * Reads metrics into a dump.
+   */
   private interface Reader {
     void read(MetricsDump dump) throws SourceException, IOException;
   }
@@ -73,20 +83,24 @@ final class MetricsSources {
 
   private final List<MetricsDump> dumps = new ArrayList<>();
 
-  /** Files of several folders and archives may have the same name, and be of several members. */
+  /**
+   * The file names seen so far. Files of different members may have the same name in different directories or archives.
+   */
   private final Set<String> names = new HashSet<>();
 
   /**
-   * Reads pages of metrics, or a dump of them.
+   * Reads metrics pages or a metrics dump.
    *
-   * @param path with all folders that are known
+   * @param path the file's path, with all known parent directories
    */
   SourceFacts pages(InputStream in, String name, String path) {
     String source = names.add(name) ? name : path;
     return read(name, dump -> dump.read(in, source));
   }
 
-  /** Reads the answer of a Prometheus that was saved, with the same parameters. */
+  /**
+   * Reads a saved Prometheus query response.
+   */
   SourceFacts answer(InputStream in, String name, String path) {
     String source = names.add(name) ? name : path;
     return read(
@@ -112,10 +126,10 @@ final class MetricsSources {
   }
 
   /**
-   * Reads what a Prometheus has between two times, since the epoch.
+   * Reads metrics from a Prometheus server for a time range, in nanoseconds since the epoch.
    *
-   * @param selector further matchers, such as {@code cluster="prod"}; empty for none
-   * @throws SourceException with a line for the user if it does not answer as it should
+   * @param selector additional label matchers, such as {@code cluster="prod"}; empty for none
+   * @throws SourceException if the server does not return a valid response; the message is one line for the user
    */
   SourceFacts server(PrometheusServer server, String selector, long from, long to)
       throws SourceException {
@@ -147,9 +161,9 @@ final class MetricsSources {
   }
 
   /**
-   * What the metrics lack; null if they have what a judgement needs.
+   * Returns a description of what the metrics lack, or null if they are sufficient for a diagnosis.
    *
-   * @param remedy if they lack the fdatasyncs
+   * @param remedy the advice to show if the fdatasync histogram is missing
    */
   private static @Nullable String problem(MetricsDump dump, String remedy) {
     if (dump.partial() != null) {
@@ -172,8 +186,7 @@ final class MetricsSources {
   }
 
   /**
-   * The scraped members. A member may have been scraped by two servers, or for two jobs of one:
-   * then the finest scrapes are used, so that nothing counts twice.
+   * Returns the scraped members without duplicates. If two servers or jobs scraped the same member, the data with the shortest scrape interval is used.
    */
   List<Scraped> members() {
     List<Scraped> members = new ArrayList<>();
@@ -196,9 +209,7 @@ final class MetricsSources {
   }
 
   /**
-   * How often the source of a member scraped one other member between two times, of that with the
-   * most; 0 if a gap there shows nothing of this member: it answered another scraper all the time,
-   * or the source is incomplete.
+   * Returns the highest scrape count of any other member in the same source and time range. Returns 0 if a gap there says nothing about this member, because another scraper reached it throughout or the source is incomplete.
    */
   long scrapesOfOthers(Scraped member, long from, long to) {
     boolean answered =

@@ -31,7 +31,7 @@ final class ParallelLogs implements AutoCloseable {
   /**
    * A file to read.
    *
-   * @param name shown to the user
+   * @param name the name to show to the user
    */
   record InputFile(Path path, String name) {
 
@@ -54,16 +54,18 @@ final class ParallelLogs implements AutoCloseable {
 
   private final Map<InputFile, SourceFacts> merged = new HashMap<>();
 
-  /** How many logs are read at a time. They share the memory of one {@link EventStore}. */
+  /**
+   * The number of logs that are read concurrently. They share the memory budget of one {@link EventStore}.
+   */
   private final int shares;
 
   /**
    * Starts reading if at least two logs are large.
    *
-   * @param files in the order in which the caller will take them
-   * @param minBytes the size from which a log is large, before decompression
+   * @param files the files, in the order in which the caller will take them
+   * @param minBytes the minimum size of a large log, before decompression
    * @param target receives the results
-   * @param read reads one file, on any thread; returns nothing if it cannot be opened or is no log
+   * @param read reads one file, on any thread; returns empty if the file cannot be opened or is not a log
    */
   ParallelLogs(
       List<InputFile> files,
@@ -88,7 +90,9 @@ final class ParallelLogs implements AutoCloseable {
     }
   }
 
-  /** Returns whether a log is large and can be read again if need be, unlike a pipe. */
+  /**
+   * Returns whether a log is large and consists of regular files, which unlike pipes can be read again.
+   */
   private static boolean isLarge(List<InputFile> log, long minBytes) {
     return log.stream().allMatch(file -> file.path.toFile().isFile())
         && log.stream().mapToLong(file -> file.path.toFile().length()).sum() >= minBytes;
@@ -97,7 +101,7 @@ final class ParallelLogs implements AutoCloseable {
   /**
    * Waits for a file that is being read ahead, and merges its log into the target.
    *
-   * @return nothing if the caller must read the file itself
+   * @return empty if the caller must read the file itself
    */
   Optional<SourceFacts> take(InputFile file) {
     CompletableFuture<Optional<Result>> log = running.remove(file);

@@ -28,8 +28,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * Lines that etcd-probe wrote itself: reports of a watch or a sidecar, and the events of a sidecar.
- * Each has the time, and what was found then.
+ * Reads etcd-probe's own JSON lines: watch and sidecar reports, and sidecar events. Each record has a timestamp and the findings at that time.
  */
 final class ProbeRecords {
 
@@ -37,19 +36,29 @@ final class ProbeRecords {
   private static final int PREFIX_BYTES = 600;
   private static final int MAX_MEMBERS = 256;
 
-  /** Characters of a sentence about the users of the disk. */
+  /**
+   * The maximum number of characters quoted from the sentence about the processes that used the disk.
+   */
   private static final int QUOTED = 400;
 
-  /** More clusters, or elections, come from garbage only. */
+  /**
+   * Limits the stored clusters and elections. Only garbage input has more.
+   */
   private static final int MOST = 100_000;
 
-  /** Several watches see one election within this time. */
+  /**
+   * Reports from different watches within this time are treated as the same election.
+   */
   private static final long SAME_NANOS = 5_000_000_000L;
 
-  /** A watch proves within this time that a leader change was a planned move. */
+  /**
+   * A watch confirms within this time that a leader change was a planned transfer.
+   */
   private static final long PROOF_NANOS = 30_000_000_000L;
 
-  /** A change of the leader, at the time of the first report that showed it. */
+  /**
+   * A leader change, with the time of the first report that showed it.
+   */
   private record Change(String from, String to, long at, Origin origin) {}
 
   private final EventStore events;
@@ -58,19 +67,29 @@ final class ProbeRecords {
   private boolean ledOnce;
   private int electionsKept;
 
-  /** From when to when each member is named. */
+  /**
+   * The time range in which each member appears in the records.
+   */
   private final Map<String, TimeRange> members = new LinkedHashMap<>();
 
-  /** The last leader, by the names of the clusters in one file. */
+  /**
+   * The latest leader in the current file, by cluster name.
+   */
   private final Map<String, String> leaders = new HashMap<>();
 
-  /** The last leader change that is not known to be a planned move, by cluster. */
+  /**
+   * The last leader change that is not known to be a planned transfer, by cluster.
+   */
   private final Map<String, Change> changes = new HashMap<>();
 
-  /** The last count of planned moves, by cluster. */
+  /**
+   * The latest count of planned leader transfers, by cluster.
+   */
   private final Map<String, Long> moves = new HashMap<>();
 
-  /** When each file had an election, by the names of the cluster and of the new leader. */
+  /**
+   * The election times from all files, by cluster name and new leader.
+   */
   private final Map<List<String>, NavigableSet<Long>> elections = new HashMap<>();
 
   ProbeRecords(EventStore events, long fromNanos, long toNanos) {
@@ -79,14 +98,18 @@ final class ProbeRecords {
     this.toNanos = toNanos;
   }
 
-  /** Begins a file: another watch wrote it, or wrote it at another time. */
+  /**
+   * Resets the state for a new file, which comes from a different watch or a different time.
+   */
   void file() {
     leaders.clear();
     changes.clear();
     moves.clear();
   }
 
-  /** Takes a line if it is ours, and returns whether it is. */
+  /**
+   * Reads a line if it is an etcd-probe record, and returns whether it was.
+   */
   boolean line(byte[] bytes, int from, int to, String source, long number) {
     int at = ByteSearch.find(bytes, from, Math.min(to, from + PREFIX_BYTES), BEGIN);
     if (at < 0) {
@@ -105,12 +128,16 @@ final class ProbeRecords {
     }
   }
 
-  /** Whether a report named a leader, so that the next one would show another. */
+  /**
+   * Returns whether any report named a leader, which means that leader changes would be visible.
+   */
   boolean showsElections() {
     return ledOnce;
   }
 
-  /** The members that the reports name. */
+  /**
+   * Returns a summary for each member named in the reports.
+   */
   List<SourceSummary> summaries() {
     List<SourceSummary> summaries = new ArrayList<>();
     members.forEach((member, time) ->
@@ -124,7 +151,9 @@ final class ProbeRecords {
     return member.equals(Finding.CLUSTER) ? member : "watched " + member;
   }
 
-  /** Takes a report with its findings, or an event, which is one finding. */
+  /**
+   * Reads a report with its findings, or an event, which is a single finding.
+   */
   private void report(JsonNode report, long at, Origin origin) {
     if (text(report, "schema").startsWith("etcd-probe/protection/")) {
       protection(report, at, origin);
@@ -160,7 +189,9 @@ final class ProbeRecords {
     }
   }
 
-  /** Marks the last leader change as planned if the count of moves has grown since. */
+  /**
+   * Marks the last leader change as planned if the count of transfers has increased.
+   */
   private void moves(String cluster, long count, long at) {
     if (!leaders.containsKey(cluster)) {
       return;
@@ -172,7 +203,9 @@ final class ProbeRecords {
     }
   }
 
-  /** Takes an event of {@code --protect}. Only a completed move says something about etcd. */
+  /**
+   * Reads a {@code --protect} event. Only a completed leader transfer is relevant.
+   */
   private void protection(JsonNode event, long at, Origin origin) {
     String from = text(event, "member");
     String to = text(event, "target");
@@ -202,7 +235,9 @@ final class ProbeRecords {
         new Origin(origin.source(), origin.line(), null, quote));
   }
 
-  /** Adds an election unless another watch had it, and returns the time of the one that counts. */
+  /**
+   * Adds an election unless another watch already reported it, and returns the time of the recorded election.
+   */
   private long firstSeen(String cluster, String leader, long at, Origin origin) {
     if (electionsKept++ < MOST) {
       NavigableSet<Long> known =

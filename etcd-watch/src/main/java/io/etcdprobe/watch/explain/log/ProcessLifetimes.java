@@ -6,27 +6,34 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * When the processes of one member wrote, one after the other. The file of a later process may be
- * read before that of an earlier one.
+ * Tracks the time ranges in which the successive processes of one member wrote log lines. Files may be read out of order.
  */
 final class ProcessLifetimes {
 
-  /** Of a log whose lines are in no order nothing can be concluded. */
+  /**
+   * The maximum number of ranges. A log with more is too disordered to show when the member was down.
+   */
   private static final int MOST = 4_000;
 
-  /** Some lines have only seconds, and so seem earlier than those before them. */
+  /**
+   * The tolerated backward jump in time. Timestamps with only whole seconds can appear earlier than the previous line.
+   */
   private static final long BACK_NANOS = 2_000_000_000L;
 
-  /** No line for this long may be a process that is gone. */
+  /**
+   * A gap between lines that is longer than this may mean that the process exited.
+   */
   private static final long PAUSE_NANOS = 300_000_000L;
 
-  /** From the first line of a process to the one that logs the start. */
+  /**
+   * The maximum time from a process's first line to its startup message.
+   */
   private static final long OPENING_NANOS = 10_000_000_000L;
 
   /**
-   * Lines in their order.
+   * The time range of a run of lines in chronological order.
    *
-   * @param born whether a process began with them
+   * @param born whether a process started with these lines
    */
   private record Life(long from, long to, boolean born) {}
 
@@ -37,7 +44,9 @@ final class ProcessLifetimes {
   private long latest;
   private TimeRange pause = new TimeRange(0, 0);
 
-  /** The time of the last line that was read, since the epoch. */
+  /**
+   * Returns the time of the last line that was read, in nanoseconds since the epoch.
+   */
   long latest() {
     return latest;
   }
@@ -57,10 +66,10 @@ final class ProcessLifetimes {
   }
 
   /**
-   * A process began.
+   * Records a process start.
    *
-   * @param at when it logged that
-   * @return when the one before it may have ended: at its last line, or just now if none is known
+   * @param at the time of the startup message
+   * @return the earliest time at which the previous process may have exited, which is its last line, or {@code at} if unknown
    */
   long began(long at) {
     boolean paused = pause.toNanos() <= at && at - pause.toNanos() <= OPENING_NANOS;
@@ -81,7 +90,9 @@ final class ProcessLifetimes {
     born = false;
   }
 
-  /** The times between two processes. */
+  /**
+   * Returns the time ranges in which no process was running.
+   */
   List<TimeRange> absences() {
     List<TimeRange> absences = new ArrayList<>();
     if (lives.size() == MOST) {

@@ -4,12 +4,16 @@ import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.PeerNames;
 
-/** Makes events of raft's messages, which are about elections. Use from one thread. */
+/**
+ * Converts Raft's log messages about elections to events. Not thread-safe.
+ */
 final class RaftEvents {
 
   private static final int MOST_VOTERS = 30;
 
-  /** {@code sent MsgVote request to ID}, or {@code sent vote request to ID} until etcd 3.1. */
+  /**
+   * Matches {@code sent MsgVote request to ID}, and {@code sent vote request to ID} up to etcd 3.1.
+   */
   private static final String ASKED = "ote request to ";
 
   private final LineFields words;
@@ -19,10 +23,12 @@ final class RaftEvents {
   private final VoteRequests votes = new VoteRequests();
 
   /**
-   * @param shape of the line that is read
-   * @param peers takes which other members there are
-   * @param fromNanos requests for votes before this time, since the epoch, are left out
-   * @param toNanos those after this time are left out
+   * Creates a converter for a time range.
+   *
+   * @param shape the parsed parts of the current line
+   * @param peers receives the IDs of other members
+   * @param fromNanos vote requests before this time, in nanoseconds since the epoch, are ignored
+   * @param toNanos vote requests after this time are ignored
    */
   RaftEvents(LineParts shape, PeerNames peers, long fromNanos, long toNanos) {
     this.words = new LineFields(shape);
@@ -36,12 +42,16 @@ final class RaftEvents {
     votes.merge(other.votes);
   }
 
-  /** Adds what only all lines together show. Call it once, at the end. */
+  /**
+   * Adds the events that can be derived only from all logs together. Call this once, at the end.
+   */
   void finish(EventStore events) {
     votes.addLate(events);
   }
 
-  /** Takes a line of raft, which begins with the member's identifier. */
+  /**
+   * Reads a Raft log line, which starts with the member ID.
+   */
   void read(LogLine line, String id) {
     LogStream writer = line.writer();
     if (words.contains(" is starting a new election")) {
@@ -76,14 +86,18 @@ final class RaftEvents {
     writer.id(id);
   }
 
-  /** Several lines are about one election. */
+  /**
+   * Adds one event per election, although each election produces several lines.
+   */
   private static void campaign(LogLine line) {
     if (line.writer().campaigns(line.at())) {
       line.add(EventType.CAMPAIGN);
     }
   }
 
-  /** {@code switched to configuration voters=(ID ID ID)}: in decimal until etcd 3.6. */
+  /**
+   * Records the peers in {@code switched to configuration voters=(ID ID ID)}. The IDs are decimal up to etcd 3.6.
+   */
   private void voters() {
     for (String id : words.between("voters=(", ')').split(" ", MOST_VOTERS)) {
       try {

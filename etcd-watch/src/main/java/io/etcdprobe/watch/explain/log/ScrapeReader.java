@@ -12,7 +12,9 @@ import io.etcdprobe.watch.explain.metrics.ScrapedTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes events of the scrapes of one member. */
+/**
+ * Converts the scrapes of one member to events.
+ */
 final class ScrapeReader {
 
   private final HistoryReader.Given given;
@@ -25,7 +27,9 @@ final class ScrapeReader {
   private boolean worked;
 
   /**
-   * @param totals takes those of a member that was scraped once
+   * Creates a reader.
+   *
+   * @param totals receives the cumulative counters of a member that was scraped only once
    */
   ScrapeReader(
       HistoryReader.Given given,
@@ -38,7 +42,9 @@ final class ScrapeReader {
     this.totals = totals;
   }
 
-  /** Returns whose scrapes they are; null if none is of the time that was asked for. */
+  /**
+   * Reads a member's scrapes and returns a summary, or null if no scrape is in the requested time range.
+   */
   @Nullable SourceSummary read(ScrapedTarget target, ScrapeEvents.Others others) {
     long step = Math.max(1, target.stepNanos());
     ScrapeEvents scrapes =
@@ -68,7 +74,8 @@ final class ScrapeReader {
             null,
             true,
             true,
-            // One scrape shows a moment, and nothing of the time around it.
+            // A single scrape shows only one moment, so it does not prove that the cluster was
+            // working.
             worked && first < last,
             List.of());
   }

@@ -1,6 +1,8 @@
 package io.etcdprobe.watch.explain.log;
 
-/** A text to look for in bytes. Its first eight bytes are compared at once. */
+/**
+ * A text prepared for fast byte searches. Its first eight bytes are compared in one operation.
+ */
 final class SearchText {
 
   final byte[] bytes;
@@ -8,8 +10,7 @@ final class SearchText {
   final long mask;
 
   /**
-   * A search looks for two of its bytes at eight places at once. They are not the outer ones, which
-   * are often quotation marks, and JSON is full of these.
+   * The index of the first of two bytes that a search checks at eight positions at once. The outer bytes are avoided because they are often quotes, which are common in JSON.
    */
   final int firstIndex;
 
@@ -27,7 +28,9 @@ final class SearchText {
     this.secondPattern = ByteSearch.pattern(bytes[secondIndex]);
   }
 
-  /** A text of ASCII that is not empty. */
+  /**
+   * Creates a search text from a non-empty ASCII string.
+   */
   static SearchText of(String text) {
     int more = Math.max(0, Long.BYTES - text.length());
     long mask = -1L >>> (more * Byte.SIZE);

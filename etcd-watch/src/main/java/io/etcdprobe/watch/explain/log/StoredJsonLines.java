@@ -9,13 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records of a log store that are one line of JSON each, as they come by the million. The first one
- * of each member is parsed. Those that name the same member in the same way are only searched for
- * etcd's part. Use from one thread.
+ * Reads log store exports with one JSON record per line, which can have millions of records. For speed, only the first record of each member is parsed. Later records with the same member field are just searched for etcd's output. Not thread-safe.
  */
 final class StoredJsonLines {
 
-  /** zap's JSON in a string of other JSON, as Docker and journald write it. */
+  /**
+   * The start of zap's JSON when it is escaped inside a JSON string, as Docker and journald write it.
+   */
   private static final SearchText WRAPPED = SearchText.of("{\\\"level\\\":\\\"");
 
   private static final SearchText LEVEL = SearchText.of("\"level\":\"");
@@ -23,41 +23,53 @@ final class StoredJsonLines {
   private static final SearchText LOGGER = SearchText.of("\"logger\":\"");
   private static final SearchText MESSAGE = SearchText.of("\"msg\":\"");
 
-  /** Texts that begin with rare bytes, for a quick search. */
+  /**
+   * Search texts that start with rare bytes, which makes the search fast.
+   */
   private static final SearchText FIELD = SearchText.of("msg");
 
   private static final SearchText BAR = SearchText.of("| ");
   private static final SearchText RAFT = SearchText.of("ft20");
   private static final SearchText PROGRAM = SearchText.of("cd\"");
 
-  /** The first two of the four digits in the escape of an ASCII character. */
+  /**
+   * The first two hex digits in the Unicode escape of an ASCII character.
+   */
   private static final SearchText ASCII = SearchText.of("00");
 
   private static final byte[] BEGIN = ByteSearch.ascii("{");
   private static final byte[] COMMA = ByteSearch.ascii(",");
 
-  /** Members in one file. */
+  /**
+   * The maximum number of members that are remembered per file.
+   */
   private static final int MOST = 16;
 
-  /** Reads etcd's part of a record. */
+  /**
+   * Receives the etcd log line from a record.
+   */
   interface Reader {
 
     /**
-     * Reads a line.
+     * Handles one line.
      *
-     * @param bytes sixteen bytes behind the line can be read
+     * @param bytes the line, followed by 16 readable bytes
      */
     void line(byte[] bytes, int length, StoredLine store);
   }
 
-  /** A member, and the field that names it: {@code "pod_name":"etcd-m1"}. */
+  /**
+   * A member and the field that names it, such as {@code "pod_name":"etcd-m1"}.
+   */
   private record Named(SearchText field, StoredLine store) {}
 
   private final Reader reader;
   private final JsonExport export;
   private final List<Named> members = new ArrayList<>();
 
-  /** Whether there was a record that names no member. Then none does. */
+  /**
+   * Whether a record named no member, in which case the other records are assumed to name none.
+   */
   private boolean unnamed;
 
   private byte[] own = new byte[1 << 12];
@@ -66,7 +78,9 @@ final class StoredJsonLines {
   private StoredLine last = StoredLine.NONE;
 
   /**
-   * @param parsed takes the lines of records that are parsed
+   * Creates a reader.
+   *
+   * @param parsed receives the lines of fully parsed records
    */
   StoredJsonLines(Reader reader, StoredLine.Taker parsed) {
     this.reader = reader;
@@ -77,19 +91,25 @@ final class StoredJsonLines {
         });
   }
 
-  /** Begins a file. */
+  /**
+   * Resets the state before a new file is read.
+   */
   void forget() {
     members.clear();
     unnamed = false;
     omittedBefore = export.omitted();
   }
 
-  /** Records without a line: journalctl leaves out long ones unless it has --all. */
+  /**
+   * Returns the number of records without a message. journalctl omits long messages unless it is run with --all.
+   */
   long omitted() {
     return export.omitted() - omittedBefore;
   }
 
-  /** Reads JSON that is one line of a file. */
+  /**
+   * Reads one line of a file as a JSON record.
+   */
   void line(byte[] line, int from, int to, long number) throws IOException {
     StoredLine known = known(line, from, to);
     if (known != null && find(line, from, to)) {
@@ -110,8 +130,7 @@ final class StoredJsonLines {
   }
 
   /**
-   * Whether a record may have a line of etcd: zap's, capnslog's, raft's, or one that names etcd.
-   * Most of what is passed over is not worth parsing.
+   * Returns whether a record may contain a zap, capnslog or Raft line, or names etcd. Other records are not worth parsing.
    */
   private static boolean maybe(byte[] line, int from, int to) {
     return ByteSearch.find(line, from, to, FIELD) >= 0
@@ -120,7 +139,9 @@ final class StoredJsonLines {
         || ByteSearch.find(line, from, to, PROGRAM) >= 0;
   }
 
-  /** What is known of a record that names its member as one before it did; null if none did. */
+  /**
+   * Returns the metadata of an earlier record with the same member field, or null if there is none.
+   */
   private @Nullable StoredLine known(byte[] line, int from, int to) {
     for (Named member : members) {
       if (ByteSearch.find(line, from, to, member.field) >= 0) {
@@ -130,7 +151,9 @@ final class StoredJsonLines {
     return members.isEmpty() && unnamed ? StoredLine.NONE : null;
   }
 
-  /** Remembers how a record named its member. */
+  /**
+   * Remembers the field that names the member in this record.
+   */
   private void learn(byte[] line, int from, int to) {
     int value = ByteSearch.find(line, from, to, SearchText.of(":\"" + last.member() + "\""));
     int name = value - 2;
@@ -144,8 +167,7 @@ final class StoredJsonLines {
   }
 
   /**
-   * Looks for etcd's part, and leaves it in zap's own order; returns whether there is just one. A
-   * record may be a batch of lines.
+   * Copies the etcd line from a record to the buffer, in zap's field order. Returns whether there is exactly one line, since a record may hold a batch.
    */
   private boolean find(byte[] line, int from, int to) {
     if (own.length < 2 * (to - from) + LineSplitter.SLACK) {
@@ -168,7 +190,9 @@ final class StoredJsonLines {
     return true;
   }
 
-  /** Adds a field, if there is one. */
+  /**
+   * Appends a field to the buffer, and returns false if the record does not have it.
+   */
   private boolean add(byte[] line, int from, int to, SearchText field) {
     int at = ByteSearch.find(line, from, to, field);
     int end = at < 0 ? -1 : ByteSearch.closing(line, at + field.length(), to);
@@ -185,7 +209,9 @@ final class StoredJsonLines {
     length += to - from;
   }
 
-  /** Takes the escapes out of the string that begins here, and returns where it ends. */
+  /**
+   * Appends the unescaped JSON string at this index to the buffer, and returns its end index.
+   */
   private int unwrap(byte[] line, int from, int to) {
     int end = ByteSearch.closing(line, from, to);
     int at = from;
@@ -201,7 +227,7 @@ final class StoredJsonLines {
       if (one == 'u'
           && ByteSearch.startsWith(line, at, end - 2, ASCII)
           && ByteSearch.digit(line[at + 2])) {
-        // Go writes < and > so, and etcd has them around the parts of a request.
+        // Go escapes < and > as Unicode, and etcd uses them around the parts of a request.
         one = (byte) (16 * (line[at + 2] - '0') + Character.digit(line[at + 3], 16));
         at += 4;
       } else if (one == 'n' || one == 't') {

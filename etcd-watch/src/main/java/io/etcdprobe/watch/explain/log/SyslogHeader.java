@@ -1,9 +1,7 @@
 package io.etcdprobe.watch.explain.log;
 
 /**
- * What journald and syslog put before a line: {@code Aug 27 16:59:14 HOST etcd[14786]: }, without a
- * process ID on older systems, or {@code <30>1 2026-12-01T06:30:00.1Z HOST etcd 14786 - - } (RFC
- * 5424).
+ * Parses the header that journald and syslog put before a line. The header is {@code Aug 27 16:59:14 HOST etcd[14786]: }, without the process ID on older systems, or {@code <30>1 2026-12-01T06:30:00.1Z HOST etcd 14786 - - } (RFC 5424).
  */
 final class SyslogHeader {
 
@@ -14,7 +12,7 @@ final class SyslogHeader {
   private SyslogHeader() {}
 
   /**
-   * Index of the message behind the header; -1 without a header, or with that of another program.
+   * Returns the index of the message after the header, or -1 if there is no header or it is from another program.
    */
   static int end(byte[] line, int from, int to) {
     for (int at = ByteSearch.find(line, from, to, ETCD);
@@ -37,29 +35,32 @@ final class SyslogHeader {
   }
 
   /**
-   * Returns whether the word with "etcd" at an index names the line's program. It does not if it
-   * follows another program's tag, or if it begins an error that a client passes on.
+   * Returns whether the word containing "etcd" at this index is the line's program name. It is not if it follows another program's tag or starts an error that a client quotes.
    */
   private static boolean isTag(byte[] line, int from, int at) {
     int time = time(line, from, at);
     if (time >= 0 && ByteSearch.find(line, time, at, COLON) >= 0) {
       return false;
     }
-    // As a package of etcd 3.4, "etcdserver: " directly follows the time or the host.
+    // When "etcdserver: " is an etcd 3.4 package name, it directly follows the time or the host.
     return !ByteSearch.startsWith(line, at, at + ERROR.length(), ERROR)
         || (at - from > 1 && (ByteSearch.digit(line[at - 2]) || line[at - 2] == 'Z'));
   }
 
-  /** Whether it is the header of etcd itself, and not of a program with etcd in its name. */
+  /**
+   * Returns whether the header is from etcd itself rather than a program with etcd in its name.
+   */
   static boolean ofEtcd(byte[] line, int from, int message) {
     int at = ByteSearch.find(line, from, message, ETCD);
     int end = at + ETCD.length();
-    // Some distributions called it etcd2.
+    // Some distributions named the binary etcd2.
     end += ByteSearch.digit(line[end]) ? 1 : 0;
     return at >= 0 && (at == from || line[at - 1] == ' ') && (line[end] == '[' || line[end] == ':');
   }
 
-  /** Structured data is {@code -} or {@code [ID NAME="VALUE"]}. */
+  /**
+   * Returns the index after the structured data, which is {@code -} or {@code [ID NAME="VALUE"]}, or -1.
+   */
   private static int behindData(byte[] line, int from, int to) {
     int at = from;
     while (at < to && line[at] == '[') {
@@ -72,7 +73,9 @@ final class SyslogHeader {
     return space < 0 ? -1 : space + 1;
   }
 
-  /** Where its time begins; -1 if it has none. */
+  /**
+   * Returns the index of the header's timestamp, or -1 if there is none.
+   */
   static int time(byte[] line, int from, int to) {
     int at = from;
     while (!LogTimestamp.begins(line, at, to)) {

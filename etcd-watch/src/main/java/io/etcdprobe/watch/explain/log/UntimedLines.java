@@ -15,24 +15,27 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lines of etcd without their times or their beginnings, as people paste them into tickets. They
- * get their place in the file instead ({@link LineOrder}).
+ * Reads etcd lines that lack their timestamp or their start, as is common in tickets. The position in the file replaces the timestamp ({@link LineOrder}).
  */
 final class UntimedLines {
 
-  /** Takes lines with their places where their times belong. */
+  /**
+   * Receives lines in which the file position replaces a missing timestamp.
+   */
   interface Taker {
 
     /**
-     * Takes a line.
+     * Handles one line.
      *
-     * @param number of the line in the file, from 1
-     * @param timed whether it still had its time
+     * @param number the line number in the file, starting at 1
+     * @param timed whether the line still had its own timestamp
      */
     void line(String placed, long number, boolean timed);
   }
 
-  /** Nobody takes the times out of more. */
+  /**
+   * The maximum number of lines to read. Only short excerpts have their timestamps removed.
+   */
   static final int MOST = 60;
 
   private static final String ZAP = "{\"level\":\"";
@@ -54,27 +57,35 @@ final class UntimedLines {
               KnownMessage.PEER_REMOVED,
               KnownMessage.NODE));
 
-  /** What capnslog writes behind the time. */
+  /**
+   * Matches the package name that capnslog writes after the timestamp.
+   */
   private static final Pattern PACKAGE = Pattern.compile("(?:etcd )?([a-z0-9/]{3,40}): (?=\\S)");
 
-  /** What journald writes behind the time and the host. */
+  /**
+   * Matches the program name and process ID that journald writes after the timestamp and host.
+   */
   private static final Pattern PROGRAM = Pattern.compile("\\S{0,40}etcd\\S{0,20}\\[\\d+]: ");
 
-  /** etcd's flags in the errors of Go's package flag, and its words in a panic. */
+  /**
+   * Matches text that is specific to etcd in a Go flag error or a panic.
+   */
   private static final Pattern OWN_WORDS =
       Pattern.compile(
           "(for flag|not defined:) -((listen|advertise)-(client|peer)-urls|initial-|enable-v2)"
               + "|^panic: .*(raft log|walpb: )");
 
   /**
-   * The rest of a line of zap whose beginning was cut off: its time, its package and its message.
+   * Matches the timestamp in a zap line whose start was cut off. The next two constants match its package and message.
    */
   private static final Pattern CUT_TIME = Pattern.compile("\"(\\d{4}-\\d\\d-\\d\\dT[^\"]+)\",");
 
   private static final Pattern CUT_CALLER = Pattern.compile("\"(\\w+)/\\w+\\.go:\\d+\",$");
   private static final String MESSAGE = "\"msg\":\"";
 
-  /** The level of capnslog, behind what is left of the time. */
+  /**
+   * Matches the capnslog level after a partial timestamp.
+   */
   private static final Pattern LEVEL = Pattern.compile("[\\d :.-]*([CEWNI]) \\| ");
 
   private final MessageIndex messages;
@@ -89,9 +100,9 @@ final class UntimedLines {
   }
 
   /**
-   * Gives those of etcd away.
+   * Passes the lines that come from etcd to the handler.
    *
-   * @param head the beginning of the file
+   * @param head the start of the file
    */
   void read(String head, Taker taker) {
     List<String> lines = head.lines().limit(MOST).toList();
@@ -112,12 +123,12 @@ final class UntimedLines {
   }
 
   /**
-   * The line with its place where its time belongs; empty if it is not etcd's.
+   * Returns the line with its file position as the timestamp, or an empty string if it is not from etcd.
    *
    * @param etcdStack whether the file has a Go stack trace through etcd's code
    */
   private String placed(String line, String place, boolean etcdStack) {
-    // Marks of a quotation, and the line numbers of an editor.
+    // Remove quote markers and editor line numbers.
     String text = line.replaceFirst("^[>\\s`]*(\\d{1,6}\\s)?", "").strip();
     if (text.startsWith(ZAP) && !text.contains(TIME)) {
       int level = text.indexOf('"', ZAP.length()) + 1;
@@ -154,10 +165,10 @@ final class UntimedLines {
   }
 
   /**
-   * Returns a whole line of zap for one that has lost its beginning, or empty if it is not etcd's.
+   * Rebuilds a complete zap line from one whose start was cut off. Returns an empty string if it is not from etcd.
    *
-   * @param before what is left in front of the message's field
-   * @param rest the line from that field on
+   * @param before the remaining text before the message field
+   * @param rest the line, starting at the message field
    */
   private String completed(String before, String rest, String place) {
     Matcher time = CUT_TIME.matcher(before);

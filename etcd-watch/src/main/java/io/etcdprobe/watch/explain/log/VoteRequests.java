@@ -13,22 +13,25 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /**
- * Requests for votes, which their senders log and their receivers, too. A member that stood still
- * reads them late, when it goes on: so the logs show a pause that no line is about.
+ * Matches vote requests between the logs of the sender and the receiver. A paused member reads requests late, when it resumes, so the delay reveals a pause that was never logged.
  */
 final class VoteRequests {
 
-  /** Some hours of elections without an end. */
+  /**
+   * The maximum number of stored entries, enough for several hours of continuous elections.
+   */
   private static final int MOST = 50_000;
 
-  /** A member of a healthy cluster reads a request within milliseconds. */
+  /**
+   * The delay at which a request counts as late. A healthy member reads it within milliseconds.
+   */
   private static final long LATE_NANOS = 200_000_000;
 
   /**
-   * A request.
+   * A vote request.
    *
-   * @param from the identifier of its sender
-   * @param to the identifier of its receiver
+   * @param from the sender's member ID
+   * @param to the receiver's member ID
    * @param kind {@code MsgVote} or {@code MsgPreVote}
    */
   record Request(String from, String to, String kind, String term) {}
@@ -41,14 +44,18 @@ final class VoteRequests {
   private final Map<Request, Times> requests = new HashMap<>();
   private int size;
 
-  /** A request was sent at this time, since the epoch. */
+  /**
+   * Records that a request was sent at this time, in nanoseconds since the epoch.
+   */
   void sent(Request request, long at) {
     if (size++ < MOST) {
       requests.computeIfAbsent(request, each -> new Times()).sent.add(at);
     }
   }
 
-  /** A request was read: its receiver wrote this line. */
+  /**
+   * Records the line in which the receiver logged a request.
+   */
   void read(Request request, LogLine line) {
     if (size++ < MOST) {
       requests.computeIfAbsent(request, each -> new Times()).read.add(line);
@@ -67,13 +74,15 @@ final class VoteRequests {
 
   private record Delay(long nanos, LogLine read) {}
 
-  /** Adds the requests that were read late. */
+  /**
+   * Adds an event for each request that was read late.
+   */
   void addLate(EventStore events) {
     Map<Path, List<Delay>> paths = new HashMap<>();
     requests.forEach((request, times) -> {
       Collections.sort(times.sent);
       times.read.sort(Comparator.comparingLong(LogLine::at));
-      // Requests on one connection arrive in their order.
+      // Requests on one connection arrive in order, so pair them by position.
       for (int i = 0; i < Math.min(times.sent.size(), times.read.size()); i++) {
         LogLine read = times.read.get(i);
         paths
@@ -90,8 +99,7 @@ final class VoteRequests {
   }
 
   /**
-   * Returns how much of each delay on a path may be clock skew, or nothing if that is unknown. The
-   * skew is part of every delay on the path, and with the opposite sign of those on the way back.
+   * Returns how much of each delay on a link may be clock skew, or empty if that is unknown. The skew adds to every delay in one direction and subtracts from every delay in the other.
    */
   private static OptionalLong skew(List<Delay> same, List<Delay> back) {
     return LongStream.concat(

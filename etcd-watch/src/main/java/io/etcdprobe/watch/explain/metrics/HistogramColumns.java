@@ -13,12 +13,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The series of one histogram in a dump. Whoever asks a Prometheus for {@code ..._bucket} gets no
- * sum and no count. The buckets have the count, and the most that the sum can be.
+ * The series of one histogram in a dump. A Prometheus query for {@code ..._bucket} returns no sum or count, so this class derives the count and an upper limit for the sum from the buckets.
  */
 final class HistogramColumns {
 
-  /** The last bucket of etcd's histograms ends at 8.192 s. A longer call is seldom missed. */
+  /**
+   * If the last known bucket reaches this many seconds, the missing {@code +Inf} bucket is assumed to add nothing. etcd's buckets end at 8.192s, and slower calls are rare.
+   */
   private static final double LATE_ENOUGH = 4;
 
   private final TreeMap<Double, Column> buckets = new TreeMap<>();
@@ -31,23 +32,29 @@ final class HistogramColumns {
       try {
         buckets.put(SampleLine.number(series.le()), column);
       } catch (MalformedException strange) {
-        // This is reported when the page is read.
+        // The invalid bound is reported later, when the page is built.
       }
     }
   }
 
-  /** Whether it has buckets and lacks the last one, a sum or a count. */
+  /**
+   * Returns whether the histogram has buckets but lacks the {@code +Inf} bucket, the sum or the count.
+   */
   boolean incomplete() {
     return !buckets.isEmpty()
         && !(parts.contains(Part.SUM) && parts.contains(Part.COUNT) && !breaksOff());
   }
 
-  /** Whether it has no bucket without a bound, as in a part of a page that somebody copied. */
+  /**
+   * Returns whether the {@code +Inf} bucket is missing, as in a partly copied metrics page.
+   */
   private boolean breaksOff() {
     return !buckets.lastKey().isInfinite();
   }
 
-  /** Adds to a page what is missing at one scrape. */
+  /**
+   * Adds the missing series of one scrape to a page.
+   */
   void complete(int place, PageBuilder page) throws MalformedException, SourceException {
     double sum = 0;
     double before = 0;
@@ -59,7 +66,7 @@ final class HistogramColumns {
         return;
       }
       double bound = bucket.getKey();
-      // Nothing bounds the last bucket. Twice its lower bound is as good as any.
+      // The last bucket has no upper bound, so use twice its lower bound as an estimate.
       sum += (count - before) * (Double.isInfinite(bound) ? 2 * lower : bound);
       before = count;
       lower = bound;

@@ -15,28 +15,32 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clusters whose members one source has. A Prometheus may scrape several, and what happens in
- * one of them has no cause in another.
+ * Groups the members from one source into clusters. A Prometheus server may scrape several clusters, which must be analyzed separately.
  */
 public final class MemberClusters {
 
-  /** Labels that distinguish clusters, the best first, if no label is named after them. */
+  /**
+   * Labels that can distinguish clusters, best first. They are used if no label has "cluster" in its name.
+   */
   private static final List<String> PREFERRED = List.of("namespace", "job", "service");
 
   /**
-   * So many scrapes of a leader between two of another leader show two clusters: a leader that lost
-   * its followers steps down within an election timeout.
+   * Two members belong to different clusters if both are the leader in this many scrapes, because a leader without followers steps down within one election timeout.
    */
   private static final int BOTH_LEAD = 3;
 
-  /** Labels that have the identifier of a member or of its peer. */
+  /**
+   * Labels whose value is the ID of a member or its peer.
+   */
   private static final Set<String> IDENTIFIERS =
       Set.of("server_id", "To", "From", "Local", "Remote");
 
   private final List<List<ScrapedTarget>> clusters = new ArrayList<>();
   private final Map<ScrapedTarget, Set<String>> identifiers = new HashMap<>();
 
-  /** Sorts the members of one source. */
+  /**
+   * Groups the members of one source.
+   */
   public MemberClusters(List<ScrapedTarget> members) {
     List<List<ScrapedTarget>> groups = new ArrayList<>();
     for (ScrapedTarget member : members) {
@@ -55,7 +59,7 @@ public final class MemberClusters {
       others.add(joined);
       groups = others;
     }
-    // A member that knows nobody may belong to any of the others.
+    // A member that reports no peers may belong to any cluster.
     groups.sort(Comparator.comparingInt((List<ScrapedTarget> group) -> group.size()).reversed());
     for (List<ScrapedTarget> group : groups) {
       clusters.stream()
@@ -65,7 +69,9 @@ public final class MemberClusters {
     }
   }
 
-  /** Whether one knows the other, both know a third one, or both are the same. */
+  /**
+   * Returns whether the targets are peers, share a peer, or are the same member.
+   */
   private boolean linked(ScrapedTarget one, ScrapedTarget other) {
     boolean unknown = ids(one).isEmpty() && ids(other).isEmpty();
     return !labelledApart(one, other)
@@ -76,7 +82,9 @@ public final class MemberClusters {
     return identifiers.getOrDefault(member, Set.of());
   }
 
-  /** Whether a label such as {@code cluster} has two values. */
+  /**
+   * Returns whether the targets have different values for a label such as {@code cluster}.
+   */
   private static boolean labelledApart(ScrapedTarget one, ScrapedTarget other) {
     return one.labels().entrySet().stream()
         .filter(label -> isCluster(label.getKey()))
@@ -91,7 +99,9 @@ public final class MemberClusters {
     return label.toLowerCase(Locale.ROOT).contains("cluster");
   }
 
-  /** Whether groups that do not know each other are of two clusters for sure. */
+  /**
+   * Returns whether two unconnected groups definitely belong to different clusters.
+   */
   private boolean apart(List<ScrapedTarget> cluster, List<ScrapedTarget> group) {
     return (knowsPeers(cluster) && knowsPeers(group))
         || cluster.stream()
@@ -122,8 +132,7 @@ public final class MemberClusters {
   }
 
   /**
-   * A matcher of PromQL for each cluster, such as {@code cluster="prod"}. No more than one if all
-   * members are of one cluster.
+   * Returns a PromQL label matcher for each cluster, such as {@code cluster="prod"}. Returns at most one if all members are in one cluster.
    */
   public List<String> matchers() {
     Set<String> names =
@@ -140,13 +149,17 @@ public final class MemberClusters {
         .orElseGet(() -> matchers("instance", "=~"));
   }
 
-  /** Whether each cluster has one value, and each another one. */
+  /**
+   * Returns whether each cluster has exactly one value, and no two clusters share it.
+   */
   private static boolean distinguishes(List<Set<String>> values) {
     return values.stream().allMatch(each -> each.size() == 1)
         && new HashSet<>(values).size() == values.size();
   }
 
-  /** The values of a label in each cluster. */
+  /**
+   * Returns the values of a label in each cluster.
+   */
   private List<Set<String>> values(String name) {
     return clusters.stream()
         .map(cluster ->
@@ -160,7 +173,7 @@ public final class MemberClusters {
     return values(name).stream()
         .map(values ->
             values.stream()
-                // The brackets of IPv6 addresses.
+                // Escape the brackets of IPv6 addresses in the regular expression.
                 .map(value -> operator.equals("=") ? value : value.replaceAll("[\\[\\]]", "\\\\$0"))
                 .collect(Collectors.joining("|")))
         .map(value -> value.replace("\\", "\\\\").replace("\"", "\\\""))

@@ -25,48 +25,64 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Metrics that were saved: the OpenMetrics text of {@code promtool tsdb dump-openmetrics}, one
- * sample a line with its time, in any order; pages of one member one after the other; or the series
- * of a Prometheus. It keeps what the judgement needs and skips the rest. Use from one thread.
+ * Reads saved metrics and keeps only the series needed for a diagnosis. Accepts timestamped OpenMetrics samples in any order from {@code promtool tsdb dump-openmetrics}, concatenated metrics pages of one member, and series from Prometheus. Not thread-safe.
  */
 public final class MetricsDump {
 
-  /** The time of a page that was saved without one. */
+  /**
+   * The placeholder time for a page that was saved without a timestamp.
+   */
   public static final long NO_TIME = 0;
 
-  /** Three members each 15 s for three days: 64 MB. */
+  /**
+   * The sample limit, which takes 64 MB and covers three members scraped every 15s for three days.
+   */
   static final int MAX_SAMPLES = 8_000_000;
 
   static final int MAX_TARGETS = 500;
 
-  /** A member with six peers has about 300 that are wanted. */
+  /**
+   * The series limit. A member with six peers has about 300 relevant series.
+   */
   static final int MAX_SERIES = 100_000;
 
-  /** Processes of a large cluster, of which a few are etcd. */
+  /**
+   * The limit on tracked processes. A large cluster has many, of which only a few are etcd.
+   */
   static final int MAX_PROCESSES = 50_000;
 
-  /** Labels that etcd itself writes. All others distinguish targets. */
+  /**
+   * Labels that etcd itself sets. All other labels identify the scrape target.
+   */
   private static final Set<String> ETCD_LABELS =
       Set.of("le", "To", "From", "Local", "Remote", "server_id", "server_version");
 
-  /** The time of a Go process's last garbage collection, at most two minutes before now. */
+  /**
+   * The metric with the time of Go's last garbage collection, which is at most two minutes before the scrape.
+   */
   private static final String LAST_COLLECTION = "go_memstats_last_gc_time_seconds";
 
-  /** Metrics' times are seconds in OpenMetrics and milliseconds in the older text format. */
+  /**
+   * Timestamps above this value are milliseconds, as in the older text format. OpenMetrics uses seconds.
+   */
   private static final double MILLIS_FROM = 1e11;
 
-  /** Later than any time of a scrape, and nanoseconds still fit a long. */
+  /**
+   * The upper limit for timestamps, in seconds. It is far in the future but still fits in a long as nanoseconds.
+   */
   private static final double LAST_SECOND = 7e9;
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** One series, which takes its samples. */
+  /**
+   * Receives the samples of one series.
+   */
   public interface Samples {
 
     /**
-     * Takes a sample.
+     * Adds a sample.
      *
-     * @param nanos when it was scraped, since the epoch
+     * @param nanos the scrape time, in nanoseconds since the epoch
      */
     void add(long nanos, double value);
   }
@@ -88,7 +104,7 @@ public final class MetricsDump {
   /**
    * Creates a reader.
    *
-   * @param families the metrics to keep, without the process's start, which is always kept
+   * @param families the metrics to keep; the process start time is always kept
    */
   public MetricsDump(Set<String> families) {
     Set<String> all = new HashSet<>(families);
@@ -99,8 +115,8 @@ public final class MetricsDump {
   /**
    * Reads a dump to its end and leaves the stream open.
    *
-   * @param name of the source, for people; pages without labels belong to a target of this name
-   * @throws SourceException with a line for the user if it is not what it should be
+   * @param name the source name to show to the user, also used as the target name for pages without labels
+   * @throws SourceException if the dump is invalid or too large; the message is one line for the user
    * @throws IOException if the stream fails
    */
   public void read(InputStream in, String name) throws SourceException, IOException {
@@ -122,27 +138,37 @@ public final class MetricsDump {
     untimed.end();
   }
 
-  /** Whether there is a page of which not even the time can be estimated. */
+  /**
+   * Returns whether any page has no timestamp and its time cannot be estimated.
+   */
   public boolean timeless() {
     return untimed.timeless();
   }
 
-  /** Whether the times of pages without one were estimated. */
+  /**
+   * Returns whether the time of any page was estimated because it had no timestamp.
+   */
   public boolean estimated() {
     return untimed.estimated();
   }
 
-  /** Notes that the source lacks some of what was asked for, and why. */
+  /**
+   * Records that the source returned incomplete data, and why.
+   */
   public void partial(String why) {
     partial = why;
   }
 
-  /** Why the source lacks some of what was asked for; null if it has all. */
+  /**
+   * Returns why the source returned incomplete data, or null if the data is complete.
+   */
   public @Nullable String partial() {
     return partial;
   }
 
-  /** The members that were scraped, in the order in which they came. */
+  /**
+   * Returns the scraped members, in the order in which they first appeared.
+   */
   public List<ScrapedTarget> targets() {
     boolean identified = targets.values().stream().anyMatch(each -> each.has(EtcdMetric.SERVER_ID));
     return targets.values().stream().filter(each -> each.isMember(identified)).toList();
@@ -170,7 +196,9 @@ public final class MetricsDump {
     }
   }
 
-  /** The end of name and labels. */
+  /**
+   * Returns the index where the metric name and labels end.
+   */
   private static int end(byte[] bytes, int length) {
     boolean quoted = false;
     boolean labels = false;
@@ -185,14 +213,16 @@ public final class MetricsDump {
           }
         }
         default -> {
-          // part of a name or a label
+          // Any other byte is part of the name or a label.
         }
       }
     }
     return length;
   }
 
-  /** Headers of HTTP, as {@code curl -i} writes them before a page. */
+  /**
+   * Returns whether the line is an HTTP header or status line, which {@code curl -i} writes before a page.
+   */
   private static boolean isHeader(byte[] bytes, int length) {
     int at = 0;
     while (at < length && (bytes[at] == '-' || Character.isLetter(bytes[at]))) {
@@ -235,11 +265,11 @@ public final class MetricsDump {
   }
 
   /**
-   * The series of this name and these labels.
+   * Returns the series with this name and these labels.
    *
-   * @param from the source, for people
-   * @return null if nobody needs it
-   * @throws SourceException with a line for the user if there are too many
+   * @param from the source name to show to the user
+   * @return null if the series is not needed
+   * @throws SourceException if there are too many series or members; the message is one line for the user
    */
   public @Nullable Samples series(String from, String name, Map<String, String> labels)
       throws SourceException {
@@ -250,8 +280,8 @@ public final class MetricsDump {
   /**
    * Adds a sample to one of the {@link #series}.
    *
-   * @param nanos when it was scraped, since the epoch
-   * @throws SourceException with a line for the user if there are too many
+   * @param nanos the scrape time, in nanoseconds since the epoch
+   * @throws SourceException if there are too many samples; the message is one line for the user
    */
   public void add(Samples taker, long nanos, double value) throws SourceException {
     if (++samples > MAX_SAMPLES) {
@@ -295,7 +325,9 @@ public final class MetricsDump {
     return target.column(Series.of(family, new SampleLine(name, etcds, Double.NaN)));
   }
 
-  /** Value and time: {@code VALUE [TIME] [# EXEMPLAR]}. */
+  /**
+   * Parses the part of a line after the labels: {@code VALUE [TIME] [# EXEMPLAR]}.
+   */
   private void sample(Samples taker, String rest) throws MalformedException, SourceException {
     int from = 1;
     int space = rest.indexOf(' ', from);
@@ -312,7 +344,9 @@ public final class MetricsDump {
     }
   }
 
-  /** {@code SERIES {count:34, sum:0.128, (0.001,0.002]:7} TIME}. */
+  /**
+   * Parses a native histogram line: {@code SERIES {count:34, sum:0.128, (0.001,0.002]:7} TIME}.
+   */
   private void histogram(String line) throws MalformedException, SourceException {
     int begin = line.indexOf(" {count:");
     int end = line.lastIndexOf('}');
@@ -332,11 +366,11 @@ public final class MetricsDump {
   }
 
   /**
-   * The series of native histograms of this name and these labels.
+   * Returns the native histogram series with this name and these labels.
    *
-   * @param from the source, for people
-   * @return null if nobody needs it
-   * @throws SourceException with a line for the user if there are too many
+   * @param from the source name to show to the user
+   * @return null if the series is not needed
+   * @throws SourceException if there are too many series or members; the message is one line for the user
    */
   public @Nullable NativeSeries histograms(String from, String name, Map<String, String> labels)
       throws SourceException {

@@ -8,12 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A native histogram of Prometheus, as its API and {@code promtool tsdb dump} write it. Buckets
- * without events are left out there.
+ * A Prometheus native histogram, as written by its API and {@code promtool tsdb dump}. Both omit empty buckets.
  *
- * @param count of all events
- * @param sum of all events, in the metric's unit
- * @param buckets in any order
+ * @param count the total number of observations
+ * @param sum the sum of all observations, in the metric's unit
+ * @param buckets the buckets, in any order
  */
 public record NativeHistogram(double count, double sum, List<Bucket> buckets) {
 
@@ -21,20 +20,24 @@ public record NativeHistogram(double count, double sum, List<Bucket> buckets) {
       Pattern.compile("count:([^,}]+)|sum:([^,}]+)|[(\\[]([^,]+),([^)\\]]+)[)\\]]:([^,}]+)");
 
   /**
-   * A bucket.
+   * A histogram bucket.
    *
-   * @param lower bound, in the metric's unit; minus infinity if there is none
-   * @param upper bound
-   * @param count of the events in it
+   * @param lower the lower bound, in the metric's unit; minus infinity if there is none
+   * @param upper the upper bound, in the metric's unit
+   * @param count the number of observations in the bucket
    */
   public record Bucket(double lower, double upper, double count) {}
 
-  /** Takes a copy of the list. */
+  /**
+   * Makes an immutable copy of the list.
+   */
   public NativeHistogram {
     buckets = List.copyOf(buckets);
   }
 
-  /** Reads {@code {count:34, sum:0.128, [-Inf,0.001]:11, (0.001,0.002]:7}}. */
+  /**
+   * Parses text such as {@code {count:34, sum:0.128, [-Inf,0.001]:11, (0.001,0.002]:7}}.
+   */
   static NativeHistogram parse(String text) throws MalformedException {
     double count = Double.NaN;
     double sum = 0;
@@ -60,8 +63,7 @@ public record NativeHistogram(double count, double sum, List<Bucket> buckets) {
   }
 
   /**
-   * How many events took at most the bound. An event whose bucket reaches over the bound may have
-   * taken longer; it is taken for one that did not.
+   * Returns the number of observations at or below the bound. A bucket that spans the bound is counted in full.
    */
   double atMost(double bound) {
     return bound == Double.POSITIVE_INFINITY

@@ -8,15 +8,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A series of native histograms, kept with the buckets that etcd itself has. A Prometheus with
- * {@code convert_classic_histograms_to_nhcb} keeps just these bounds.
+ * Converts a series of native histograms to etcd's classic buckets. A Prometheus server with {@code convert_classic_histograms_to_nhcb} stores exactly these bounds.
  */
 public final class NativeSeries {
 
-  /** The first bound and the number of the family's buckets; each bound is twice the one before. */
+  /**
+   * The first bound and the number of buckets of a histogram. Each bound is twice the previous one.
+   */
   private record Scale(double first, int buckets) {}
 
-  /** Of etcd's {@code metrics.go} in storage/wal and storage/backend. */
+  /**
+   * The buckets of etcd's disk histograms ({@code metrics.go} in storage/wal and storage/backend).
+   */
   private static final Scale DISK = new Scale(0.001, 14);
 
   private static final Map<String, Scale> SCALES =
@@ -37,7 +40,9 @@ public final class NativeSeries {
     this.count = count;
   }
 
-  /** Null if nobody needs the family. */
+  /**
+   * Creates the series, or returns null if the metric family is not needed.
+   */
   static @Nullable NativeSeries of(
       MetricsDump dump, String source, String family, Map<String, String> labels)
       throws SourceException {
@@ -63,16 +68,17 @@ public final class NativeSeries {
   /**
    * Adds a histogram.
    *
-   * @param nanos when it was scraped, since the epoch
-   * @throws SourceException with a line for the user if there are too many samples
+   * @param nanos the scrape time, in nanoseconds since the epoch
+   * @throws SourceException if there are too many samples; the message is one line for the user
    */
   public void add(long nanos, NativeHistogram histogram) throws SourceException {
     if (Double.isNaN(histogram.sum())) {
-      // Prometheus marks so that a scrape failed and the series ended.
+      // NaN is the Prometheus marker for a failed scrape that ended the series.
       return;
     }
     for (Map.Entry<Double, Samples> bucket : buckets.entrySet()) {
-      // Bounds that are computed may differ from those that are written in the last digit.
+      // Lower the bound slightly, because a computed bound may differ from the stored one in the
+      // last digit.
       dump.add(bucket.getValue(), nanos, histogram.atMost(bucket.getKey() * (1 - 1e-9)));
     }
     dump.add(sum, nanos, histogram.sum());

@@ -4,12 +4,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * When a process began, by its scrapes. Every process has this metric, not only etcd's, so of each
- * only the changes are kept.
+ * Tracks a process's start time across scrapes. Only changes are stored, because every process exports this metric, not only etcd.
  */
 final class ProcessStarts implements MetricsDump.Samples {
 
-  /** A process that begins anew each minute for a day. */
+  /**
+   * The maximum number of changes, enough for one restart per minute for a day.
+   */
   private static final int MOST = 2_000;
 
   private final TreeMap<Long, Double> changes = new TreeMap<>();
@@ -22,11 +23,13 @@ final class ProcessStarts implements MetricsDump.Samples {
     }
   }
 
-  /** The last value before this time, in seconds since the epoch; NaN if it is unknown. */
+  /**
+   * Returns the start time of the process that ran at this time, in seconds since the epoch, or NaN if unknown.
+   */
   double at(long nanos) {
     Map.Entry<Long, Double> latest = changes.floorEntry(nanos);
     if (latest == null && !changes.isEmpty() && changes.firstEntry().getValue() * 1e9 <= nanos) {
-      // The process that was scraped a little later had begun already.
+      // The first scrape came later, but its process had already started at this time.
       latest = changes.firstEntry();
     }
     return latest == null ? Double.NaN : latest.getValue();

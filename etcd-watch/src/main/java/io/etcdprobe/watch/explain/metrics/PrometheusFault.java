@@ -17,20 +17,22 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /**
- * Explains to the user why a Prometheus, or a proxy in front of it, gives no samples, and what to
- * do. The servers' own texts are those of Prometheus, Thanos, Mimir, Cortex, VictoriaMetrics,
- * Amazon's and Google's.
+ * Explains why a Prometheus server or its proxy returned no samples, and what the user can do. Recognizes the errors of Prometheus, Thanos, Mimir, Cortex, VictoriaMetrics, and Amazon's and Google's managed services.
  */
 final class PrometheusFault {
 
   private static final int MOST_CAUSES = 16;
 
-  /** A question that is too large for the server. A smaller one may be answered. */
+  /**
+   * Matches errors for a query that is too large. A smaller query may succeed.
+   */
   private static final Pattern TOO_MUCH =
       Pattern.compile(
           "(?i)too (many|much|large|long)|exceed|more than|max number|timed? ?out|deadline");
 
-  /** Mimir, Cortex and Loki answer "no org id". */
+  /**
+   * Matches the "no org id" error of Mimir, Cortex and Loki.
+   */
   private static final Pattern TENANT = Pattern.compile("(?i)org ?id");
 
   private static final Pattern AMAZON =
@@ -38,7 +40,9 @@ final class PrometheusFault {
 
   private static final Pattern TITLE = Pattern.compile("(?is)<title[^>]*>(.*?)</title>");
 
-  /** VictoriaMetrics repeats the question before the error. */
+  /**
+   * Matches the query, which VictoriaMetrics repeats before the error.
+   */
   private static final Pattern QUESTION = Pattern.compile("\\{__name__.*?\\}(\\[\\w+\\])?");
 
   private static final String USERS = "--token-file, or --user and --password-file";
@@ -46,10 +50,10 @@ final class PrometheusFault {
   private PrometheusFault() {}
 
   /**
-   * Explains an answer without samples.
+   * Returns an exception that explains a response without samples.
    *
-   * @param text the error, or the beginning of what is no JSON
-   * @param location where a redirect leads; empty without one
+   * @param text the error message, or the start of the body if it is not JSON
+   * @param location the redirect target; empty if there is none
    */
   static SourceException refused(
       PrometheusServer server, int status, String text, String location) {
@@ -127,14 +131,18 @@ final class PrometheusFault {
         : "returned HTTP " + status + quoted + ". Pass " + USERS + ", or --cert and --key";
   }
 
-  /** The error without the question, or the title of a web page. */
+  /**
+   * Returns the error message without the query, or the title if the text is a web page.
+   */
   private static String words(String text) {
     Matcher title = TITLE.matcher(text);
     String words = title.find() ? title.group(1) : text.replaceAll("(?s)<[^>]*>", " ");
     return OneLine.brief(QUESTION.matcher(words).replaceAll("...").replaceAll("\\s+", " "));
   }
 
-  /** Explains a connection that failed, or an answer that broke off. */
+  /**
+   * Returns an exception that explains a failed connection or a truncated response.
+   */
   static SourceException broken(PrometheusServer server, IOException failure) {
     List<Throwable> causes = new ArrayList<>();
     for (Throwable cause = failure;

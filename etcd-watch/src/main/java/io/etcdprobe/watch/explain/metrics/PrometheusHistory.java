@@ -13,9 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads what a Prometheus, or something that answers as one, kept of etcd. It asks for raw samples
- * by range selectors, a short time after the other, so that no answer is large: {@code
- * query=etcd_...[30m]} gives each sample as it was scraped, which {@code query_range} does not.
+ * Reads etcd's metric history from a Prometheus-compatible server, in short time ranges to keep responses small. Uses range selectors such as {@code query=etcd_...[30m]}, because they return the raw samples and {@code query_range} does not.
  */
 public final class PrometheusHistory {
 
@@ -23,7 +21,9 @@ public final class PrometheusHistory {
   private static final long STEP_NANOS = 1800 * SECOND;
   private static final long LEAST_STEP_NANOS = 60 * SECOND;
 
-  /** So many clusters are named if the user has to choose one. */
+  /**
+   * The maximum number of clusters to list when the user must choose one.
+   */
   private static final int NAMED_CLUSTERS = 5;
 
   private static final List<String> FAMILIES = ScrapeEvents.FAMILIES.stream().sorted().toList();
@@ -32,16 +32,17 @@ public final class PrometheusHistory {
   private final String selector;
   private final MetricsDump dump;
 
-  /** Whether the server takes a metric's whole name only, as Google's does. */
+  /**
+   * Whether the server accepts only exact metric names, as Google's does.
+   */
   private boolean wholeNames;
 
   private int members;
 
   /**
-   * Does not connect yet.
+   * Creates a reader without connecting to the server.
    *
-   * @param selector further matchers, such as {@code cluster="prod"}, also in braces; empty for
-   *     none
+   * @param selector additional label matchers, such as {@code cluster="prod"}, with or without braces; empty for none
    */
   public PrometheusHistory(PrometheusServer server, String selector, MetricsDump dump) {
     this.server = server;
@@ -50,10 +51,9 @@ public final class PrometheusHistory {
   }
 
   /**
-   * Reads all samples of etcd between two times, since the epoch.
+   * Reads all etcd samples in a time range, given in nanoseconds since the epoch.
    *
-   * @throws SourceException with a line for the user if the server does not answer as it should, or
-   *     has several clusters
+   * @throws SourceException if the server does not return a valid response or has several clusters; the message is one line for the user
    */
   public void read(long fromNanos, long toNanos) throws SourceException {
     long step = STEP_NANOS;
@@ -90,12 +90,14 @@ public final class PrometheusHistory {
     }
     if (!targets.isEmpty()) {
       refuseSeveralClusters();
-      // Only etcd's processes: every process has the time at which it began.
+      // Query only etcd's targets, because every process exports its start time.
       server.query(range(EtcdMetric.PROCESS_START + matchers(targets), from, to), to, dump);
     }
   }
 
-  /** Names of all series but the counts of histograms, which their buckets have as well. */
+  /**
+   * Returns the names of all series except histogram counts, which can be derived from the buckets.
+   */
   private static List<String> wholeNames() {
     return FAMILIES.stream()
         .flatMap(family ->
@@ -107,9 +109,9 @@ public final class PrometheusHistory {
   }
 
   /**
-   * Asks for the samples of some series.
+   * Queries the samples of the matching series.
    *
-   * @param targets takes the labels of the targets that have them
+   * @param targets receives the labels of the targets that have these series
    */
   private void query(String names, long from, long to, Map<String, Set<String>> targets)
       throws SourceException {
@@ -138,7 +140,9 @@ public final class PrometheusHistory {
     return series + "[" + Math.max(1, Math.ceilDiv(to - from, SECOND)) + "s]";
   }
 
-  /** What happens in one cluster has no cause in another, so the user has to choose. */
+  /**
+   * Throws if the metrics come from several clusters, which must be analyzed separately.
+   */
   private void refuseSeveralClusters() throws SourceException {
     List<ScrapedTarget> all = dump.targets();
     if (all.size() == members) {
@@ -174,7 +178,9 @@ public final class PrometheusHistory {
         .collect(Collectors.joining(",", "{", "}"));
   }
 
-  /** A text in a regular expression in a string of PromQL. */
+  /**
+   * Escapes text for a literal match in a regular expression inside a PromQL string.
+   */
   private static String literally(String text) {
     String expression = text.replaceAll("([\\\\.+*?()|\\[\\]{}^$])", "\\\\$1");
     return expression.replace("\\", "\\\\").replace("\"", "\\\"");

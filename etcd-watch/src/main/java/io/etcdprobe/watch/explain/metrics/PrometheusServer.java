@@ -23,41 +23,45 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 
 /**
- * A Prometheus, or what answers as one: where it is and how to reach it.
+ * The address and connection settings of a Prometheus-compatible server.
  *
- * @param url up to {@code /api/v1}, or the address of its web pages; parameters behind a {@code ?}
- *     are sent with each request
- * @param tls the trusted authorities and our certificate; only used for https
- * @param headers of each request, such as {@code Authorization} or {@code X-Scope-OrgID}
- * @param timeout of each connection and each pause within an answer
- * @param proxy through which to connect; {@link Proxy#NO_PROXY} for none
+ * @param url the URL up to {@code /api/v1}, or the address of the web UI; parameters after {@code ?} are sent with each request
+ * @param tls the trusted CAs and the client certificate; used only for https
+ * @param headers the headers for each request, such as {@code Authorization} or {@code X-Scope-OrgID}
+ * @param timeout the timeout for connecting and for each read
+ * @param proxy the proxy to connect through; {@link Proxy#NO_PROXY} for none
  */
 public record PrometheusServer(
     URI url, SSLContext tls, Map<String, String> headers, Duration timeout, Proxy proxy) {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** Proxies refuse addresses of some 8,000 characters. */
+  /**
+   * The maximum URL length for a GET request. Proxies reject URLs of about 8,000 characters.
+   */
   private static final int LONGEST_ADDRESS = 4_000;
 
   private static final int HEAD_BYTES = 4_096;
 
-  /** Addresses that people copy out of their browser, or out of the documentation of the API. */
+  /**
+   * Matches the path suffix of a URL copied from the browser or from the API documentation.
+   */
   private static final Pattern PAGE =
       Pattern.compile("/+(graph|query|vmui|api/v1(/query(_range)?)?)/*$");
 
-  /** Takes a copy of the headers. */
+  /**
+   * Makes an immutable copy of the headers.
+   */
   public PrometheusServer {
     headers = Map.copyOf(headers);
   }
 
   /**
-   * Asks for an expression.
+   * Runs a PromQL query.
    *
-   * @param atNanos the time of the evaluation, since the epoch
-   * @param dump takes the samples
-   * @throws SourceException with a line for the user. Its kind is {@link Kind#UNAVAILABLE} if the
-   *     server may have an answer to a smaller question
+   * @param atNanos the evaluation time, in nanoseconds since the epoch
+   * @param dump receives the samples
+   * @throws SourceException if the query fails, with a one-line message for the user. Its kind is {@link Kind#UNAVAILABLE} if a smaller query may succeed.
    */
   QueryAnswer query(String expression, long atNanos, MetricsDump dump) throws SourceException {
     String question =
@@ -108,8 +112,7 @@ public record PrometheusServer(
   }
 
   /**
-   * Sends a question. A read-only user may often not use POST: proxies that look up rights in
-   * Kubernetes take it for a change.
+   * Sends a query, using POST only if the URL would be too long. Proxies that check Kubernetes permissions treat POST as a write and often deny it to read-only users.
    */
   private HttpURLConnection connection(String question) throws IOException, SourceException {
     String address = address();
@@ -144,19 +147,23 @@ public record PrometheusServer(
     return connection;
   }
 
-  /** Its URL for people, without parameters: these may be secret. */
+  /**
+   * Returns the URL to show to the user, without parameters because they may contain secrets.
+   */
   public String name() {
     return url.toString().replaceFirst("[?#].*", "");
   }
 
-  /** Where it answers queries. */
+  /**
+   * Returns the URL of the query endpoint.
+   */
   String address() {
     String text = url.toString().replaceFirst("#.*", "");
     int mark = text.indexOf('?');
     String path = mark < 0 ? text : text.substring(0, mark);
     Matcher page = PAGE.matcher(path);
     if (page.find()) {
-      // What stands behind the ? belongs to the page.
+      // Drop the parameters, because they belong to the copied page.
       return page.replaceFirst("") + "/api/v1/query";
     }
     return path.replaceFirst("/+$", "") + "/api/v1/query" + (mark < 0 ? "" : text.substring(mark));

@@ -11,8 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proxy that the environment names for a URL, by the variables that curl, kubectl and promtool
- * heed as well: {@code HTTPS_PROXY} and {@code HTTP_PROXY}, but for what {@code NO_PROXY} lists.
+ * Selects the proxy for a URL from {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, as curl, kubectl and promtool do.
  */
 public final class ProxyVariables {
 
@@ -21,10 +20,9 @@ public final class ProxyVariables {
   private ProxyVariables() {}
 
   /**
-   * The proxy for a URL; {@link Proxy#NO_PROXY} if there is none, or if the variable has no host
-   * and port.
+   * Returns the proxy for a URL, or {@link Proxy#NO_PROXY} if there is none or the variable has no valid address.
    *
-   * @param environment gives the value of a variable, or null
+   * @param environment returns the value of a variable, or null
    */
   public static Proxy of(URI url, Function<String, @Nullable String> environment) {
     String host = unbracketed(String.valueOf(url.getHost())).toLowerCase(Locale.ROOT);
@@ -65,7 +63,9 @@ public final class ProxyVariables {
     return host.equals("localhost") || host.startsWith("127.") || host.equals("::1");
   }
 
-  /** Whether a list has the host, a domain that it is in, or a network such as 10.0.0.0/8. */
+  /**
+   * Returns whether the list contains the host, one of its parent domains, or its network, such as 10.0.0.0/8.
+   */
   private static boolean excepted(String host, String list) {
     return Arrays.stream(list.toLowerCase(Locale.ROOT).split(",", -1))
         .map(String::strip)

@@ -18,13 +18,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a Prometheus answers to {@code /api/v1/query} and {@code query_range}: series with samples,
- * which are numbers or native histograms; or the series alone, as VictoriaMetrics' {@code
- * /api/v1/export} writes them. The fields may come in any order. Use from one thread.
+ * Parses Prometheus responses from {@code /api/v1/query} and {@code query_range}, and the bare series from VictoriaMetrics' {@code /api/v1/export}. Samples may be numbers or native histograms, and fields may come in any order. Not thread-safe.
  */
 public final class QueryAnswer {
 
-  /** The fields of a series that stands alone. */
+  /**
+   * The fields of a bare series, which has no response object around it.
+   */
   private static final Set<String> SERIES = Set.of("metric", "values", "timestamps");
 
   private static final Pattern BEGIN =
@@ -38,39 +38,49 @@ public final class QueryAnswer {
   private boolean answered;
 
   /**
-   * @param source for people
-   * @param dump takes the samples
+   * Creates a parser.
+   *
+   * @param source the source name to show to the user
+   * @param dump receives the samples
    */
   public QueryAnswer(String source, MetricsDump dump) {
     this.source = source;
     this.dump = dump;
   }
 
-  /** Whether a file is such an answer, by its beginning. */
+  /**
+   * Returns whether the start of a file looks like a Prometheus query response.
+   */
   public static boolean begins(String head) {
     return BEGIN.matcher(head.replace('\n', ' ')).lookingAt();
   }
 
-  /** The server's error; empty without one. */
+  /**
+   * Returns the server's error message, or an empty string if there is none.
+   */
   String error() {
     return error;
   }
 
-  /** Whether there was any data, even if no series. */
+  /**
+   * Returns whether the response had a data field, even an empty one.
+   */
   boolean answered() {
     return answered;
   }
 
-  /** The values that the labels {@code job} and {@code instance} had. */
+  /**
+   * Returns the values seen for the labels {@code job} and {@code instance}.
+   */
   Map<String, Set<String>> targets() {
     return targets;
   }
 
   /**
-   * Reads one answer or several.
+   * Reads one or more responses.
    *
-   * @throws IOException if the stream fails or is no JSON; what was before counts
-   * @throws SourceException with a line for the user if a sample is none, or if there are too many
+   * @throws IOException if the stream fails or is not valid JSON. Earlier samples are kept.
+   * @throws SourceException if a sample is invalid or there are too many; the message is one line for the user
    */
   public void read(JsonParser json) throws IOException, SourceException {
     for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
@@ -109,7 +119,9 @@ public final class QueryAnswer {
     }
   }
 
-  /** A text, or an object with one, as Google's servers write it. */
+  /**
+   * Reads the error, which is a string or, from Google's servers, an object that contains one.
+   */
   private void error(JsonParser json, JsonToken token) throws IOException, SourceException {
     if (token == JsonToken.START_OBJECT) {
       object(json);
@@ -121,8 +133,7 @@ public final class QueryAnswer {
   }
 
   /**
-   * {@code "isPartial": true} of VictoriaMetrics, or warnings: a server behind this one did not
-   * answer.
+   * Marks the data as incomplete if the response has warnings or VictoriaMetrics' {@code "isPartial": true}. Both mean that a backend server did not respond.
    */
   private void partial(@Nullable Object value) {
     if (value instanceof List<?> warnings && !warnings.isEmpty()) {
@@ -163,7 +174,9 @@ public final class QueryAnswer {
     }
   }
 
-  /** A series has one sample or several: {@code value} or {@code values}. */
+  /**
+   * Returns the samples of a series from its singular or plural field, such as {@code value} or {@code values}.
+   */
   private List<List<?>> samples(Map<?, ?> series, String key) throws SourceException {
     List<Object> all = new ArrayList<>();
     if (series.get(key) instanceof List<?> one) {
@@ -192,7 +205,9 @@ public final class QueryAnswer {
     throw strange(value);
   }
 
-  /** Of a time in milliseconds. */
+  /**
+   * Converts a timestamp from milliseconds to seconds.
+   */
   private double seconds(@Nullable Object millis) throws SourceException {
     if (millis instanceof Number number) {
       return number.doubleValue() / 1e3;
@@ -200,7 +215,9 @@ public final class QueryAnswer {
     throw strange(millis);
   }
 
-  /** {@code [SECONDS, "VALUE"]}. */
+  /**
+   * Returns the time of a {@code [SECONDS, "VALUE"]} sample in nanoseconds.
+   */
   private long nanos(List<?> sample) throws SourceException {
     if (sample.getFirst() instanceof Number seconds) {
       return Math.round(seconds.doubleValue() * 1e3) * 1_000_000L;
@@ -208,7 +225,9 @@ public final class QueryAnswer {
     throw strange(sample.getFirst());
   }
 
-  /** {@code {"count":"..","sum":"..","buckets":[[RULE, "LOWER", "UPPER", "COUNT"], ..]}}. */
+  /**
+   * Parses {@code {"count":"..","sum":"..","buckets":[[RULE, "LOWER", "UPPER", "COUNT"], ..]}}.
+   */
   private NativeHistogram histogram(@Nullable Object value) throws SourceException {
     if (!(value instanceof Map<?, ?> histogram)) {
       throw strange(value);
@@ -232,7 +251,7 @@ public final class QueryAnswer {
       return switch (text) {
         case "+Inf" -> Double.POSITIVE_INFINITY;
         case "-Inf" -> Double.NEGATIVE_INFINITY;
-        // The mark of a series that ended, in an export.
+        // In an export, null marks the end of a series.
         case "null" -> Double.NaN;
         default -> Double.parseDouble(text);
       };

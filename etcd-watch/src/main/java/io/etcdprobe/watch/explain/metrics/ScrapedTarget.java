@@ -25,37 +25,38 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was scraped from one member: all its series over time. The samples of one scrape have the
- * same time, so the times are kept once.
+ * All series that were scraped from one member. The samples of one scrape share a timestamp, which is stored only once.
  */
 public final class ScrapedTarget {
 
-  /** Takes the readings of a member in order of time. */
+  /**
+   * Receives the readings of a member in chronological order.
+   */
   public interface Taker {
 
     /**
-     * Takes a reading.
+     * Handles one reading.
      *
-     * @param nanos when it was scraped, since the epoch
+     * @param nanos the scrape time, in nanoseconds since the epoch
      */
     void reading(long nanos, MetricsReading reading);
   }
 
   /**
-   * The identifier of each member that was started with etcd's defaults, alone in its cluster: a
-   * hash of {@code http://localhost:2380} and the default token (see findings/same-identifiers.sh).
+   * The member ID of every single-node cluster that uses etcd's defaults. It is a hash of {@code http://localhost:2380} and the default token (see findings/same-identifiers.sh).
    */
   public static final String DEFAULT_ID = "8e9e05c52164694d";
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** What names a target for people, the best first. */
+  /**
+   * The labels that can provide a target's display name, best first.
+   */
   private static final List<String> NAMES =
       List.of("pod", "instance", "node", "nodename", "hostname", "host", "server");
 
   /**
-   * Names that do not distinguish members: pods that only pass scrapes on, as those of
-   * rancher-monitoring do, and the address by which an agent on each host scrapes etcd.
+   * Matches names that do not identify a member. These are scrape proxy pods, as in rancher-monitoring, and the loopback addresses that per-host agents scrape.
    */
   private static final Pattern NO_NAME =
       Pattern.compile("|pushprox.*|127\\..*|localhost.*|\\[::1\\].*");
@@ -73,18 +74,24 @@ public final class ScrapedTarget {
   private int size;
   private long[] inOrder = new long[0];
 
-  /** The usual time between this number of scrapes. */
+  /**
+   * The cached median scrape interval. The next field has the number of scrapes it was computed from.
+   */
   private long step;
 
   private int stepOf;
   private final Map<String, Column> columns = new LinkedHashMap<>();
 
-  /** Those that lack a sum or a count, once they were looked for. */
+  /**
+   * The cached list of incomplete histograms, or null until it is computed.
+   */
   private @Nullable List<HistogramColumns> histograms;
 
   /**
-   * @param source that it was read from, for people
-   * @param labels that are not etcd's
+   * Creates a target without samples.
+   *
+   * @param source the source name to show to the user
+   * @param labels the target labels, without those that etcd sets
    */
   ScrapedTarget(String source, Map<String, String> labels, ProcessStarts starts) {
     this.key = key(source, labels);
@@ -98,16 +105,17 @@ public final class ScrapedTarget {
     this.starts = starts;
   }
 
-  /** Equal for the same target of the same source only. */
+  /**
+   * Returns a key that is unique for each target in each source.
+   */
   static String key(String source, Map<String, String> labels) {
     return source + " " + labels;
   }
 
   /**
-   * Whether it is a member. Programs that contain etcd's code, such as each agent of k3s, show its
-   * metrics as zeros, and no identifier of their own.
+   * Returns whether this target is an etcd member. Programs that embed etcd's code, such as k3s agents, export its metrics as zeros and have no member ID.
    *
-   * @param identified whether another target of the same source has its identifier
+   * @param identified whether any target in the same source has a member ID
    */
   boolean isMember(boolean identified) {
     return has(EtcdMetric.SERVER_ID)
@@ -118,7 +126,9 @@ public final class ScrapedTarget {
             : !identified);
   }
 
-  /** Its labels that are not etcd's. */
+  /**
+   * Returns the target labels, without those that etcd sets.
+   */
   public Map<String, String> labels() {
     return labels;
   }
@@ -127,7 +137,9 @@ public final class ScrapedTarget {
     return columns.values().stream().map(Column::series).toList();
   }
 
-  /** The values that any of these labels have in etcd's series. */
+  /**
+   * Returns all values of the given labels in this target's series.
+   */
   public Set<String> labelValues(Set<String> names) {
     return series().stream()
         .flatMap(series -> series.labels().entrySet().stream())
@@ -136,7 +148,9 @@ public final class ScrapedTarget {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  /** At each scrape whether it led, by the time since the epoch. */
+  /**
+   * Returns whether the member was the leader at each scrape, keyed by nanoseconds since the epoch.
+   */
   public NavigableMap<Long, Boolean> leading() {
     NavigableMap<Long, Boolean> leading = new TreeMap<>();
     for (Column column : columns.values()) {
@@ -149,22 +163,30 @@ public final class ScrapedTarget {
     return leading;
   }
 
-  /** All labels that are not etcd's: they differ from those of other targets. */
+  /**
+   * Returns a unique key made of the source name and the target labels.
+   */
   public String key() {
     return key;
   }
 
-  /** What people call it: the pod, or the instance. */
+  /**
+   * Returns the display name, such as the pod or instance.
+   */
   public String label() {
     return label;
   }
 
-  /** The member's identifier, lower-case hexadecimal; empty if its metrics lack it. */
+  /**
+   * Returns the member ID in lowercase hexadecimal, or an empty string if the metrics lack it.
+   */
   public String memberId() {
     return memberIds().stream().findFirst().orElse("");
   }
 
-  /** The same, and that of each member that took its place. */
+  /**
+   * Returns all member IDs seen at this target. There are several if the member was replaced.
+   */
   public List<String> memberIds() {
     return series().stream()
         .filter(series -> series.family().equals(EtcdMetric.SERVER_ID))
@@ -172,7 +194,9 @@ public final class ScrapedTarget {
         .toList();
   }
 
-  /** Whether both are of one member, as far as their metrics have its identifier or its name. */
+  /**
+   * Returns whether both targets are the same member. Compares IDs, or names if an ID is missing or both are the default.
+   */
   public boolean isSameMember(ScrapedTarget other) {
     String id = memberId();
     String otherId = other.memberId();
@@ -182,27 +206,37 @@ public final class ScrapedTarget {
         : id.equals(otherId);
   }
 
-  /** Whether it has each series that the other one has. */
+  /**
+   * Returns whether this target has every series that the other has.
+   */
   public boolean hasAllOf(ScrapedTarget other) {
     return columns.keySet().containsAll(other.columns.keySet());
   }
 
-  /** When the first scrape was made, since the epoch; {@link Long#MAX_VALUE} if there is none. */
+  /**
+   * Returns the time of the first scrape in nanoseconds since the epoch, or {@link Long#MAX_VALUE} if there is none.
+   */
   public long fromNanos() {
     return Arrays.stream(times, 0, size).min().orElse(Long.MAX_VALUE);
   }
 
-  /** When the last scrape was made, since the epoch; {@link Long#MIN_VALUE} if there is none. */
+  /**
+   * Returns the time of the last scrape in nanoseconds since the epoch, or {@link Long#MIN_VALUE} if there is none.
+   */
   public long toNanos() {
     return Arrays.stream(times, 0, size).max().orElse(Long.MIN_VALUE);
   }
 
-  /** Whether it has any series of a metric. */
+  /**
+   * Returns whether this target has any series of the metric.
+   */
   boolean has(String family) {
     return series().stream().anyMatch(series -> series.family().equals(family));
   }
 
-  /** Whether it has how long each fdatasync took. Some servers drop the buckets of histograms. */
+  /**
+   * Returns whether the fdatasync latency buckets are present. Some servers drop histogram buckets.
+   */
   public boolean hasFdatasyncs() {
     return series().stream()
         .filter(series -> series.family().equals(EtcdMetric.WAL_FSYNC))
@@ -231,12 +265,16 @@ public final class ScrapedTarget {
       return series;
     }
 
-    /** Whether it only grows while the process lives. */
+    /**
+     * Returns whether the series is a counter, which only increases until the process restarts.
+     */
     private boolean counts() {
       return series.part() != Series.Part.VALUE || series.family().endsWith("_total");
     }
 
-    /** The value of a scrape, NaN if it has none. */
+    /**
+     * Returns the value at a scrape index, or NaN if there is none.
+     */
     double value(int place) {
       return place < values.length ? values[place] : Double.NaN;
     }
@@ -244,7 +282,8 @@ public final class ScrapedTarget {
     @Override
     public void add(long nanos, double value) {
       if (Double.isNaN(value)) {
-        // Prometheus marks so that a scrape failed and the series ended. That is no reading.
+        // NaN is the Prometheus marker for a failed scrape that ended the series, not a real
+        // sample.
         return;
       }
       int place = last + 1;
@@ -274,16 +313,18 @@ public final class ScrapedTarget {
     return size++;
   }
 
-  /** How many scrapes there were. */
+  /**
+   * Returns the number of scrapes.
+   */
   public int scrapes() {
     return size;
   }
 
   /**
-   * How many of the scrapes were made between two times, since the epoch.
+   * Returns the number of scrapes in a time range.
    *
-   * @param from inclusive
-   * @param to exclusive
+   * @param from the inclusive start, in nanoseconds since the epoch
+   * @param to the exclusive end, in nanoseconds since the epoch
    */
   public int scrapes(long from, long to) {
     return before(to) - before(from);
@@ -298,7 +339,9 @@ public final class ScrapedTarget {
     return place < 0 ? -place - 1 : place;
   }
 
-  /** The usual time between two scrapes, nanoseconds; 0 if there was only one. */
+  /**
+   * Returns the median scrape interval in nanoseconds, or 0 if there was only one scrape.
+   */
   public long stepNanos() {
     if (stepOf != size) {
       long[] sorted = Arrays.copyOf(times, size);
@@ -311,7 +354,9 @@ public final class ScrapedTarget {
     return step;
   }
 
-  /** Gives the scrapes, the earliest first. One that is incomplete is left out. */
+  /**
+   * Passes the scrapes to the handler in chronological order, skipping incomplete ones.
+   */
   public void readings(Taker taker) {
     List<Integer> places =
         IntStream.range(0, size)
@@ -329,12 +374,14 @@ public final class ScrapedTarget {
       try {
         taker.reading(times[place], reading(place, Double.isNaN(known) ? restarted : known));
       } catch (MalformedException | SourceException incomplete) {
-        // It broke off.
+        // Skip the incomplete scrape.
       }
     }
   }
 
-  /** Whether a counter fell: the process is another one. Some servers drop when it began. */
+  /**
+   * Returns whether a counter decreased, which shows a restart even if the server drops the process start time.
+   */
   private boolean reset(int before, int now) {
     return columns.values().stream()
         .anyMatch(column -> column.counts() && column.value(now) < column.value(before));
@@ -356,7 +403,9 @@ public final class ScrapedTarget {
   }
 
   /**
-   * @param start when the process began, in seconds since the epoch; NaN if unknown
+   * Builds the reading for one scrape.
+   *
+   * @param start the process start time, in seconds since the epoch; NaN if unknown
    */
   private MetricsReading reading(int place, double start)
       throws MalformedException, SourceException {

@@ -9,15 +9,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A page that was saved without its time ({@code curl .../metrics >> FILE}). A Go process exports
- * when it collected its garbage last, and it does so at least every two minutes (runtime:
- * forcegcperiod). So the page is from that time, or up to two minutes later. If a part of a page
- * was saved, without that, it has no time, and there can be only one. A new page begins where a
- * series comes again.
+ * Estimates the time of a metrics page that was saved without one ({@code curl .../metrics >> FILE}). Go exports the time of its last garbage collection and collects at least every two minutes (runtime: forcegcperiod), so the page is at most two minutes newer than that. A partial page without that metric has no time, and only one such page is allowed. A repeated series marks the start of a new page.
  */
 final class UntimedPage {
 
-  /** The time of a page without one. */
+  /**
+   * Marks a page whose time is unknown.
+   */
   static final long UNKNOWN = Long.MIN_VALUE;
 
   private static final long SECOND = 1_000_000_000L;
@@ -32,12 +30,14 @@ final class UntimedPage {
   private boolean estimated;
   private boolean timeless;
 
-  /** The series that has the time of the last garbage collection, in seconds since the epoch. */
+  /**
+   * Returns the series that receives the time of the last garbage collection, in seconds since the epoch.
+   */
   Samples clock() {
     return clock;
   }
 
-  @SuppressWarnings("ReferenceEquality") // a lambda of its own
+  @SuppressWarnings("ReferenceEquality") // The clock is a unique lambda, so it is compared by identity.
   void add(Samples taker, double value) throws SourceException {
     if (taker == clock) {
       collected = value > 1e9 && value < 7e9 ? Math.round(value) * SECOND : UNKNOWN;
@@ -50,7 +50,9 @@ final class UntimedPage {
     samples.add(new Sample(taker, value));
   }
 
-  /** Gives the samples to their series, now that the page is known as a whole. */
+  /**
+   * Finishes the page and adds its samples to their series with the estimated time.
+   */
   void end() throws SourceException {
     if (!samples.isEmpty()) {
       boolean first = collected == UNKNOWN && before == UNKNOWN;
@@ -73,7 +75,9 @@ final class UntimedPage {
     collected = UNKNOWN;
   }
 
-  /** Whether a page did not even show when its process collected its garbage. */
+  /**
+   * Returns whether a page lacked even the garbage collection time, so its time could not be estimated.
+   */
   boolean timeless() {
     return timeless;
   }

@@ -15,9 +15,11 @@ class GluedLinesTest {
         .formatted(second, second + 2);
   }
 
-  /** Wherever a mail program puts its own ends of lines, as long as it keeps words whole. */
+  /**
+   * The line breaks may be anywhere, as long as they do not split a word.
+   */
   @Test
-  void shouldFindEachLineAgain() throws IOException {
+  void recoversLinesAfterRandomRewrapping() throws IOException {
     List<String> lines = new ArrayList<>();
     for (int second = 0; second < 40; second++) {
       lines.add(line(second));
@@ -46,7 +48,7 @@ class GluedLinesTest {
   }
 
   @Test
-  void shouldKnowInWhichLineEachBegan() throws IOException {
+  void reportsLineNumberWhereEachLineStarts() throws IOException {
     List<Long> numbers = new ArrayList<>();
     GluedLines glued = new GluedLines((line, number) -> numbers.add(number));
     glued.line("the end of a line" + line(1) + line(2), 1);
@@ -58,7 +60,7 @@ class GluedLinesTest {
   }
 
   @Test
-  void shouldNotTakeALogForSuchAText() {
+  void detectsOnlyLogsWithoutLineBreaks() {
     assertThat(GluedLines.begins(line(1) + "\n" + line(2) + "\n" + line(3) + "\n")).isFalse();
     assertThat(GluedLines.begins("m1 | " + line(1) + "\nm1 | " + line(2))).isFalse();
     assertThat(GluedLines.begins(line(1) + line(2) + line(3))).isTrue();

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The paths that collectors and people give to logs. */
+/**
+ * Tests parsing of the log paths that collectors and users choose.
+ */
 class LogNameTest {
 
   private static LogName of(String path) {
@@ -70,7 +72,7 @@ class LogNameTest {
           false, m1.log,                          m2.log
           false, a/etcd.log,                      b/etcd.log
           """)
-  void joinsTheFilesOfOneLog(boolean same, String one, String other) {
+  void groupsRotatedFilesOfOneLog(boolean same, String one, String other) {
     assertThat(of(one).key().equals(of(other).key())).isEqualTo(same);
   }
 }

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/** What {@code explain} answers, in few lines: the status, and of each incident who and why. */
+/**
+ * Summarizes the result of {@code explain} for assertions: the status, and the culprit and cause of each incident.
+ */
 final class Answer {
 
   private Answer() {}
@@ -36,12 +38,16 @@ final class Answer {
     return text(reader.explain("test"));
   }
 
-  /** The answer to the lines of one log, {@code m1.log}. */
+  /**
+   * Returns the summary for a single log named {@code m1.log}.
+   */
   static String of(String log) {
     return text(explained(log));
   }
 
-  /** The same in full. */
+  /**
+   * Returns the full explanation for a single log named {@code m1.log}.
+   */
   static Explanation explained(String log) {
     HistoryReader reader = reader();
     reader.read(new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)), "m1.log");

@@ -16,7 +16,9 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What {@code --from} and {@code --to} leave out, and what not. */
+/**
+ * Tests which data {@code --from} and {@code --to} exclude.
+ */
 class AskedTimeTest {
 
   private static final Path LOGS =
@@ -31,7 +33,7 @@ class AskedTimeTest {
   }
 
   @Test
-  void shouldKnowMembersByWhatTheyToldBefore() throws IOException {
+  void identifiesMembersFromLinesBeforeTheRange() throws IOException {
     HistoryReader reader = reader("2026-12-18T19:32:20Z", "2026-12-18T20:00:00Z");
     reader.read(LOGS);
 
@@ -46,7 +48,7 @@ class AskedTimeTest {
   }
 
   @Test
-  void shouldSayThatNobodyTellsOfATimeWithoutALine() throws IOException {
+  void reportsUnknownForRangeWithoutLines() throws IOException {
     HistoryReader reader = reader("2026-12-25T00:00:00Z", "2026-12-25T01:00:00Z");
     reader.read(LOGS);
 
@@ -73,9 +75,11 @@ class AskedTimeTest {
     assertThat(explanation.status()).isEqualTo(Status.UNKNOWN);
   }
 
-  /** kube-apiserver had its trouble an hour before, and k3s has it now. */
+  /**
+   * The log has client errors from before the range and one from inside it.
+   */
   @Test
-  void shouldTakeAClientsComplaintOfThatTimeOnly() {
+  void reportsOnlyClientErrorsInTheRange() {
     HistoryReader reader = reader("2026-12-18T19:00:00Z", "2026-12-18T20:00:00Z");
     String complaint = "%s dial tcp 10.0.0.%d:2379: connect: connection refused\n";
     String log =
@@ -88,9 +92,11 @@ class AskedTimeTest {
         .endsWith("a client could not reach 10.0.0.2:2379: connection refused (k3s.log:3)");
   }
 
-  /** The only lines of the night are of its first minutes. */
+  /**
+   * The log covers only the first minutes of the night.
+   */
   @Test
-  void shouldNotCallATimeQuietThatTheLinesDoNotCover() {
+  void reportsUnknownWhenLogsDoNotCoverTheRange() {
     String healthy =
         "2026-12-18 22:00:00.000001 I | mvcc: finished scheduled compaction at 7 (took 1ms)\n"
             + "2026-12-18 22:05:00.000001 I | mvcc: finished scheduled compaction at 9 (took"
@@ -111,7 +117,7 @@ class AskedTimeTest {
   }
 
   @Test
-  void shouldNotTakeARestartSoonAfterTheBeginningForTheClustersFirst() {
+  void doesNotTreatRestartEarlyInRangeAsClusterCreation() {
     HistoryReader reader = reader("2026-12-18T06:00:00Z", "2026-12-18T07:00:00Z");
     for (String member : List.of("m1", "m2", "m3")) {
       reader.read(

@@ -26,7 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Support bundles: which of their files are from members, and what the members are called. */
+/**
+ * Tests which files in a support bundle belong to members, and how the members are named.
+ */
 class BundlesTest {
 
   private static final String FIRST = "8211f1d0f64f3269";
@@ -51,7 +53,9 @@ class BundlesTest {
     return zap(time, "raft/raft", "\"" + id + " became follower at term 9\"");
   }
 
-  /** Returns the lines in which a member names itself and a peer at its start. */
+  /**
+   * Returns the startup lines in which a member logs its own ID and a peer's ID.
+   */
   private static String member(String time, String cluster, String id, String peer) {
     String ids = "\"cluster-id\":\"%s\",\"local-member-id\":\"%s\"".formatted(cluster, id);
     return zap(time, "etcdserver/raft", "\"restarting local member\"," + ids)
@@ -83,7 +87,7 @@ class BundlesTest {
   }
 
   @Test
-  void callsMembersWithOneNameByTheirNodesInAnInstallerBundle() {
+  void namesMembersByNodeWhenTheyShareANameInInstallerBundle() {
     String start = zap("30:00", "embed/etcd", "\"starting an etcd server\",\"name\":\"localhost\"");
     String file = "control-plane/%s/containers/etcd-member-" + "ab".repeat(32) + ".log";
     files.put(file.formatted("192.0.2.1"), start + member("30:01", THIRD, FIRST, SECOND));
@@ -168,7 +172,7 @@ class BundlesTest {
         "{\"level\":\"info\",\"ts\":\"2026-12-01T06:30:01.1Z\",\"caller\":\"app/node.go:1\",\"msg\":\"add"
             + " node became ready\"}"
       })
-  void makesNoMemberOfALineThatQuotesEtcd(String line) {
+  void doesNotCreateMemberFromLineThatQuotesEtcd(String line) {
     files.put("m1.log", stall("30:00"));
     files.put("app.log", line + "\n");
 
@@ -176,7 +180,7 @@ class BundlesTest {
   }
 
   @Test
-  void namesTheMembersOfATalosBundleByTheirNodesAndJoinsTheirKernelLogs() {
+  void namesTalosMembersByNodeAndAssignsTheirKernelLogs() {
     files.put(
         "cp-a/service-logs/etcd.log", "the end of a cut line " + stall("30:00") + stall("30:05"));
     files.put("cp-a/dmesg.log", KILLED);
@@ -195,7 +199,7 @@ class BundlesTest {
   }
 
   @Test
-  void findsTheMemberOfAMustGatherAmongManyOtherContainers() {
+  void findsMemberAmongManyContainersInMustGather() {
     for (int pod = 0; pod < 300; pod++) {
       files.put("pods/app" + pod + "/app/app/logs/current.log", zap("30:00", "app/main", "\"ok\""));
     }
@@ -209,7 +213,7 @@ class BundlesTest {
   }
 
   @Test
-  void countsALogOnceThatKindExportsTwice() {
+  void deduplicatesLogInKindExport() {
     String log = stall("30:00") + stall("30:05");
     files.put("cp/pods/kube-system_etcd-cp_" + "0f".repeat(16) + "/etcd/0.log", log);
     files.put("cp/containers/etcd-cp_kube-system_etcd-" + "ab".repeat(32) + ".log", log);
@@ -222,7 +226,7 @@ class BundlesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "* "})
-  void takesNoHeadingOfMinikubeForAMember(String bullet) {
+  void doesNotTreatMinikubeHeadingAsMemberName(String bullet) {
     Explanation explanation =
         Answer.explained(
             String.join(
@@ -239,7 +243,7 @@ class BundlesTest {
   }
 
   @Test
-  void callsALoneLogWithoutAnIdentityThisMember() {
+  void labelsSingleUnidentifiedLogAsThisMember() {
     files.put("case7/etcd.log", stall("30:00"));
     files.put("case7/dmesg.txt", KILLED);
 
@@ -248,7 +252,7 @@ class BundlesTest {
   }
 
   @Test
-  void prefersTheAddressToTheIdAndTheIdToTheFile() {
+  void namesMemberByAddressThenIdThenFileName() {
     files.put(
         "leader.log",
         raft("30:00", FIRST)
@@ -264,7 +268,7 @@ class BundlesTest {
   }
 
   @Test
-  void callsAMemberByItsNameWhenItsConnectionIsRejected() {
+  void resolvesRejectedConnectionToMemberName() {
     files.put(
         "m1.log",
         raft("00:00", FIRST)
@@ -283,7 +287,7 @@ class BundlesTest {
   }
 
   @Test
-  void joinsANumberedFileToTheOneThatItContinuesAndSaysSo() {
+  void joinsConsecutiveNumberedFilesAndReportsIt() {
     files.put("paste1.log", raft("30:00", FIRST));
     files.put("paste2.log", raft("30:00", SECOND));
     files.put("paste3.log", stall("30:05"));
@@ -299,7 +303,7 @@ class BundlesTest {
   }
 
   @Test
-  void keepsNumberedFilesApartThatCoverTheSameTime() {
+  void keepsNumberedFilesSeparateWhenTheirTimesOverlap() {
     files.put("paste1.log", stall("30:00") + stall("30:09"));
     files.put("paste2.log", stall("30:05"));
 
@@ -307,7 +311,7 @@ class BundlesTest {
   }
 
   @Test
-  void leavesOutASecondClusterAndSaysSo() {
+  void excludesSecondClusterAndReportsIt() {
     files.put("m1.log", member("00:00", "ef37ad9dc622a7c4", FIRST, SECOND) + stall("30:00"));
     files.put("m2.log", member("00:00", "ef37ad9dc622a7c4", SECOND, FIRST));
     files.put(
@@ -326,7 +330,7 @@ class BundlesTest {
   }
 
   @Test
-  void isNotOkIfTheClusterThatWasLeftOutMayHaveHadTrouble(@TempDir Path other) throws IOException {
+  void reportsUnknownWhenAnotherClusterWasExcluded(@TempDir Path other) throws IOException {
     String compaction =
         "{\"level\":\"info\",\"ts\":\"2026-12-01T06:30:00.000Z\",\"caller\":\"mvcc/kvstore_compaction.go:66\",\"msg\":\"finished"
             + " scheduled compaction\"}\n";
@@ -348,7 +352,7 @@ class BundlesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"m1.log.gz", "bundle.tar"})
-  void isNeverOkIfAFileIsTruncated(String name, @TempDir Path directory) throws IOException {
+  void reportsUnknownWhenAFileIsTruncated(String name, @TempDir Path directory) throws IOException {
     byte[] log =
         zap("30:00", "mvcc/kvstore_compaction", "\"finished scheduled compaction\"")
             .repeat(5_000)
@@ -370,7 +374,7 @@ class BundlesTest {
   }
 
   @Test
-  void advisesOnTheQuotaForAClientLineWithoutATime() {
+  void givesQuotaAdviceForClientErrorWithoutTimestamp() {
     assertThat(
             Answer.explained("Error from server: etcdserver: mvcc: database space exceeded\n")
                 .unseen()
@@ -398,7 +402,7 @@ class BundlesTest {
   }
 
   @Test
-  void saysThatABundleHasNoEtcdLog() {
+  void reportsBundleWithoutEtcdLog() {
     files.put("worker/service-logs/kubelet.log", "started\n");
     files.put("worker/dmesg.log", "[1.5] eth0: link up\n");
 
@@ -408,7 +412,7 @@ class BundlesTest {
   }
 
   @Test
-  void takesAFullDatabaseFromAClientWithoutMakingItAMember() {
+  void detectsFullDatabaseFromClientLogWithoutAddingMember() {
     files.put(
         "kube-apiserver.log",
         "E1201 06:30:01.100000 1 status.go:1] etcdserver: mvcc: database space exceeded\n");

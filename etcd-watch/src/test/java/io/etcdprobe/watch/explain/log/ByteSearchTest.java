@@ -7,9 +7,11 @@ import org.junit.jupiter.api.Test;
 
 class ByteSearchTest {
 
-  /** Bytes that differ in one bit, and what lies behind the end, must not count as a match. */
+  /**
+   * Bytes that differ in one bit, and bytes after the end of the range, must not match.
+   */
   @Test
-  void shouldFindWhatAStringFinds() {
+  void matchesStringIndexOf() {
     Random random = new Random(3);
     for (int round = 0; round < 50_000; round++) {
       StringBuilder letters = new StringBuilder();

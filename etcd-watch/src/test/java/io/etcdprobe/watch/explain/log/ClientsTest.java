@@ -6,7 +6,9 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.evidence.ClientRequests;
 import org.junit.jupiter.api.Test;
 
-/** The clients of slow requests, by etcd's lines {@code request stats}. */
+/**
+ * Tests finding the clients of slow requests from etcd's {@code request stats} lines.
+ */
 class ClientsTest {
 
   private static final String SLOW =
@@ -29,7 +31,7 @@ class ClientsTest {
   }
 
   @Test
-  void shouldNameClientsWithManyRequestsOrBytesAndCountNoRequestTwice() {
+  void listsTopClientsWithoutCountingRequestsTwice() {
     Incident incident =
         incident(
             SLOW
@@ -47,7 +49,7 @@ class ClientsTest {
   }
 
   @Test
-  void shouldLeaveOutQuickRequestsLocksSocketsAndOtherTimes() {
+  void ignoresFastRequestsLocksUnixSocketsAndRequestsOutsideIncident() {
     String slow = stats("10.0.0.7:4001", "2s", 50);
     String log =
         SLOW
@@ -60,7 +62,7 @@ class ClientsTest {
   }
 
   @Test
-  void shouldKeepTheLargestAmongVeryManyClients() {
+  void keepsLargestClientAmongManyClients() {
     String large = stats("10.0.0.7:4001", "2s", 30_000_000);
     StringBuilder log = new StringBuilder(SLOW + large);
     for (int i = 0; i < 21_000; i++) {

@@ -17,7 +17,9 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 
-/** The impact of incidents, from the logs of API servers and controllers. */
+/**
+ * Tests how the impact of an incident is derived from API server and controller logs.
+ */
 class ControlPlaneTest {
 
   private static final Path RUNS =
@@ -121,7 +123,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void doesNotBlameTheCpuIfConnectionsAreNotAccepted() throws IOException {
+  void doesNotBlameCpuWhenConnectionAttemptsTimeOut() throws IOException {
     for (String file : new String[] {"m2.log", "m3.log"}) {
       read(
           file,
@@ -174,7 +176,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void isNotOkWhenRequestsFailAndEtcdLogsNothing() {
+  void reportsIncidentWhenApiRequestsFailButEtcdLogIsHealthy() {
     read("m1.log", HEALTHY);
     read("kube-apiserver.log", FAILED.formatted(1));
     read("kube-scheduler.log", LEASE_LOST);
@@ -200,7 +202,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void takesKlogsMissingYearFromEtcdsLog() {
+  void infersMissingKlogYearFromEtcdLog() {
     read(
         "m1.log",
         """

@@ -15,8 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Metrics of three members, scraped each 15 s. One of them is killed after ten minutes and is back
- * after fifteen. While it is down, etcd goes on recording the last round trip to it.
+ * Tests metrics of three members that are scraped every 15s. One member is killed at 10 minutes and returns at 15. While it is down, etcd keeps recording the last round-trip time to it.
  */
 class DeadPeerTest {
 
@@ -24,16 +23,21 @@ class DeadPeerTest {
   private static final int KILLED = 600;
   private static final int BACK = 900;
 
-  /** The host vanished: nothing ends the connections to it. */
+  /**
+   * Simulates a host that disappeared without closing its connections, so the peer still counts as active.
+   */
   private static final String STILL_ACTIVE = "etcd_network_active_peers 1";
 
-  /** A scrape of b that fails even if it runs, so that there is an incident. */
+  /**
+   * The second at which a scrape of member b fails even if b is running, so that there is always an incident.
+   */
   private static final int MISSED = 660;
 
   /**
-   * @param killed whether b is killed; if not, its path is slow in that time
-   * @param unreached how the others' pages show that they do not reach b, or an empty text; {@link
-   *     #STILL_ACTIVE} if they do not show it
+   * Generates the metrics and returns their explanation.
+   *
+   * @param killed whether member b is killed; otherwise its link is slow during that time
+   * @param unreached the metric in which the other members report that b is unreachable; empty for none, or {@link #STILL_ACTIVE} if they still report b as active
    */
   private static Explanation explained(boolean killed, String unreached) {
     StringBuilder dump = new StringBuilder();
@@ -72,7 +76,9 @@ class DeadPeerTest {
     return reader.explain("test");
   }
 
-  /** Two each 30 s, and two each 5 s while the peer does not answer. */
+  /**
+   * Returns the round-trip histogram, with two samples every 30s, or every 5s while the peer is down.
+   */
   private static String roundTrips(String labels, long time, int second, boolean killed) {
     int quick = 2 * (Math.min(second, KILLED) / 30) + 2 * (Math.max(0, second - BACK) / 30);
     int slow = 2 * (Math.clamp(second - KILLED, 0, BACK - KILLED) / (killed ? 5 : 30));
@@ -93,7 +99,7 @@ class DeadPeerTest {
         "etcd_network_peer_sent_failures_total",
         ""
       })
-  void shouldSayThatAMemberIsDownAndNotThatItsNetworkIsSlow(String unreached) {
+  void reportsMemberDownRatherThanSlowNetwork(String unreached) {
     Explanation explanation = explained(true, unreached);
 
     assertThat(explanation.incidents()).hasSize(1);
@@ -112,7 +118,7 @@ class DeadPeerTest {
   }
 
   @Test
-  void shouldStillReportASlowPathToAPeerThatAnswers() {
+  void reportsSlowLinkToRunningPeer() {
     for (String page :
         List.of("etcd_network_active_peers", "etcd_network_peer_sent_failures_total", "")) {
       assertThat(explained(false, page).incidents())

@@ -7,14 +7,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Some lines that somebody copied out of a log, without what came before them, and without their
- * times or their ends. The kinds are those of public reports; the lines are made up.
+ * Tests short log excerpts that lack context, timestamps or line endings. The cases are modeled on public bug reports, but the lines are made up.
  */
 class ExcerptsTest {
 
-  /** etcd has no other line of a write on which the members did not agree in time. */
+  /**
+   * A member that gets no votes is not necessarily at fault, so the peer's log is needed.
+   */
   @Test
-  void shouldNotBlameAMemberWhoseLinesOnlyShowThatItGetsNoVotes() {
+  void doesNotBlameMemberThatOnlyGetsNoVotes() {
     StringBuilder log = new StringBuilder();
     for (int term = 1; term < 6; term++) {
       log.append("2026-12-01 06:30:0%d.000000 I | raft: 3ae830665dc1d868 ".formatted(term))
@@ -27,7 +28,7 @@ class ExcerptsTest {
   }
 
   @Test
-  void shouldAskForTheLeadersLogIfWritesTimedOut() {
+  void asksForLeaderLogWhenWritesTimeOut() {
     String stats =
         "{\"level\":\"warn\",\"ts\":\"2026-12-01T06:30:08.1Z\",\"caller\":\"v3rpc/interceptor.go:200\",\"msg\":\"request"
             + " stats\",\"start time\":\"2026-12-01T06:30:01.1Z\",\"time spent\":\"%s\",\"response"
@@ -37,9 +38,11 @@ class ExcerptsTest {
     assertThat(Answer.of(stats.formatted("312.5ms"))).isEqualTo("UNKNOWN");
   }
 
-  /** In a whole log some client is always refused. Who copies only these lines asks about them. */
+  /**
+   * Rejected clients are normal in a full log, but in an excerpt of only these lines they are the user's problem.
+   */
   @Test
-  void shouldTakeClientsThatRefuseACertificateForWhatIsAskedAbout() {
+  void reportsCertificateErrorWhenExcerptHasNothingElse() {
     String refused =
         "2026-12-01 06:30:01.123456 I | embed: rejected connection from \"%s:34990\" (error"
             + " \"remote error: tls: bad certificate\", ServerName \"\")\n";
@@ -52,9 +55,11 @@ class ExcerptsTest {
     assertThat(Answer.of(refused.formatted("127.0.0.1"))).isEqualTo("UNKNOWN");
   }
 
-  /** In a whole log a few late heartbeats are nothing. Who copies only these asks about them. */
+  /**
+   * A few late heartbeats are harmless in a full log, but in an excerpt of only these lines they are the user's problem.
+   */
   @Test
-  void shouldTakeMildTroubleForWhatIsAskedAbout() {
+  void reportsMinorProblemOnlyInShortExcerpt() {
     String late =
         "2026-12-01 06:30:0%d.123456 W | etcdserver: failed to send out heartbeat on time"
             + " (exceeded the 100ms timeout for %dms)\n";
@@ -69,7 +74,7 @@ class ExcerptsTest {
   }
 
   @Test
-  void shouldReadLinesOfDebugMode() {
+  void readsDebugModeLines() {
     assertThat(
             Answer.of(
                 "2026-12-01 06:30:01.123456 [pkg_logger.go:114] W | wal: sync duration of 2.5s,"
@@ -77,7 +82,9 @@ class ExcerptsTest {
         .isEqualTo("EXPLAINED\nm1: disk-stall");
   }
 
-  /** Reads wait for the leader. What was agreed on waits for this member alone. */
+  /**
+   * A slow read may be waiting for the leader, but a slow apply depends only on this member.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -88,7 +95,7 @@ class ExcerptsTest {
           OPEN nobody, ask the       | read-only range request "key:1" with result "size:5" took too long (3.1s) to execute
           UNKNOWN                    | read-only range request "key:1" with result "size:5" took too long (310ms) to execute
           """)
-  void shouldBlameAMemberForChangesThatItAppliesLate(String answer, String message) {
+  void blamesMemberForSlowApplyButNotSlowRead(String answer, String message) {
     String line = "2026-12-01 06:30:01.123456 W | etcdserver: " + message + "\n";
 
     assertThat(Answer.of(line + line).replace('\n', ' ')).isEqualTo(answer);
@@ -111,11 +118,13 @@ class ExcerptsTest {
           UNKNOWN                      | failed to start the backup of the wiki
           UNKNOWN                      | {"level":"warn","msg":"some other program"}
           """)
-  void shouldReadLinesWithoutTimes(String answer, String line) {
+  void readsLinesWithoutTimestamps(String answer, String line) {
     assertThat(Answer.of(line + "\n").replace('\n', ' ')).isEqualTo(answer);
   }
 
-  /** k0s puts what etcd writes into lines of its own. */
+  /**
+   * k0s wraps etcd's output in its own log lines.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -125,7 +134,7 @@ class ExcerptsTest {
           EXPLAINED m1: disk-stall        | {\\"level\\":\\"warn\\",\\"ts\\":\\"2026-12-01T06:30:01.1Z\\",\\"caller\\":\\"wal/wal.go:805\\",\\"msg\\":\\"slow fdatasync\\",\\"took\\":\\"2.5s\\"}
           EXPLAINED m1: configuration     | invalid value \\"https://2001:db8::1:2380\\" for flag -listen-peer-urls: URL address does not have the form \\"host:port\\"
           """)
-  void shouldReadLinesThatAnotherProgramWraps(String answer, String message) {
+  void readsLinesWrappedByK0s(String answer, String message) {
     String line = "time=\"2026-12-01 06:30:01\" level=info msg=\"%s\" component=%s stream=stderr\n";
 
     assertThat(Answer.of(line.formatted(message, "etcd")).replace('\n', ' ')).isEqualTo(answer);
@@ -136,7 +145,7 @@ class ExcerptsTest {
   }
 
   @Test
-  void shouldNotTakeStandardErrorForAMember() {
+  void doesNotUseStderrAsMemberName() {
     assertThat(
             Answer.of(
                 "{\"TimeGenerated\":\"2026-12-01T06:30:01Z\",\"LogSource\":\"stderr\",\"LogMessage\":"
@@ -145,9 +154,11 @@ class ExcerptsTest {
         .isEqualTo("EXPLAINED\nm1: disk-stall");
   }
 
-  /** Until etcd 2.3, Go's HTTP server wrote into etcd's log. */
+  /**
+   * Up to etcd 2.3, Go's HTTP server wrote to etcd's log.
+   */
   @Test
-  void shouldTellOfTooManyConnections() {
+  void reportsTooManyOpenFiles() {
     assertThat(
             Answer.of(
                 "Dec 01 06:30:01 cp7 etcd[812]: 2026/12/01 06:30:01 http: Accept error: accept tcp"
@@ -155,9 +166,11 @@ class ExcerptsTest {
         .isEqualTo("EXPLAINED\ncp7: open-files");
   }
 
-  /** Who copies some lines out of a page of metrics seldom takes the last bucket. */
+  /**
+   * Excerpts of a metrics page often lack the last histogram bucket.
+   */
   @Test
-  void shouldReadAPartOfAHistogram() {
+  void readsPartialHistogram() {
     String bucket = "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"%s\"} %d\n";
     String upper =
         bucket.formatted("0.128", 900)
@@ -169,16 +182,18 @@ class ExcerptsTest {
   }
 
   @Test
-  void shouldTellHowOftenAPageCountsLateHeartbeats() {
+  void reportsCounterTotalsFromSingleMetricsPage() {
     assertThat(
             Answer.of(
                 "etcd_server_heartbeat_send_failures_total 71\netcd_server_slow_apply_total 1\n"))
         .isEqualTo("UNKNOWN\n71 late heartbeats; 1 slow request");
   }
 
-  /** An error that is no trouble of the cluster is passed on in its own words. */
+  /**
+   * An error that does not indicate a cluster problem is quoted verbatim.
+   */
   @Test
-  void shouldPassOnTheFirstErrorWithoutAnIncident() {
+  void quotesFirstErrorWhenThereIsNoIncident() {
     String line = "2026-12-01 06:30:0%d.123456 %s | %s\n";
     String refused =
         line.formatted(
@@ -203,9 +218,11 @@ class ExcerptsTest {
     return Answer.explained(log).unknown();
   }
 
-  /** Some builds of etcd write zap's fields with names of their own. */
+  /**
+   * Some builds of etcd use different names for zap's fields.
+   */
   @Test
-  void shouldReadFieldsWithOtherNames() {
+  void readsRenamedZapFields() {
     assertThat(
             Answer.of(
                 "{\"caller\":\"wal/wal.go:802\",\"expected-duration\":\"1s\",\"message\":\"slow"
@@ -213,9 +230,11 @@ class ExcerptsTest {
         .isEqualTo("EXPLAINED\netcd-m7: disk-stall");
   }
 
-  /** It took out the ends of the lines and put in its own, some of them within a time. */
+  /**
+   * The mail client replaced the original line breaks with its own, even inside a timestamp.
+   */
   @Test
-  void shouldReadWhatAMailProgramHasSetAnew() {
+  void readsLogRewrappedByMailClient() {
     String mail =
         """
         2026-12-01 06:30:00.100000 W | wal: sync duration of 2.5s, expected
@@ -229,9 +248,11 @@ class ExcerptsTest {
     assertThat(Answer.of(mail)).isEqualTo("EXPLAINED\nm1: disk-stall\nnobody, ask 91bc3c39");
   }
 
-  /** A member that restarts writes again that all others were added, long ago. */
+  /**
+   * A restarting member logs "added member" again for members that joined long ago.
+   */
   @Test
-  void shouldTellAMemberThatNeverStartedFromOneThatIsDown() {
+  void distinguishesNeverStartedMemberFromDownMember() {
     String added =
         "2026-12-01 06:30:00.100000 I | etcdserver/membership: added member fd422379fda50e48"
             + " [http://10.0.0.3:2380] to cluster ef37ad9dc622a7c4\n";

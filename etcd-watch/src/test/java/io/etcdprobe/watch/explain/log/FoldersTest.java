@@ -31,7 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
 
-/** Folders and archives, whose files may have the same names, or be damaged. */
+/**
+ * Tests directories and archives with duplicate file names or damaged files.
+ */
 class FoldersTest {
 
   private static final String STALL =
@@ -44,9 +46,11 @@ class FoldersTest {
       new HistoryReader(
           new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
 
-  /** Each node's collector calls its files the same. */
+  /**
+   * The collector uses the same file name on every node.
+   */
   @Test
-  void shouldTellMembersApartWhoseMetricsHaveTheSameFileName() throws IOException {
+  void distinguishesMembersWhoseMetricsFilesShareAName() throws IOException {
     for (int member = 1; member <= 3; member++) {
       StringBuilder metrics = new StringBuilder();
       for (int scrape = 0; scrape < 8; scrape++) {
@@ -75,7 +79,7 @@ class FoldersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"tar", "tar.gz", "tar.zst", "tar.xz"})
-  void shouldSayThatAnArchiveBreaksOffInAFileThatIsPassedOver(String type) throws IOException {
+  void reportsArchiveTruncatedInsideSkippedFile(String type) throws IOException {
     byte[] picture = new byte[600_000];
     new Random(5).nextBytes(picture);
     System.arraycopy("BZh9".getBytes(StandardCharsets.US_ASCII), 0, picture, 0, 4);
@@ -94,7 +98,7 @@ class FoldersTest {
     Path file = directory.resolve("bundle." + type);
     Files.write(file, Arrays.copyOf(archive.toByteArray(), archive.size() / 2));
 
-    // As standard input, which can be skipped beyond its end.
+    // Like standard input, a FileInputStream can skip past its end without an error.
     try (InputStream in = new FileInputStream(file.toFile())) {
       reader.read(in, "bundle");
     }
@@ -106,9 +110,11 @@ class FoldersTest {
         .doesNotContain("null");
   }
 
-  /** The log of the member that matters may be among them. */
+  /**
+   * The unread file may be the log of the member that caused the incident.
+   */
   @Test
-  void shouldSayWhichFileOfAFolderWasNotRead() throws IOException {
+  void reportsWhichFileInDirectoryWasNotRead() throws IOException {
     Files.writeString(directory.resolve("list.txt"), "milk\nbread\n");
     Files.writeString(directory.resolve("m1.log"), STALL);
     Files.writeString(directory.resolve("m2.log.bz2"), "BZh91AY");
@@ -137,7 +143,7 @@ class FoldersTest {
   }
 
   @Test
-  void shouldReadEachFileOfAZipArchive() throws IOException {
+  void readsEveryFileInZipArchive() throws IOException {
     reader.read(new ByteArrayInputStream(zipOfTwoLogs()), "bundle.zip");
 
     Explanation explanation = reader.explain("test");
@@ -148,7 +154,7 @@ class FoldersTest {
   }
 
   @Test
-  void shouldGiveAReasonWhereverAZipArchiveIsDamaged() throws IOException {
+  void givesReasonForZipArchiveDamagedAtAnyPosition() throws IOException {
     byte[] whole = zipOfTwoLogs();
     for (int at = 0; at < whole.length; at++) {
       reader.read(new ByteArrayInputStream(whole, 0, at), "cut.zip");
@@ -196,7 +202,7 @@ class FoldersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"log.gz", "tar.gz"})
-  void readsASmallCompressedFileUpToWhereItIsTruncated(String type) throws IOException {
+  void readsSmallCompressedFileUpToTruncation(String type) throws IOException {
     byte[] log = STALL.getBytes(StandardCharsets.UTF_8);
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(packed, true)) {
@@ -222,7 +228,7 @@ class FoldersTest {
   }
 
   @Test
-  void reportsAFileOfADirectoryThatIsTruncatedInItsFirstLine() throws IOException {
+  void reportsFileInDirectoryTruncatedInFirstLine() throws IOException {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(packed, true)) {
       out.write(STALL.getBytes(StandardCharsets.UTF_8), 0, 20);

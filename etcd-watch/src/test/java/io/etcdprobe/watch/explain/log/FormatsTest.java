@@ -33,7 +33,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same few lines, as log stores and tools export them. */
+/**
+ * Tests the same log lines in the export formats of different log stores and tools.
+ */
 class FormatsTest {
 
   private static final Path FORMATS =
@@ -62,7 +64,9 @@ class FormatsTest {
     return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
-  /** What happened, whatever the members are called. */
+  /**
+   * Returns the events of all incidents, without member names.
+   */
   static List<String> events(Explanation explanation) {
     return explanation.incidents().stream()
         .flatMap(incident ->
@@ -87,7 +91,9 @@ class FormatsTest {
         .toList();
   }
 
-  /** The lines as etcd wrote them: the message of each record of Docker. */
+  /**
+   * Returns etcd's original lines, extracted from Docker's JSON records.
+   */
   private static List<String> plain() throws IOException {
     List<String> lines = new ArrayList<>();
     for (String line : Files.readAllLines(FORMATS.resolve("docker-json-file.log"))) {
@@ -109,7 +115,9 @@ class FormatsTest {
         .toList();
   }
 
-  /** Where no field and no prefix names the member, its ID does. */
+  /**
+   * If no field or prefix names the member, it is identified by its ID.
+   */
   @ParameterizedTest
   @CsvSource({
     "azure-log-analytics.csv, m1",
@@ -125,7 +133,7 @@ class FormatsTest {
     "powershell-redirect-utf16.log, 141adac8",
     "stackdriver-jsonPayload.json, etcd-m1"
   })
-  void shouldFindWhatThePlainLogHas(String format, String member) throws IOException {
+  void findsSameEventsAsInPlainLog(String format, String member) throws IOException {
     Explanation plain = explained(bytes(plain()));
     Explanation exported = explained(read(format));
 
@@ -137,7 +145,9 @@ class FormatsTest {
     assertThat(culprit.confidence()).isEqualTo(Confidence.HIGH);
   }
 
-  /** Before etcd 3.4 the journal has the time of each line, and etcd's part only the message. */
+  /**
+   * Before etcd 3.4, the timestamp comes from the journal and etcd writes only the message.
+   */
   @ParameterizedTest
   @CsvSource({
     "journalctl-o-json-capnslog.json, m1",
@@ -145,7 +155,7 @@ class FormatsTest {
     "rsyslog-rfc5424-capnslog.log, m2",
     "var-log-messages-no-pid-capnslog.log, m2"
   })
-  void shouldFindWhatCapnslogWrote(String format, String member) throws IOException {
+  void findsSameEventsAsInPlainCapnslogLog(String format, String member) throws IOException {
     Explanation exported = explained(read(format));
 
     assertThat(events(exported)).isEqualTo(events(explained(bytes(capnslog())))).isNotEmpty();
@@ -161,7 +171,7 @@ class FormatsTest {
         "members-logcli-newest-first.log",
         "members-stern.log"
       })
-  void shouldGiveEachLineToItsMember(String format) throws IOException {
+  void assignsEachLineToItsMember(String format) throws IOException {
     List<String> all = Files.readAllLines(FORMATS.resolve("members-stern.log"));
     List<byte[]> apart =
         Stream.of("etcd-m1 ", "etcd-m2 ", "etcd-m3 ")
@@ -188,7 +198,7 @@ class FormatsTest {
   }
 
   @Test
-  void shouldReadASavedAnswerOfAPrometheus() throws IOException {
+  void readsSavedPrometheusResponse() throws IOException {
     Culprit culprit =
         explained(read("prometheus-query_range.json"))
             .incidents()
@@ -200,7 +210,9 @@ class FormatsTest {
     assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
   }
 
-  /** How somebody may write a record with these fields. */
+  /**
+   * Different ways to format the fields of a JSON record.
+   */
   private enum Layout {
     LINES((one, other) -> one + "," + other, "{%s}\n"),
     SPACES((one, other) -> one + " , " + other, "{ %s }\n"),
@@ -218,7 +230,7 @@ class FormatsTest {
 
   @ParameterizedTest
   @EnumSource(Layout.class)
-  void shouldReadFieldsInAnyOrder(Layout layout) throws IOException {
+  void readsFieldsInAnyOrder(Layout layout) throws IOException {
     Random random = new Random(43);
     List<String> expected = events(explained(bytes(plain())));
     for (String format :
@@ -244,7 +256,9 @@ class FormatsTest {
     }
   }
 
-  /** The fields of an object, each as it is written. */
+  /**
+   * Returns the source text of each field in a JSON object.
+   */
   private static List<String> fields(String record) throws IOException {
     List<String> fields = new ArrayList<>();
     try (JsonParser json = new JsonFactory().createParser(record)) {
@@ -260,7 +274,9 @@ class FormatsTest {
     return fields;
   }
 
-  /** What programs do with lines that are too long for them. */
+  /**
+   * The ways in which terminals and mail clients wrap long lines.
+   */
   private enum Wrap {
     TERMINAL_80(line -> line.replaceAll("(.{80})(?=.)", "$1\n")),
     TERMINAL_132(line -> line.replaceAll("(.{132})(?=.)", "$1\n")),
@@ -276,7 +292,7 @@ class FormatsTest {
 
   @ParameterizedTest
   @EnumSource(Wrap.class)
-  void shouldPutLinesTogetherThatWereBroken(Wrap wrap) throws IOException {
+  void rejoinsWrappedLines(Wrap wrap) throws IOException {
     for (List<String> lines : List.of(plain(), capnslog())) {
       List<String> broken = lines.stream().map(wrap.wrap).toList();
       assertThat(broken).isNotEqualTo(lines);
@@ -287,9 +303,11 @@ class FormatsTest {
     }
   }
 
-  /** A ticket with what jq made of a few lines. */
+  /**
+   * The input is a ticket that contains log lines pretty-printed by jq.
+   */
   @Test
-  void shouldReadPrettyJsonAmidText() throws IOException {
+  void readsPrettyPrintedJsonInsideText() throws IOException {
     String json = Files.readString(FORMATS.resolve("jq-pretty.json"));
     String ticket =
         "The API was gone at 11:19.\n\nLog of etcd-m1:\n```json\n" + json + "```\nThanks!\n";

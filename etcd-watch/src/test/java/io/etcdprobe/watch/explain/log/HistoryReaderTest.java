@@ -32,7 +32,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real logs, as they are and as people have them. */
+/**
+ * Tests real etcd logs, both unchanged and in the forms in which users collect them.
+ */
 class HistoryReaderTest {
 
   private static final Path LOGS =
@@ -56,9 +58,11 @@ class HistoryReaderTest {
     return explanation.incidents().getFirst().culprit().orElseThrow();
   }
 
-  /** An unpacked archive may have a link to what only root may read. */
+  /**
+   * An extracted archive may contain a symbolic link to a file that only root can read.
+   */
   @Test
-  void shouldFollowNoLinkOutOfAFolder() throws Exception {
+  void doesNotFollowLinksOutOfDirectory() throws Exception {
     Path folder = Files.createDirectories(directory.resolve("bundle/logs")).getParent();
     String stall =
         "{\"level\":\"warn\",\"ts\":\"2026-12-01T03:17:00.1Z\",\"caller\":\"wal/wal.go:805\","
@@ -82,7 +86,7 @@ class HistoryReaderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"3.4.23", "3.5.30"})
-  void shouldNameTheLeaderWhoseDiskStalledInLogsOfEachVersion(String version) throws IOException {
+  void blamesLeaderWithStalledDiskInEachEtcdVersion(String version) throws IOException {
     Explanation explanation = explained(LOGS.resolve(version));
 
     Culprit culprit = culprit(explanation);
@@ -92,7 +96,9 @@ class HistoryReaderTest {
     assertThat(explanation.members()).hasSize(3);
   }
 
-  /** Lines of etcd 3.4.23 and 3.5.30. */
+  /**
+   * The inputs are log lines from etcd 3.4.23 and 3.5.30.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -107,14 +113,16 @@ class HistoryReaderTest {
         {"level":"warn","ts":"2026-12-21T04:32:47.512003Z","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"9.512384523s","expected-duration":"1s"}
         """
       })
-  void shouldNameTheSnapshotAfterWhichTheDiskStalled(String log) throws IOException {
+  void blamesSnapshotThatPrecedesDiskStall(String log) throws IOException {
     Path file = directory.resolve("m1.log");
     write(file, log.lines().toList());
 
     assertThat(culprit(explained(file)).cause()).isEqualTo(Cause.MAINTENANCE);
   }
 
-  /** What puts something before each line, or wraps it. */
+  /**
+   * The ways in which tools prefix or wrap each log line.
+   */
   private enum Wrapping {
     JOURNALD((member, line) -> "Dec 18 19:32:31 host-" + member + " etcd[812]: " + line),
     SYSLOG((member, line) -> "2026-12-18T19:32:31.5+00:00 host-" + member + " etcd[812]: " + line),
@@ -136,7 +144,7 @@ class HistoryReaderTest {
 
   @ParameterizedTest
   @EnumSource(Wrapping.class)
-  void shouldFindTheSameBehindWhateverWrapsTheLines(Wrapping wrapping) throws IOException {
+  void findsSameCulpritInWrappedLines(Wrapping wrapping) throws IOException {
     for (String version : List.of("3.4.23", "3.5.30")) {
       boolean jsonOnly = wrapping == Wrapping.DOCKER;
       if (jsonOnly && version.equals("3.4.23")) {
@@ -175,7 +183,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void shouldTellMembersApartThatWriteIntoOneLog() throws IOException {
+  void distinguishesMembersInOneLog() throws IOException {
     List<String> all = new ArrayList<>();
     for (Path log : logs("3.5.30")) {
       for (String line : Files.readAllLines(log)) {
@@ -195,7 +203,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void shouldReadPackedAndRotatedLogsAsOne() throws IOException {
+  void joinsCompressedAndRotatedLogs() throws IOException {
     for (Path log : logs("3.4.23")) {
       List<String> lines = Files.readAllLines(log);
       int half = lines.size() / 2;
@@ -214,11 +222,11 @@ class HistoryReaderTest {
   }
 
   @Test
-  void shouldHeedClocksThatDiffer() throws IOException {
+  void toleratesClockSkew() throws IOException {
     HistoryReader reader = new HistoryReader(ALL);
     for (Path log : logs("3.5.30")) {
       String text = Files.readString(log);
-      // m1's clock is 400 ms ahead. That alone must not look like a pause of anybody.
+      // m1's clock is about 400ms ahead. The skew alone must not look like a paused member.
       reader.read(
           new ByteArrayInputStream(
               (name(log).equals("m1")
@@ -232,7 +240,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void shouldSayThatNothingWasTold() throws IOException {
+  void reportsUnknownWhenNoSourceHasEtcdData() throws IOException {
     Path other = Files.writeString(directory.resolve("nginx.log"), "GET / 200\nGET /x 404\n");
     Path result =
         Files.writeString(
@@ -251,7 +259,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void shouldKeepWhatItReadOfALogThatBreaksOff() throws IOException {
+  void keepsEventsFromTruncatedLog() throws IOException {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
       for (int i = 0; i < 20; i++) {
@@ -271,7 +279,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void shouldSurviveBinaryEndlessLinesAndHalfALine() throws IOException {
+  void toleratesBinaryDataHugeLinesAndPartialLine() throws IOException {
     byte[] noise = new byte[3_000_000];
     new Random(1).nextBytes(noise);
     byte[] endless = ("x".repeat(3_000_000) + "\n").getBytes(StandardCharsets.US_ASCII);
@@ -292,7 +300,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void shouldBelieveItsOwnEvents() throws IOException {
+  void takesCulpritFromEtcdProbeEvents() throws IOException {
     Path events =
         Files.writeString(
             directory.resolve("events.jsonl"),
@@ -308,16 +316,15 @@ class HistoryReaderTest {
   }
 
   /**
-   * Prometheus marks with NaN that a scrape failed. Taken for a scrape, it would seem that the
-   * process lived on until then.
+   * Prometheus marks a failed scrape with NaN. Counting that as a scrape would suggest that the process was still running.
    */
   @Test
-  void shouldNotTakeTheMarkOfAFailedScrapeForAScrape() throws IOException {
+  void ignoresMarkerOfFailedScrape() throws IOException {
     StringBuilder dump = new StringBuilder();
     long begin = 1_797_000_000;
     for (int scrape = 0; scrape < 8; scrape++) {
       long time = begin + 15L * scrape;
-      // The leader a ends right after its third scrape, and its next process begins at 62 s.
+      // Leader a exits right after its third scrape and restarts at 62s.
       boolean gone = scrape == 3;
       if (scrape != 4) {
         String start = Long.toString(scrape < 4 ? begin - 600 : begin + 62);

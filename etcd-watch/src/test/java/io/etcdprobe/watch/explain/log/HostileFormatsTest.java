@@ -19,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Exports that were cut, damaged, or never were any. */
+/**
+ * Tests truncated, damaged and invalid exports.
+ */
 class HostileFormatsTest {
 
   private static final Path FORMATS =
@@ -35,10 +37,12 @@ class HostileFormatsTest {
     }
   }
 
-  /** A file that breaks off tells of fewer members, and of no other ones. */
+  /**
+   * A truncated file may show fewer members, but never additional ones.
+   */
   @ParameterizedTest
   @MethodSource("formats")
-  void shouldReadAFileAsFarAsItGoes(Path format) throws IOException {
+  void findsNoExtraMembersInTruncatedFile(Path format) throws IOException {
     byte[] whole = Files.readAllBytes(format);
     List<String> all = names(FormatsTest.explained(whole));
     Random random = new Random(7);
@@ -51,7 +55,9 @@ class HostileFormatsTest {
     }
   }
 
-  /** Returns the members that wrote events, without those that have no name or pod. */
+  /**
+   * Returns the members that logged events, except those without a name or pod.
+   */
   private static List<String> names(Explanation explanation) {
     return explanation.incidents().stream()
         .map(Incident::course)
@@ -65,7 +71,7 @@ class HostileFormatsTest {
 
   @ParameterizedTest
   @MethodSource("formats")
-  void shouldSurviveDamagedBytes(Path format) throws IOException {
+  void toleratesDamagedBytes(Path format) throws IOException {
     byte[] whole = Files.readAllBytes(format);
     Random random = new Random(8);
     for (int round = 0; round < 8; round++) {
@@ -90,7 +96,7 @@ class HostileFormatsTest {
         "{\n",
         "> {\n"
       })
-  void shouldSurviveWhatNeverEnds(String begin) {
+  void toleratesUnterminatedInput(String begin) {
     String endless = begin + begin.repeat(300_000) + "x".repeat(3_000_000);
 
     Explanation explanation = FormatsTest.explained(endless.getBytes(StandardCharsets.UTF_8));
@@ -98,9 +104,11 @@ class HostileFormatsTest {
     assertThat(explanation.incidents()).isEmpty();
   }
 
-  /** What others wrote before is no reason to miss etcd's lines. */
+  /**
+   * An oversized record from another program must not hide the etcd lines after it.
+   */
   @Test
-  void shouldFindALineBehindARecordThatIsTooLong() {
+  void findsLineAfterOversizedRecord() {
     String wrapped = "{\"log\":\"" + STALL.replace("\"", "\\\"") + "\"}\n";
 
     Explanation explanation =
@@ -111,9 +119,11 @@ class HostileFormatsTest {
     assertThat(explanation.incidents()).hasSize(1);
   }
 
-  /** {@code journalctl -o json} does so without {@code --all}. */
+  /**
+   * Without {@code --all}, {@code journalctl -o json} replaces long messages with null.
+   */
   @Test
-  void shouldSayThatLongLinesWereLeftOut() {
+  void reportsOmittedLongLines() {
     String log =
         "{\"MESSAGE\":null,\"_HOSTNAME\":\"m1\",\"_COMM\":\"etcd\"}\n"
             + "{\"_HOSTNAME\":\"m1\",\"_COMM\":\"etcd\",\"MESSAGE\":\""
@@ -127,9 +137,11 @@ class HostileFormatsTest {
         .isEqualTo("lacks 1 long line, which journalctl writes only with --all");
   }
 
-  /** Journald writes a line with control characters as its bytes, and cuts one at 48 KiB. */
+  /**
+   * Journald writes a line with control characters as a byte array, and truncates lines at 48 KiB.
+   */
   @Test
-  void shouldReadLinesThatJournaldWritesAsBytesOrCuts() {
+  void readsJournaldByteArraysAndTruncatedLines() {
     StringBuilder bytes = new StringBuilder();
     STALL.chars().forEach(one -> bytes.append(bytes.isEmpty() ? "" : ",").append(one));
     String cut = STALL.replace("}", ",\"request\":\"" + "x".repeat(48 << 10)).replace("\"", "\\\"");

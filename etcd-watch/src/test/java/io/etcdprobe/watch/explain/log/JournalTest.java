@@ -17,7 +17,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Under systemd, etcd 3.4 leaves the time and the package of its lines to the journal. */
+/**
+ * Tests etcd 3.4 logs under systemd, where etcd omits its own timestamp and package name.
+ */
 class JournalTest {
 
   private static final Path LOGS =
@@ -50,7 +52,7 @@ class JournalTest {
   }
 
   @Test
-  void shouldReadLinesThatHaveOnlyTheJournalsTime() throws IOException {
+  void readsLinesWithOnlyJournalTimestamp() throws IOException {
     for (String begin : List.of("Dec 18 %s", "2026-12-18T%s+0000")) {
       Explanation explanation = explained(begin);
 
@@ -63,7 +65,7 @@ class JournalTest {
   }
 
   @Test
-  void shouldTakeATimeWithoutAYearForTheLastOneThatWasSo() throws IOException {
+  void assumesMostRecentYearForTimestampWithoutYear() throws IOException {
     long now = Instant.now().getEpochSecond();
 
     assertThat(explained("Dec 18 %s").time().fromNanos() / 1_000_000_000L)

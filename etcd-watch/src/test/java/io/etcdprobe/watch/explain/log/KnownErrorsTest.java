@@ -45,7 +45,9 @@ class KnownErrorsTest {
     return KnownErrors.entries().stream().map(entry -> Named.of(entry.title(), entry));
   }
 
-  /** Returns an example in each form in which such a line arrives. */
+  /**
+   * Returns an example error in every log format in which it can appear.
+   */
   private static List<String> lines(ErrorEntry entry, String example) {
     String escaped = example.replace("\"", "\\\"");
     String zap =
@@ -146,7 +148,7 @@ class KnownErrorsTest {
         "Dec  1 06:30:00 m1 backup[812]: I/O error, dev sda, sector 4812",
         "time=\"2026-12-01T06:30:00Z\" level=fatal msg=\"open /etc/app.yaml: permission denied\""
       })
-  void ignoresLookalikes(String text) {
+  void ignoresSimilarButUnrelatedLines(String text) {
     assertThat(Answer.of(text + "\n")).isEqualTo("UNKNOWN");
   }
 
@@ -159,7 +161,9 @@ class KnownErrorsTest {
         .endsWith(": data-damaged");
   }
 
-  /** etcd writes these before anything else, so no other line shows that the log is etcd's. */
+  /**
+   * etcd logs flag errors first, so no other line shows that the log is from etcd.
+   */
   @Test
   void readsErrorsInTheFlags() {
     String usage =
@@ -174,14 +178,14 @@ class KnownErrorsTest {
   }
 
   @Test
-  void readsWarningsThatHaveLostTheirBeginning() {
+  void readsWarningWhoseStartIsCutOff() {
     assertThat(Answer.of("al.go:805\",\"msg\":\"slow fdatasync\",\"took\":\"2.5s\"}\n"))
         .endsWith(": disk-stall");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"m1", "worker-7"})
-  void raisesNoAlarmForADiskErrorBesideAWorkingEtcd(String host) {
+  void ignoresDiskErrorWhileEtcdIsHealthy(String host) {
     String log = COMPACTED.formatted("25") + DISK_ERROR.formatted(host) + COMPACTED.formatted("35");
 
     assertThat(Answer.of(log)).isEqualTo("QUIET");

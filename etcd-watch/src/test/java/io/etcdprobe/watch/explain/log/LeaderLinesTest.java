@@ -11,7 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what single lines show about the leader. */
+/**
+ * Tests how single log lines about leader changes and heartbeats are interpreted.
+ */
 class LeaderLinesTest {
 
   private static final String A = "8211f1d0f64f3269";
@@ -52,7 +54,7 @@ class LeaderLinesTest {
   }
 
   @Test
-  void attributesALongFdatasyncInALaterPieceToThePreviousLeader(@TempDir Path directory)
+  void attributesSlowFdatasyncInLaterFileToPreviousLeader(@TempDir Path directory)
       throws IOException {
     List<Path> pieces =
         List.of(

@@ -43,7 +43,7 @@ class LineSplitterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "\n"})
-  void passesAllLinesInOrder(String end) throws IOException {
+  void deliversAllLinesInOrder(String end) throws IOException {
     read(stream(String.join("\n", MANY) + end));
 
     assertThat(lines).isEqualTo(MANY);
@@ -61,7 +61,7 @@ class LineSplitterTest {
   }
 
   @Test
-  void passesTheCompleteLinesBeforeAFailure() throws IOException {
+  void deliversCompleteLinesBeforeAFailure() throws IOException {
     IOException failure = new IOException("truncated");
     InputStream broken =
         new SequenceInputStream(

@@ -13,7 +13,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Members that run with {@code --log-level=warn} leave out the lines of elections. */
+/**
+ * Tests logs of members that run with {@code --log-level=warn}, which omit elections.
+ */
 class LogLevelTest {
 
   private static final Path LOGS =
@@ -34,7 +36,7 @@ class LogLevelTest {
   }
 
   @Test
-  void shouldKnowWhetherTheLogsWouldTellOfElections() throws IOException {
+  void reportsElectionsAsUnknownWithoutInfoLines() throws IOException {
     assertThat(explained(line -> true).electionsKnown()).isTrue();
     assertThat(explained(line -> !line.startsWith("{\"level\":\"info\"")).electionsKnown())
         .isFalse();

@@ -22,7 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The logs of three members in one file. Their lines do not tell the members' names. */
+/**
+ * Tests one file that holds the logs of three members, where the messages do not contain member names.
+ */
 class MembersInOneLogTest {
 
   private static final Path LOGS =
@@ -43,7 +45,9 @@ class MembersInOneLogTest {
     }
   }
 
-  /** All lines in the order of their times, as a tool prints them that follows all members. */
+  /**
+   * Returns all lines interleaved by time, as printed by a tool that follows all members.
+   */
   private List<Line> inTurns() {
     List<Line> lines = new ArrayList<>();
     logs.forEach((member, log) -> log.forEach(text -> lines.add(new Line(member, text))));
@@ -55,7 +59,9 @@ class MembersInOneLogTest {
     return FormatsTest.explained(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Each slow fdatasync and late heartbeat in these logs is of m3. */
+  /**
+   * Asserts that m3 is the culprit, since all slow fdatasyncs and late heartbeats in these logs are from m3.
+   */
   private static void assertBelongsToTheThird(Explanation explanation) {
     assertThat(explanation.members()).as("%s", explanation.members()).hasSize(3);
     assertThat(explanation.incidents()).isNotEmpty();
@@ -65,7 +71,9 @@ class MembersInOneLogTest {
                 .containsAnyOf("m3", "10.0.0.3", "2001:470::3"));
   }
 
-  /** What tools put before each line. */
+  /**
+   * The prefixes that different tools add to each line.
+   */
   private enum Prefix {
     STERN((member, line) -> "etcd-" + member + " etcd " + line),
     STERN_IN_COLOUR(
@@ -121,7 +129,7 @@ class MembersInOneLogTest {
 
   @ParameterizedTest
   @EnumSource(Prefix.class)
-  void shouldGiveEachLineToTheMemberBeforeIt(Prefix prefix) {
+  void assignsEachLineToMemberInItsPrefix(Prefix prefix) {
     StringBuilder all = new StringBuilder();
     inTurns().forEach(line -> all.append(prefix.before.apply(line.member, line.text)).append('\n'));
 
@@ -149,7 +157,7 @@ class MembersInOneLogTest {
         "### Node 1 (%s)",
         "root@m1:~# /var/lib/rancher/rke2/bin/kubectl logs -n kube-system etcd-%s"
       })
-  void shouldGiveTheLinesBelowAHeadingToItsMember(String heading) {
+  void assignsLinesToMemberInPrecedingHeading(String heading) {
     StringBuilder all = new StringBuilder();
     logs.forEach((member, lines) ->
         all.append(heading.formatted(member))
@@ -161,7 +169,7 @@ class MembersInOneLogTest {
   }
 
   @Test
-  void shouldNotTakeTheBeginningOfAnAddressForTheNumberOfANode() {
+  void doesNotTreatStartOfIpAddressAsNodeNumber() {
     StringBuilder all = new StringBuilder();
     logs.forEach((member, lines) ->
         all.append(
@@ -170,7 +178,9 @@ class MembersInOneLogTest {
     assertBelongsToTheThird(explained(all.toString()));
   }
 
-  /** Lines after {@code grep warn} have no identifier that would correct the heading. */
+  /**
+   * Lines filtered with {@code grep warn} have no member ID that could correct a wrong heading.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -179,7 +189,7 @@ class MembersInOneLogTest {
         "$ cat m1.log m3.log",
         "$ kubectl logs -l component=etcd"
       })
-  void shouldEndAMembersPartAtAHeadingWithoutAName(String heading) {
+  void endsMemberSectionAtHeadingWithoutName(String heading) {
     String log =
         """
         ### Node 2
@@ -195,7 +205,7 @@ class MembersInOneLogTest {
   }
 
   @Test
-  void shouldBlameNobodyWhereNothingTellsTheMembersApart() {
+  void blamesNobodyWhenMembersCannotBeDistinguished() {
     StringBuilder all = new StringBuilder();
     inTurns().forEach(line -> all.append(line.text).append('\n'));
 
@@ -214,9 +224,11 @@ class MembersInOneLogTest {
         });
   }
 
-  /** The first lines of the second log name nobody. They are not the first member's. */
+  /**
+   * The first line of the second log names no member and must not be assigned to the first member.
+   */
   @Test
-  void shouldGiveNoLineToTheMemberWhoseLogEndedBefore() {
+  void doesNotAssignLinesOfNextLogToPreviousMember() {
     String second = "27ecc6d4a68d02f became follower at term 9";
     String log =
         """

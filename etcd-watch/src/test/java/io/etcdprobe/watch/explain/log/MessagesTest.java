@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each warning and error of etcd is evidence, or is passed over on purpose. */
+/**
+ * Tests that each etcd warning and error is either used as evidence or deliberately ignored.
+ */
 class MessagesTest {
 
   private static final Path LIST =
@@ -26,7 +28,7 @@ class MessagesTest {
       "\"took\":\"2s\",\"alarm\":\"NOSPACE\",\"remote-peer-id\":\"8e9e05c52164694d\",";
 
   @Test
-  void shouldTakeEachMessageForWhatTheListSays() throws IOException {
+  void classifiesEachMessageAsListed() throws IOException {
     List<String> wrong = new ArrayList<>();
     String section = "";
     for (String line : Files.readAllLines(LIST)) {

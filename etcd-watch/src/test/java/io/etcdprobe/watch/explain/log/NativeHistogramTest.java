@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Prometheus servers that keep native histograms, or none. */
+/**
+ * Tests Prometheus data that has native histograms or no histograms.
+ */
 class NativeHistogramTest {
 
   private static final Path METRICS =
@@ -25,7 +27,7 @@ class NativeHistogramTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"query.json", "tsdb-dump.txt"})
-  void shouldFindTheSlowDiskInNativeHistograms(String file) throws IOException {
+  void findsSlowDiskInNativeHistograms(String file) throws IOException {
     Explanation explanation = FormatsTest.explained(Files.readAllBytes(METRICS.resolve(file)));
 
     Culprit culprit = explanation.incidents().getFirst().culprit().orElseThrow();
@@ -35,7 +37,7 @@ class NativeHistogramTest {
   }
 
   @Test
-  void shouldNotTakeMissingHistogramsForAFastDisk() throws IOException {
+  void doesNotTreatMissingHistogramsAsFastDisk() throws IOException {
     Explanation explanation =
         FormatsTest.explained(Files.readAllBytes(METRICS.resolve("query-without-histograms.json")));
 
@@ -47,14 +49,16 @@ class NativeHistogramTest {
         .startsWith("lacks etcd_disk_wal_fsync_duration_seconds, so disk latency is unknown");
   }
 
-  /** Many late heartbeats would be a sign of a missing processor if the disk were known. */
+  /**
+   * Many late heartbeats indicate CPU starvation only if the disk is known to be fast.
+   */
   @Test
-  void shouldNotCallALateLeaderStarvedIfItsDiskIsUnknown() throws IOException {
+  void hasLowConfidenceInCpuStarvationWhenDiskLatencyIsUnknown() throws IOException {
     String metrics = Files.readString(METRICS.resolve("query-without-histograms.json"));
     int from = metrics.indexOf("heartbeat_send_failures_total\",\"instance\":\"127.0.0.1:12379\"");
     int to = metrics.indexOf("]]}", from);
     String series = metrics.substring(from, to);
-    // The election was seen at 1797840717.
+    // The election happens at Unix time 1797840717.
     String failures = series.replaceAll("(17978407(?:1[7-9]|[2-9]\\d)\\.\\d+),\"0\"", "$1,\"90\"");
     String late = metrics.replace(series, failures);
     assertThat(late).isNotEqualTo(metrics);

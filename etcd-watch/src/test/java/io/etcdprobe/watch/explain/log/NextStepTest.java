@@ -42,7 +42,7 @@ class NextStepTest {
   }
 
   @Test
-  void saysWhereTheLogIsIfTheInputIsEmpty() {
+  void suggestsJournalctlWhenInputIsEmpty() {
     Explanation explanation = Answer.explained("");
 
     assertThat(explanation.unknown()).doesNotContain("time range");

@@ -13,11 +13,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A volume without room for the next segment of the WAL: one line, hours before the member ends.
+ * Tests a volume with no space for the next WAL segment. etcd logs this once, hours before it exits.
  */
 class NoSegmentTest {
 
-  /** As 3.5.30, 3.4.23 with zap, and 3.4.23 write it on a volume of 100 MB. */
+  /**
+   * The lines come from etcd 3.5.30, 3.4.23 with zap, and 3.4.23 with capnslog, on a 100 MB volume.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -41,7 +43,7 @@ class NoSegmentTest {
         (no space left on device)
         """
       })
-  void shouldTellThatTheVolumeHadNoRoomForTheNextSegment(String log) {
+  void reportsFullDiskWhenNextWalSegmentDoesNotFit(String log) {
     HistoryReader reader =
         new HistoryReader(
             new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));

@@ -12,8 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What one member of three wrote while something happened to it or to the others: the first five
- * with etcd 3.7.1, the others with 3.4.23 and 3.5.30.
+ * Tests the log of a single member in a three-member cluster, under various failures. The first five logs are from etcd 3.7.1, and the others from 3.4.23 and 3.5.30.
  */
 class OneMembersLogTest {
 
@@ -40,13 +39,15 @@ class OneMembersLogTest {
           all-restarted          | EXPLAINED m1: stopped m3: member-down
           disk-slow              | EXPLAINED m3: disk-stall or cpu-starved
           """)
-  void shouldTellWhoIsMissingAndWhomToAsk(String log, String answer) throws IOException {
+  void namesCulpritOrAsksForMissingLog(String log, String answer) throws IOException {
     assertThat(Answer.of(List.of(LOGS.resolve(log + ".log"))).replace('\n', ' ')).isEqualTo(answer);
   }
 
-  /** The disk of the leader, m3, stalled. Its log is missing, and that of m2 may end anywhere. */
+  /**
+   * The disk of leader m3 stalled. Its log is missing, and the log of m2 is truncated at each line in turn.
+   */
   @Test
-  void blamesNoFollowerBecauseAnotherLogIsTruncated(@TempDir Path directory) throws IOException {
+  void doesNotBlameFollowerWhenALogIsTruncated(@TempDir Path directory) throws IOException {
     Path logs = LOGS.resolveSibling("3.5.30");
     List<String> lines = Files.readAllLines(logs.resolve("m2.log"));
 

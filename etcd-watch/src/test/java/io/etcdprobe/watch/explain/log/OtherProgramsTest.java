@@ -13,7 +13,9 @@ import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A folder of pods' logs, of which only some are etcd's. */
+/**
+ * Tests a directory of pod logs, only some of which are from etcd.
+ */
 class OtherProgramsTest {
 
   private static final String CLIENT =
@@ -26,13 +28,17 @@ class OtherProgramsTest {
       "2026-12-18T19:32:31.1Z stderr F"
           + " {\"level\":\"info\",\"ts\":\"2026-12-18T19:32:31.000Z\",\"caller\":\"cmd/main.go:63\",\"msg\":\"reconciled\"}\n";
 
-  /** As a client of etcd 3.4 writes it. */
+  /**
+   * A line in the format of the etcd 3.4 client.
+   */
   private static final String OLD_CLIENT =
       CLIENT
           .replace("\"logger\":\"etcd-client\",", "")
           .replace("v3@v3.5.30/retry_interceptor.go:63", "clientv3/retry_interceptor.go:61");
 
-  /** An operator's own failures begin like etcd's. */
+  /**
+   * Errors from an operator that start with the same words as etcd's.
+   */
   private static final String FAILED_OPERATOR =
       OPERATOR.replace("info", "error").replace("reconciled", "failed to start controller")
           + "2026-12-18T19:32:31.1Z stderr F 2026-12-18T19:32:31.000Z\tERROR\tsetup\tcmd/main.go:63"
@@ -54,9 +60,11 @@ class OtherProgramsTest {
     return reader.explain("test");
   }
 
-  /** What people have of a member that does not join, or of an etcd that is down. */
+  /**
+   * If a member fails to join or etcd is down, users often have only client logs.
+   */
   @Test
-  void shouldPassOnWhatAClientSawIfNothingOfEtcdWasRead() throws IOException {
+  void reportsClientErrorWhenThereIsNoEtcdLog() throws IOException {
     write(
         "kube-apiserver-cp1",
         "kube-apiserver",
@@ -75,9 +83,11 @@ class OtherProgramsTest {
         .hasValueSatisfying(next -> assertThat(next).contains("nc -vz"));
   }
 
-  /** The kubelet and containerd use gRPC, too, and etcd's image comes from a registry. */
+  /**
+   * The kubelet and containerd also log gRPC errors, which may mention etcd when they pull its image.
+   */
   @Test
-  void shouldTakeOnlyErrorsOfEtcdsClientsForThose() throws IOException {
+  void ignoresGrpcErrorsThatAreNotFromEtcdClients() throws IOException {
     String kubelet =
         """
         E1218 19:32:31.000001 812 pod_workers.go:1] "Error syncing pod" err="rpc error: code = Unknown desc = failed to set up the network: dial tcp 10.96.0.1:443: i/o timeout"
@@ -103,7 +113,7 @@ class OtherProgramsTest {
   }
 
   @Test
-  void shouldNotTakeProgramsThatLogLikeEtcdForMembers() throws IOException {
+  void doesNotTreatProgramsWithEtcdLogFormatAsMembers() throws IOException {
     write("kube-apiserver-cp1", "kube-apiserver", CLIENT);
     write("flannel", "flanneld", OLD_CLIENT);
     write("operator", "manager", OPERATOR);

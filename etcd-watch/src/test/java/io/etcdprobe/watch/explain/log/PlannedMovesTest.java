@@ -19,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real logs with a move at 08:53:58, and another one at 08:54 from a leader with a slow disk. */
+/**
+ * Tests real logs with a planned leader transfer at 08:53:58, and another at 08:54 from a leader with a slow disk.
+ */
 class PlannedMovesTest {
 
   private static final Path LOGS =
@@ -40,7 +42,9 @@ class PlannedMovesTest {
     return reader.explain("test");
   }
 
-  /** With all logs, with only the previous leader's, and with only the new leader's. */
+  /**
+   * Runs with all logs, with only the previous leader's log, and with only the new leader's log.
+   */
   @ParameterizedTest
   @CsvSource({
     "3.4.23,m1 m2 m3",
@@ -50,7 +54,7 @@ class PlannedMovesTest {
     "3.5.30,m1",
     "3.5.30,m2"
   })
-  void aMoveIsNoIncident(String version, String members) throws IOException {
+  void doesNotReportLeaderTransferAsIncident(String version, String members) throws IOException {
     Explanation explanation = explain(version, members, line -> line.contains("08:53:"));
 
     assertThat(explanation.incidents()).isEmpty();
@@ -62,7 +66,7 @@ class PlannedMovesTest {
 
   @ParameterizedTest
   @CsvSource({"3.4.23,m3,m1", "3.5.30,m2,m3"})
-  void blamesTheSlowDiskAndShowsTheMove(String version, String slow, String next)
+  void blamesSlowDiskAndShowsLeaderTransfer(String version, String slow, String next)
       throws IOException {
     Explanation explanation = explain(version, "m1 m2 m3", line -> true);
 
@@ -78,10 +82,12 @@ class PlannedMovesTest {
         .containsExactly(slow + " moved the leadership to " + next + " on request");
   }
 
-  /** The request never reached the target, as happens when the leader's disk hangs. */
+  /**
+   * The transfer request never reached the target, as happens when the leader's disk hangs.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"3.4.23", "3.5.30"})
-  void anElectionAfterARequestAloneStillCounts(String version) throws IOException {
+  void countsElectionAfterIncompleteLeaderTransfer(String version) throws IOException {
     Explanation explanation =
         explain(
             version,

@@ -10,7 +10,9 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A host without power writes no last line, and its log goes on when it is back. */
+/**
+ * Tests a power loss, where the log stops without a final line and continues after the host restarts.
+ */
 class PowerLossTest {
 
   private static final String EARLIER =
@@ -27,7 +29,9 @@ class PowerLossTest {
         .formatted(time, message, field, value);
   }
 
-  /** The files of a pod's containers, as collectors name them, or one file. */
+  /**
+   * Explains the given files of member c, together with the logs of two healthy peers.
+   */
   private static Explanation explained(List<String> files, List<String> texts) {
     HistoryReader reader =
         new HistoryReader(
@@ -55,7 +59,7 @@ class PowerLossTest {
   }
 
   @Test
-  void shouldNameTheMemberDownThatLostItsPower() {
+  void reportsMemberDownAfterPowerLoss() {
     for (Explanation explanation :
         List.of(
             explained(List.of("c.log"), List.of(EARLIER + LATER)),

@@ -10,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 
-/** Records of several watches, and of one that watches several clusters. */
+/**
+ * Tests records from several watches, and from one watch of several clusters.
+ */
 class ProbeRecordsTest {
 
   private final HistoryReader reader =
@@ -34,7 +36,7 @@ class ProbeRecordsTest {
   }
 
   @Test
-  void shouldCountAnElectionOnceThatSeveralWatchesSaw() {
+  void countsElectionOnceWhenSeveralWatchesReportIt() {
     for (String file : new String[] {"node1.jsonl", "node2.jsonl", "node3.jsonl"}) {
       read(
           file,
@@ -47,7 +49,7 @@ class ProbeRecordsTest {
   }
 
   @Test
-  void shouldNotTakeTheLeadersOfTwoClustersForElections() {
+  void doesNotTreatLeadersOfDifferentClustersAsElection() {
     read(
         "fleet.jsonl",
         report("10:00:00", "blue", "m1"),
@@ -63,7 +65,7 @@ class ProbeRecordsTest {
   }
 
   @Test
-  void doesNotCountAMoveThatALaterReportProves() {
+  void ignoresLeaderChangeThatLaterReportShowsAsPlanned() {
     read("node1.jsonl", report("10:00:00", "m1", 0), report("10:30:00", "m2", 0));
     read(
         "node2.jsonl",
@@ -75,7 +77,7 @@ class ProbeRecordsTest {
   }
 
   @Test
-  void countsAnElectionBetweenTwoMoves() {
+  void countsElectionBetweenTwoLeaderTransfers() {
     read(
         "record.jsonl",
         report("10:00:00", "m1", 0),
@@ -87,7 +89,7 @@ class ProbeRecordsTest {
   }
 
   @Test
-  void showsAMoveOfProtectionInTheIncidentThatLedToIt() {
+  void showsProtectiveLeaderTransferInItsIncident() {
     String protection =
         """
         {"schema":"etcd-probe/protection/v1","time":"2026-12-18T02:00:%sZ","event":"%s",\
@@ -115,7 +117,7 @@ class ProbeRecordsTest {
   }
 
   @Test
-  void shouldQuoteWhoUsedTheDiskMeanwhile() {
+  void quotesProcessThatUsedDiskDuringStall() {
     String event =
         """
         {"schema":"etcd-probe/event/v1","time":"2026-12-18T02:00:%s","event":"%s","member":"m3",\

@@ -19,20 +19,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What must not end as QUIET after a healthy start, and what must blame nobody. */
+/**
+ * Tests which problems prevent a QUIET result after a healthy start, and which must not be blamed on a member.
+ */
 class QuietTest {
 
   private static final Path LOGS =
       Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "explain", "log", "one-log");
 
-  /** An hour after the healthy log. */
+  /**
+   * A time one hour after the healthy log, in seconds since the epoch.
+   */
   private static final long LATER = Instant.parse("2026-12-21T08:20:00Z").getEpochSecond();
 
   private static String healthy() throws IOException {
     return Files.readString(LOGS.resolve("healthy.log"));
   }
 
-  /** The same warning each second. */
+  /**
+   * Returns log lines that repeat one warning every second.
+   */
   private static String warnings(String message, int seconds) {
     return repeated(
         seconds,
@@ -46,7 +52,9 @@ class QuietTest {
     return IntStream.range(0, times).mapToObj(text).collect(Collectors.joining());
   }
 
-  /** Scrapes of m3, each 15 s. */
+  /**
+   * Returns samples of one series from m3, at 15s intervals.
+   */
   private static String scrapes(int count, String series, IntFunction<Integer> value) {
     String labelled =
         series.contains("{")
@@ -75,14 +83,14 @@ class QuietTest {
         "43c695fb8aef3e99 no leader at term 2; dropping index reading msg",
         "failed to publish local member to cluster through raft"
       })
-  void shouldReportAMemberWithoutALeader(String message) throws IOException {
+  void reportsMemberWithoutLeader(String message) throws IOException {
     assertThat(status(healthy() + warnings(message, 2))).isEqualTo(Status.OPEN);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"failed to find remote peer in cluster", "ignored streaming request; ID mismatch"})
-  void shouldReportAnUnknownPeerIfItIsRefusedForLong(String message) throws IOException {
+  void reportsUnknownPeerOnlyAfterProlongedRejection(String message) throws IOException {
     assertThat(Answer.of(healthy() + warnings(message, 30)))
         .isEqualTo("OPEN\nnobody, ask aaaa7b31");
     assertThat(Answer.of(healthy() + warnings(message, 10))).isEqualTo("QUIET");
@@ -99,7 +107,7 @@ class QuietTest {
           systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL | EXPLAINED m1: member-down
           systemd[1]: backup-etcd.service: Main process exited, code=killed, status=9/KILL | QUIET
           """)
-  void shouldSeeTheEndOfItsProcessInTheJournal(String line, String answer) throws IOException {
+  void detectsExitOfEtcdButNotOfOtherProcessesInJournal(String line, String answer) throws IOException {
     String journal = healthy().replaceAll("(?m)^\\{", "Dec 21 07:14:52 m1 k3s[812]: {");
 
     assertThat(Answer.of(journal + "Dec 21 07:20:00 m1 " + line + "\n").replace('\n', ' '))
@@ -107,7 +115,7 @@ class QuietTest {
   }
 
   @Test
-  void shouldTakeTheZoneOfTheJournalFromEtcdsOwnTimes() throws IOException {
+  void infersJournalTimeZoneFromEtcdTimestamps() throws IOException {
     String journal = healthy().replaceAll("(?m)^\\{", "Dec 21 15:14:52 m1 etcd[812]: {");
     String kill =
         "Dec 21 15:20:00 m1 systemd[1]: etcd.service: Main process exited, code=killed,"
@@ -118,7 +126,7 @@ class QuietTest {
   }
 
   @Test
-  void shouldGiveANewMemberTimeToStart() {
+  void allowsNewMemberTimeToStart() {
     String well =
         scrapes(20, "etcd_server_has_leader", _ -> 1)
             + scrapes(20, "etcd_network_active_peers{Remote=\"a\"}", _ -> 1);
@@ -131,7 +139,7 @@ class QuietTest {
   }
 
   @Test
-  void shouldReportAKillInDmesgWithoutTimes() throws IOException {
+  void reportsOomKillInDmesgWithoutTimestamps() throws IOException {
     String dmesg = "[812345.678901] Out of memory: Killed process 812 (etcd) total-vm:11803400kB\n";
 
     assertThat(explained(Long.MIN_VALUE, healthy(), dmesg).blames())
@@ -142,25 +150,27 @@ class QuietTest {
   }
 
   @Test
-  void shouldConcludeNothingFromOneScrape() {
+  void reportsUnknownForSingleScrape() {
     assertThat(status(scrapes(1, "etcd_server_has_leader", _ -> 1))).isEqualTo(Status.UNKNOWN);
     assertThat(status(scrapes(2, "etcd_server_has_leader", _ -> 1))).isEqualTo(Status.QUIET);
   }
 
-  /** Both of its peers may be down. */
+  /**
+   * The member may have no leader because both of its peers are down.
+   */
   @Test
-  void shouldNotBlameTheOnlyScrapedMemberForHavingNoLeader() {
+  void doesNotBlameOnlyScrapedMemberForMissingLeader() {
     assertThat(status(scrapes(8, "etcd_server_has_leader", _ -> 0))).isEqualTo(Status.OPEN);
   }
 
   @Test
-  void shouldNotBlameAStartThatOtherSourcesDoNotCover() throws IOException {
+  void ignoresStartThatOtherSourcesDoNotCover() throws IOException {
     assertThat(status(healthy(), scrapes(2, "etcd_server_has_leader", _ -> 1)))
         .isEqualTo(Status.QUIET);
   }
 
   @Test
-  void shouldTellAPeerThatIsOutAllTheTimeFromOneThatWasRemoved() {
+  void distinguishesUnreachablePeerFromRemovedPeer() {
     String well =
         scrapes(8, "etcd_server_has_leader", _ -> 1)
             + scrapes(8, "etcd_network_active_peers{Remote=\"a\"}", _ -> 1);
@@ -183,7 +193,7 @@ class QuietTest {
   }
 
   @Test
-  void shouldNotBlameTheLastMemberIfTheTimeBeginsAfterTheOthersEnded() throws IOException {
+  void doesNotBlameSurvivorWhenRangeStartsAfterOthersExited() throws IOException {
     long from = Instant.parse("2026-12-21T07:16:25Z").getEpochSecond() * 1_000_000_000L;
 
     assertThat(explained(from, Files.readString(LOGS.resolve("two-of-three-stopped.log"))).blames())
@@ -191,7 +201,7 @@ class QuietTest {
   }
 
   @Test
-  void shouldTakeAMissingYearFromTheLineOfAClient() {
+  void infersMissingYearFromClientLine() {
     String log =
         """
         {"level":"warn","ts":"2020-05-26T06:52:20.826Z","caller":"clientv3/retry_interceptor.go:61","msg":"retrying of unary invoker failed","error":"etcdserver: mvcc: database space exceeded"}

@@ -12,8 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What people pasted into public reports. Beside the lines stand {@code truth.txt}, with the source
- * and what was found out there, and {@code answer.txt}.
+ * Tests logs from public bug reports. Each case has {@code truth.txt}, with its source and the real cause, and {@code answer.txt}, with the expected result.
  */
 class ReportedIncidentsTest {
 
@@ -30,7 +29,7 @@ class ReportedIncidentsTest {
 
   @ParameterizedTest
   @MethodSource("reports")
-  void shouldNameWhatWasFoundOutAndNothingElse(String report) throws IOException {
+  void matchesExpectedResultForEachPublicReport(String report) throws IOException {
     Path folder = REPORTS.resolve(report);
     List<Path> lines;
     try (Stream<Path> files = Files.list(folder)) {

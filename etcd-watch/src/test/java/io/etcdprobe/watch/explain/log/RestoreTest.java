@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Restores from a snapshot, and starts that look alike. The logs are from etcd 3.5.30. */
+/**
+ * Tests restores from a snapshot, and restarts that look similar. The logs are from etcd 3.5.30.
+ */
 class RestoreTest {
 
   private static final Path RUNS = Path.of("src/test/resources/io/etcdprobe/watch/explain/log");
@@ -96,7 +98,7 @@ class RestoreTest {
   }
 
   @Test
-  void reportsTheBumpedRestoreIfItsMarkIsMissing() throws IOException {
+  void reportsRevisionRollbackWhenBumpIsNotLogged() throws IOException {
     assertThat(causes(explain("restore/bumped", log -> log.replaceAll(".*resume sched.*\n", ""))))
         .contains(Cause.REVISION_WENT_BACK);
   }

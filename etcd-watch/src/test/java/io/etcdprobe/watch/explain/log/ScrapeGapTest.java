@@ -12,13 +12,17 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 
-/** Members scraped each 15 s, one 5 s after the other, and scrapes that are missing. */
+/**
+ * Tests missing scrapes. The members are scraped every 15s, at offsets of 5s from each other.
+ */
 class ScrapeGapTest {
 
   private static final long BEGIN = 1_797_000_000;
 
   /**
-   * @param missing by the member and the second
+   * Generates the scrapes and returns their explanation.
+   *
+   * @param missing selects the scrapes to omit, by member and second
    */
   private static Explanation explained(BiPredicate<String, Integer> missing) {
     StringBuilder dump = new StringBuilder();
@@ -45,7 +49,7 @@ class ScrapeGapTest {
   }
 
   @Test
-  void shouldAccuseNobodyWhenPrometheusItselfWasAway() {
+  void blamesNobodyWhenPrometheusWasDown() {
     for (int length : new int[] {15, 40, 300}) {
       assertThat(explained((member, second) -> second >= 600 && second < 600 + length).status())
           .as("%ds", length)
@@ -54,7 +58,7 @@ class ScrapeGapTest {
   }
 
   @Test
-  void shouldTellThatOneMemberDidNotAnswerWhileOthersDid() {
+  void reportsMemberThatMissedScrapesWhileOthersResponded() {
     for (int length : new int[] {15, 40, 300}) {
       Explanation explanation =
           explained(

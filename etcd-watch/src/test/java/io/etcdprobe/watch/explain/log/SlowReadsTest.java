@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a member logs of slow requests, in the form of etcd 3.5 and in that of 3.4. */
+/**
+ * Tests slow request messages in the log formats of etcd 3.5 and 3.4.
+ */
 class SlowReadsTest {
 
   private static final String ZAP =
@@ -36,7 +38,9 @@ class SlowReadsTest {
     return reader.explain("test");
   }
 
-  /** 67 lists of all pods and 13 reads of leases, which waited for them, in 40 s. */
+  /**
+   * Returns a 40s log with 67 lists of all pods and 13 lease reads that the lists delayed.
+   */
   private static String log(String line, String quote, int size) {
     StringBuilder log = new StringBuilder();
     for (int i = 0; i < 80; i++) {
@@ -58,7 +62,7 @@ class SlowReadsTest {
   }
 
   @Test
-  void shouldNameTheKeysOfAnIncidentAtTheEndOfAVeryLongLog() {
+  void reportsKeysOfIncidentAtEndOfVeryLongLog() {
     String usual =
         ZAP.formatted(0, 0, "120ms", "key:\\\"/registry/health\\\" ", 0, 6).replace("T06:", "T05:");
     String late = log(ZAP, "\\\"", 31_000_000);
@@ -87,7 +91,7 @@ class SlowReadsTest {
   }
 
   @Test
-  void shouldNameTheListsThatOverloadAMember() {
+  void reportsListRequestsThatOverloadMember() {
     Explanation zap = explained(log(ZAP, "\\\"", 31_000_000));
     Explanation capnslog = explained(log(CAPNSLOG, "\\\"", 31_000_000));
 
@@ -101,18 +105,22 @@ class SlowReadsTest {
         .satisfies(blame -> assertThat(blame.cause()).isEqualTo(Cause.OVERLOAD));
   }
 
-  /** Reads of a few kilobytes are slow because of something else. */
+  /**
+   * Reads of a few kilobytes cannot overload a member, so something else made them slow.
+   */
   @Test
-  void shouldNotBlameTheClientsForSlowReadsOfLittle() {
+  void doesNotBlameClientsForSlowSmallReads() {
     Explanation explanation = explained(log(ZAP, "\\\"", 31_000));
 
     assertThat(overload(explanation)).hasSize(1);
     assertThat(explanation.blames()).isEmpty();
   }
 
-  /** Many small reads were slow, and the only large list among them was not. */
+  /**
+   * Many small reads were slower than the only large list.
+   */
   @Test
-  void shouldNotBlameTheClientsForOneLargeListAmongSlowReads() {
+  void doesNotBlameClientsForOneLargeListAmongSlowReads() {
     StringBuilder log = new StringBuilder();
     for (int i = 0; i < 22; i++) {
       String key = "key:\\\"/registry/leases/node" + i + "\\\" ";
@@ -127,9 +135,11 @@ class SlowReadsTest {
     assertThat(explanation.blames()).isEmpty();
   }
 
-  /** Other lists of the same keys were slow, but only one of them for a second. */
+  /**
+   * All lists of these keys were slow, but only one took over a second.
+   */
   @Test
-  void shouldNotBlameTheClientsForOneLargeListThatTookASecond() {
+  void doesNotBlameClientsWhenOnlyOneListTookASecond() {
     String pods = "key:\\\"/registry/pods/\\\" range_end:\\\"/registry/pods0\\\" ";
     StringBuilder log = new StringBuilder();
     for (int i = 0; i < 22; i++) {
@@ -143,7 +153,7 @@ class SlowReadsTest {
   }
 
   @Test
-  void shouldNotBlameThemIfTheDiskWasSlowToo() {
+  void blamesDiskRatherThanClientsWhenDiskWasAlsoSlow() {
     String sync =
         "{\"level\":\"warn\",\"ts\":\"2026-12-01T06:30:10.000Z\",\"caller\":\"wal/wal.go:800\","
             + "\"msg\":\"slow fdatasync\",\"took\":\"2.5s\",\"expected-duration\":\"1s\"}\n";
@@ -153,9 +163,11 @@ class SlowReadsTest {
         .satisfies(blame -> assertThat(blame.cause()).isEqualTo(Cause.DISK_STALL));
   }
 
-  /** Docker escapes the brackets around the parts of a request. */
+  /**
+   * Docker escapes the angle brackets around the parts of a request.
+   */
   @Test
-  void shouldReadWritesInDockersJsonAsInTheMembersOwnLines() {
+  void readsSlowWritesFromDockerJsonAsFromPlainLog() {
     String put = "header:<ID:1 > put:<key:\\\"/registry/configmaps/a/b&c\\\" value_size:9000 >";
     StringBuilder own = new StringBuilder();
     StringBuilder docker = new StringBuilder();

@@ -11,8 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What single lines state in plain words, in the forms of capnslog, zap, Go and the kernel. The
- * kinds are those of public reports; the lines are made up in etcd's form.
+ * Tests single lines that state a cause directly, from capnslog, zap, Go and the kernel. The cases are modeled on public bug reports, but the lines are made up.
  */
 class StatedCausesTest {
 
@@ -56,7 +55,7 @@ class StatedCausesTest {
           m1: certificate        | I | embed: rejected connection from "[::1]:51012" (error "tls: failed to verify client's certificate: x509: certificate signed by unknown authority", ServerName "")
           cluster: clock         | I | embed: rejected connection from "127.0.0.1:51012" (error "tls: failed to verify client certificate: x509: certificate has expired or is not yet valid: current time 2026-12-01T06:30:00Z is before 2026-12-01T06:41:00Z", ServerName "m1")
           """)
-  void shouldPassOnWhatCapnslogStates(String answer, String level, String text) {
+  void reportsCauseStatedInCapnslogLine(String answer, String level, String text) {
     assertThat(Answer.of("2026-12-01 06:30:00.123456 " + level + " | " + text + "\n"))
         .isEqualTo("EXPLAINED\n" + answer);
   }
@@ -85,7 +84,7 @@ class StatedCausesTest {
           8e9e05c5: snapshot-failed | warn | rafthttp/snapshot_sender.go:100 | "failed to send database snapshot","remote-peer-id":"8e9e05c52164694d","error":"unexpected http status"
           8e9e05c5: member-removed | warn | etcdserver/server.go:706 | "rejected Raft message from removed member","removed-member-id":"8e9e05c52164694d"
           """)
-  void shouldPassOnWhatZapStates(String answer, String level, String caller, String fields) {
+  void reportsCauseStatedInZapLine(String answer, String level, String caller, String fields) {
     assertThat(Answer.of(zap(level, 0, caller, fields))).isEqualTo("EXPLAINED\n" + answer);
   }
 
@@ -103,13 +102,15 @@ class StatedCausesTest {
           m1: out-of-memory     | [Tue Dec  1 06:30:00 2020] Out of memory: Killed process 812 (etcd) total-vm:11GB
           cluster: quota        | time="2026-12-01T06:30:00Z" level=warning msg="Errors present on etcd cluster: memberID:812 alarm:NOSPACE "
           """)
-  void shouldPassOnWhatOthersStateOfEtcd(String answer, String line) {
+  void reportsCauseStatedByOtherPrograms(String answer, String line) {
     assertThat(Answer.of(line + "\n")).isEqualTo("EXPLAINED\n" + answer);
   }
 
-  /** The kernel names the process some lines after its container. */
+  /**
+   * The kernel names the killed process a few lines after its container.
+   */
   @Test
-  void shouldAskWhoseContainerWasKilledAtItsLimit() {
+  void blamesOomKilledContainerOnlyWhenProcessIsEtcd() {
     String killed =
         "Dec  1 06:30:00 m1 kernel: Task in /docker/0f0f killed as a result of limit of"
             + " /docker/0f0f\n"
@@ -126,7 +127,9 @@ class StatedCausesTest {
         .isEqualTo("EXPLAINED\nm1: out-of-memory");
   }
 
-  /** Reads have a line of their own, and other calls take long by design. */
+  /**
+   * Slow reads have their own message, and other methods are slow by design.
+   */
   @ParameterizedTest
   @CsvSource({
     "/etcdserverpb.KV/Txn,OPEN",
@@ -137,17 +140,19 @@ class StatedCausesTest {
     "/etcdserverpb.Maintenance/Defragment,UNKNOWN",
     "/v3lockpb.Lock/Lock,UNKNOWN"
   })
-  void shouldCountOnlyWritesAmongTheStatisticsOfRequests(String method, String status) {
+  void countsOnlyWritesInRequestStats(String method, String status) {
     String fields =
         "\"request stats\",\"time spent\":\"6.2s\",\"response type\":\"" + method + "\"";
 
     assertThat(Answer.of(zap("warn", 0, "v3rpc/interceptor.go:197", fields))).startsWith(status);
   }
 
-  /** Every Go program may end so. */
+  /**
+   * Any Go program can panic.
+   */
   @ParameterizedTest
   @CsvSource({"etcdserver/server.go:1,EXPLAINED m1: data-damaged", "cmd/main.go:1,UNKNOWN"})
-  void shouldTakeAPanicForEtcdsOnlyBehindItsLines(String caller, String answer) {
+  void attributesPanicToEtcdOnlyAfterEtcdLines(String caller, String answer) {
     String log =
         zap("info", 0, caller, "\"any line\"")
             + "panic: freepages: failed to get all reachable pages (page 9: out of bounds: 3)\n\n"
@@ -156,9 +161,11 @@ class StatedCausesTest {
     assertThat(Answer.of(log).replace('\n', ' ')).isEqualTo(answer);
   }
 
-  /** The number of a page may look like a time in nanoseconds. */
+  /**
+   * The page ID in the panic looks like a timestamp in nanoseconds.
+   */
   @Test
-  void shouldPutAPanicBehindTheLinesBeforeIt() {
+  void givesPanicTheTimestampOfPreviousLine() {
     HistoryReader reader =
         new HistoryReader(
             new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
@@ -173,7 +180,9 @@ class StatedCausesTest {
         .containsExactly(Instant.parse("2026-12-01T06:30:07.100Z"));
   }
 
-  /** None of these is trouble of the cluster, and some show that it works. */
+  /**
+   * None of these lines indicates a cluster problem, and some show that the cluster works.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -189,7 +198,7 @@ class StatedCausesTest {
           QUIET   | I | mvcc: finished scheduled compaction at 4711 (took 1.2ms)
           QUIET   | I | etcdserver/api/etcdhttp: /health OK (status code 200)
           """)
-  void shouldNotTakeARoutineForTrouble(String answer, String level, String text) {
+  void doesNotReportRoutineMessagesAsIncidents(String answer, String level, String text) {
     assertThat(Answer.of("2026-12-01 06:30:00.123456 " + level + " | " + text + "\n"))
         .isEqualTo(answer);
   }

@@ -26,13 +26,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Lines of three members in turns, as log stores and collectors export them. */
+/**
+ * Tests interleaved lines of three members in the export formats of log stores and collectors.
+ */
 class StoreFormatsTest {
 
   /**
-   * A line of a member.
+   * A log line of a member.
    *
-   * @param member its pod, or its host
+   * @param member the member's pod or host
    */
   private record Line(String member, String text) {
 
@@ -49,7 +51,9 @@ class StoreFormatsTest {
       return text.substring(at, at + 24);
     }
 
-    /** The record of a store: M is the member, T the time, and L the line. */
+    /**
+     * Fills in a record template, where M is the member, T the time, L the JSON-escaped line and C the CSV-quoted line.
+     */
     String in(String record) {
       return record
           .replace("<M>", member)
@@ -74,7 +78,9 @@ class StoreFormatsTest {
         .collect(Collectors.joining(between, before, after));
   }
 
-  /** How somebody exports lines. */
+  /**
+   * The export formats of different log stores.
+   */
   private enum Store {
     SPLUNK_JSON(lines ->
         all(
@@ -123,7 +129,9 @@ class StoreFormatsTest {
                 + "\"source_type\":\"kubernetes_logs\",\"timestamp\":\"<T>\"}",
             "\n",
             "\n")),
-    /** Its file exporter writes a batch a line, with the lines of several members. */
+    /**
+     * OpenTelemetry's file exporter writes one batch per line, with records from several members.
+     */
     OPEN_TELEMETRY(lines ->
         IntStream.range(0, (lines.size() + 4) / 5)
             .mapToObj(batch ->
@@ -154,7 +162,9 @@ class StoreFormatsTest {
                 + "\"fields\":{\"job\":\"etcd\",\"pod\":\"<M>\"}}",
             ",",
             "]")),
-    /** {@code aws logs get-query-results}. */
+    /**
+     * The output of {@code aws logs get-query-results}.
+     */
     CLOUDWATCH_RESULTS(lines ->
         all(
             lines,
@@ -223,7 +233,7 @@ class StoreFormatsTest {
 
   @ParameterizedTest
   @EnumSource(Store.class)
-  void shouldGiveEachLineOfAnExportToItsMember(Store store) throws IOException {
+  void assignsEachExportedLineToItsMember(Store store) throws IOException {
     assertTheSame(
         FormatsTest.explained(store.export.apply(lines()).getBytes(StandardCharsets.UTF_8)));
   }
@@ -268,7 +278,7 @@ class StoreFormatsTest {
   }
 
   @Test
-  void shouldReadAnArchiveAsTheFolderThatItWasMadeOf() throws IOException {
+  void readsArchiveLikeItsSourceDirectory() throws IOException {
     Explanation explanation = FormatsTest.explained(packed(mustGather()));
 
     assertTheSame(explanation);
@@ -278,7 +288,7 @@ class StoreFormatsTest {
   }
 
   @Test
-  void shouldSayWhereAnArchiveBreaksOff() throws IOException {
+  void reportsTruncatedArchive() throws IOException {
     byte[] tar = mustGather();
     Explanation cut = FormatsTest.explained(Arrays.copyOf(tar, tar.length - 3_000));
 
@@ -286,9 +296,11 @@ class StoreFormatsTest {
     assertThat(cut.members()).isNotEmpty();
   }
 
-  /** As {@code r.tar.gz} does, which unpacks to an archive with itself. */
+  /**
+   * Guards against archives such as {@code r.tar.gz}, which contains itself.
+   */
   @Test
-  void shouldEndInAnArchiveOfArchives() throws IOException {
+  void stopsAtArchiveNestingLimit() throws IOException {
     byte[] archive = mustGather();
     for (int i = 0; i < 10; i++) {
       archive = entry("r" + i + ".tar", archive);

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Logs that do not say by their file names whose they are. */
+/**
+ * Tests logs whose file names do not identify their member.
+ */
 class WhoseLogTest {
 
   private static final Path LOGS =
@@ -44,7 +46,7 @@ class WhoseLogTest {
   }
 
   @Test
-  void shouldTellMembersApartWhoseFilesHaveOneNameInSeveralFolders() throws IOException {
+  void distinguishesMembersWithSameFileNameInDifferentDirectories() throws IOException {
     for (String member : List.of("m1", "m2", "m3")) {
       Path folder = Files.createDirectory(directory.resolve(member));
       Files.copy(LOGS.resolve("3.5.30").resolve(member + ".log"), folder.resolve("etcd.log"));
@@ -56,9 +58,11 @@ class WhoseLogTest {
     assertNamesTheLeader(explained(List.of(directory)));
   }
 
-  /** Pieces of logs need not tell a name. */
+  /**
+   * A log excerpt may not contain the member's name.
+   */
   @Test
-  void shouldTellNamelessMembersApart() throws IOException {
+  void distinguishesUnnamedMembers() throws IOException {
     for (String node : List.of("node1", "node2", "node3")) {
       Path folder = Files.createDirectory(directory.resolve(node));
       Files.writeString(
@@ -71,7 +75,7 @@ class WhoseLogTest {
   }
 
   @Test
-  void shouldTellMembersApartWhoseLogsWereJoined() throws IOException {
+  void distinguishesMembersInConcatenatedLogs() throws IOException {
     for (String version : List.of("3.4.23", "3.5.30")) {
       Path joined = directory.resolve(version + ".log");
       List<String> files =
@@ -93,7 +97,9 @@ class WhoseLogTest {
     }
   }
 
-  /** etcd's own fields {@code host} and {@code filename} are named like those of log stores. */
+  /**
+   * etcd's own fields {@code host} and {@code filename} have the same names as log store metadata.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -107,7 +113,7 @@ class WhoseLogTest {
           host7  | Dec  1 06:30:00 host7 microk8s.daemon-etcd[812]: {"level":"warn","ts":"2026-12-01T06:30:00.1Z","caller":"wal/wal.go:1","msg":"slow fdatasync","took":"2s"}
           host7 etcd-m2 | Dec  1 06:30:00 host7 etcd-m2[812]: {"level":"warn","ts":"2026-12-01T06:30:00.1Z","caller":"wal/wal.go:1","msg":"slow fdatasync","took":"2s"}
           """)
-  void shouldNameTheWriterByWhatNamesIt(String member, String line) {
+  void namesMemberFromMetadataButNotFromEtcdFields(String member, String line) {
     HistoryReader reader =
         new HistoryReader(
             new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));

@@ -41,7 +41,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Servers as distributions and providers set them up, and what {@code explain} makes of them. */
+/**
+ * Tests {@code explain} against the Prometheus setups of different distributions and providers.
+ */
 class PrometheusHistoryTest {
 
   private static final Map<String, String> NONE = Map.of();
@@ -103,7 +105,9 @@ class PrometheusHistoryTest {
     assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
   }
 
-  /** The labels of a target, by who sets it up. */
+  /**
+   * The target labels in different monitoring setups.
+   */
   private enum Setup {
     KUBE_PROMETHEUS("etcd-cp1") {
       @Override
@@ -139,14 +143,18 @@ class PrometheusHistoryTest {
             "cluster_id", "local");
       }
     },
-    /** Endpoints that are listed by hand, as for Talos and k3s. */
+    /**
+     * Manually listed endpoints, as used for Talos and k3s.
+     */
     LISTED("10.0.0.1:2381") {
       @Override
       Map<String, String> labels(String ip, int number) {
         return Map.of("job", "kube-etcd", "instance", ip + ":2381");
       }
     },
-    /** An agent on each host, as etcd serves its metrics only there. */
+    /**
+     * One agent per host, because etcd serves its metrics only on localhost.
+     */
     AGENTS("cp1") {
       @Override
       Map<String, String> labels(String ip, int number) {
@@ -171,17 +179,17 @@ class PrometheusHistoryTest {
 
   @ParameterizedTest
   @EnumSource(Setup.class)
-  void shouldCallAMemberWhatPeopleCallIt(Setup setup) throws Exception {
+  void namesMembersByMostReadableLabel(Setup setup) throws Exception {
     assertDiskOf(setup.leader, explained(ScrapedCluster.of(targets(setup::labels)).series('a')));
   }
 
   @Test
-  void shouldExplainWithAScrapeEachMinute() throws Exception {
+  void findsDiskStallWithOneMinuteScrapeInterval() throws Exception {
     assertDiskOf("etcd-cp1", explained(kubeadm(NONE).each(60).series('a')));
   }
 
   @Test
-  void shouldAskForOneClusterIfAServerHasSeveral() throws Exception {
+  void asksUserToSelectClusterWhenServerHasSeveral() throws Exception {
     List<Series> both = new ArrayList<>(kubeadm(Map.of("cluster", "prod")).series('a'));
     both.addAll(kubeadm(Map.of("cluster", "dev")).quiet().series('b'));
     try (ScriptedPrometheus server = new ScriptedPrometheus(both)) {
@@ -196,9 +204,11 @@ class PrometheusHistoryTest {
     }
   }
 
-  /** Cilium, Patroni and others bring an etcd of their own. */
+  /**
+   * Cilium, Patroni and other tools run their own etcd clusters.
+   */
   @Test
-  void shouldTellClustersApartByTheirMembersIfNoLabelIsNamedAfterThem() throws Exception {
+  void distinguishesClustersByMembersWithoutClusterLabel() throws Exception {
     List<Series> both = new ArrayList<>(kubeadm(NONE).series('a'));
     both.addAll(
         ScrapedCluster.of(
@@ -211,7 +221,7 @@ class PrometheusHistoryTest {
   }
 
   @Test
-  void shouldGiveMatchersThatFitIpv6Addresses() throws Exception {
+  void escapesIpv6AddressesInSuggestedMatchers() throws Exception {
     List<Series> both = new ArrayList<>();
     for (char cluster : new char[] {'a', 'b'}) {
       both.addAll(
@@ -227,10 +237,12 @@ class PrometheusHistoryTest {
         .hasMessageContaining("'instance=~\"\\\\[fd00::a1\\\\]:2381|\\\\[fd00::a2\\\\]:2381\"'");
   }
 
-  /** Each alone in its cluster, so that no member knows another. */
+  /**
+   * Each member is alone in its cluster, so no member reports a peer.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"abc", "" + ScrapedCluster.DEFAULTS + ScrapedCluster.DEFAULTS + "c"})
-  void shouldTellClustersOfOneMemberApart(String clusters) throws Exception {
+  void distinguishesSingleMemberClusters(String clusters) throws Exception {
     List<Series> all =
         IntStream.range(0, 3)
             .mapToObj(number ->
@@ -243,9 +255,11 @@ class PrometheusHistoryTest {
     assertThatThrownBy(() -> explained(all)).hasMessageContaining("has metrics of 3 etcd clusters");
   }
 
-  /** k3s is one program: its agents have etcd's metrics, too, all zero. */
+  /**
+   * k3s is a single binary, so its agents also export etcd's metrics, all as zero.
+   */
   @Test
-  void shouldNotTakeProgramsThatContainEtcdForMembers() throws Exception {
+  void doesNotTreatProgramsThatEmbedEtcdAsMembers() throws Exception {
     List<Series> all = new ArrayList<>(kubeadm(NONE).quiet().series('a'));
     for (String name :
         List.of(
@@ -265,9 +279,11 @@ class PrometheusHistoryTest {
     assertThat(explanation.members()).hasSize(3);
   }
 
-  /** Two Prometheus servers scrape the same members, and each of them was away for a time. */
+  /**
+   * Two Prometheus servers scrape the same members, and each is down at a different time.
+   */
   @Test
-  void shouldAccuseNobodyIfOneOfTwoScrapersWasAway() throws Exception {
+  void blamesNobodyWhenOneOfTwoScrapersWasDown() throws Exception {
     for (String dropped : List.of("nothing", "etcd_server_id")) {
       List<Series> both = new ArrayList<>();
       both.addAll(
@@ -291,7 +307,7 @@ class PrometheusHistoryTest {
   }
 
   @Test
-  void shouldAccuseNobodyOfWhatAStoreThatWasAwayWouldHave() throws Exception {
+  void ignoresScrapeGapsInPartialResponse() throws Exception {
     List<Series> gap =
         kubeadm(NONE)
             .quiet()
@@ -311,9 +327,11 @@ class PrometheusHistoryTest {
     }
   }
 
-  /** A rule that drops all buckets saves much money. Then nothing shows a slow disk. */
+  /**
+   * Some setups drop all histogram buckets to save money, which hides a slow disk.
+   */
   @Test
-  void shouldNotTakeDroppedBucketsForAFastDisk() throws Exception {
+  void doesNotTreatDroppedBucketsAsFastDisk() throws Exception {
     Explanation explanation =
         explained(
             kubeadm(NONE).series('a').stream()
@@ -327,9 +345,11 @@ class PrometheusHistoryTest {
                 + " a rule drops it (metricRelabelings)");
   }
 
-  /** Many drop what begins with process_. */
+  /**
+   * Many setups drop the metrics that start with process_.
+   */
   @Test
-  void shouldSeeARestartByItsCounters() throws Exception {
+  void detectsRestartFromCounterReset() throws Exception {
     List<Series> series = new ArrayList<>();
     for (Series each : kubeadm(NONE).without("process_").series('a')) {
       boolean restarted =
@@ -350,10 +370,10 @@ class PrometheusHistoryTest {
   }
 
   /**
-   * What Google's servers say to a regular expression for the name, and what to large questions.
+   * Google's servers reject a regular expression for the metric name, and other servers reject large queries.
    */
   @Test
-  void shouldAskInTheWayThatAServerUnderstands() throws Exception {
+  void adaptsQueriesToServerLimits() throws Exception {
     List<Series> series = kubeadm(NONE).series('a');
     Answer unsupported =
         new Answer(
@@ -382,7 +402,7 @@ class PrometheusHistoryTest {
   }
 
   @Test
-  void shouldSayHowToWriteMatchers() throws Exception {
+  void explainsMatcherSyntaxAfterParseError() throws Exception {
     Answer error = new Answer(400, "{\"error\":\"1:70: parse error: unexpected identifier\"}");
     try (ScriptedPrometheus server =
         new ScriptedPrometheus(
@@ -396,7 +416,7 @@ class PrometheusHistoryTest {
   }
 
   @Test
-  void shouldSayWhyThereMayBeNoMetrics() throws Exception {
+  void explainsWhyMetricsMayBeMissing() throws Exception {
     Explanation explanation = explained(List.of());
 
     assertThat(explanation.status()).isEqualTo(Status.UNKNOWN);
@@ -405,9 +425,11 @@ class PrometheusHistoryTest {
         .contains("--listen-metrics-urls");
   }
 
-  /** The peers still have the identifier of the member that was there before. */
+  /**
+   * The peers still refer to the replaced member by its old ID.
+   */
   @Test
-  void shouldCallAMemberThatWasReplacedByItsName() throws Exception {
+  void resolvesOldIdOfReplacedMemberToItsName() throws Exception {
     List<Series> all = new ArrayList<>();
     for (Series each : kubeadm(NONE).quiet().series('a')) {
       boolean third = each.labels().containsValue("etcd-cp3");
@@ -445,7 +467,9 @@ class PrometheusHistoryTest {
     return new Series(series.name(), series.labels(), samples);
   }
 
-  /** {@code curl http://victoria:8428/api/v1/export -d 'match[]={job="kube-etcd"}'}. */
+  /**
+   * Returns data in the format of {@code curl http://victoria:8428/api/v1/export -d 'match[]={job="kube-etcd"}'}.
+   */
   private static InputStream export(Predicate<String> name) {
     StringBuilder export = new StringBuilder();
     for (Series each : kubeadm(NONE).without("process_").series('a')) {
@@ -468,7 +492,7 @@ class PrometheusHistoryTest {
   }
 
   @Test
-  void shouldReadExportsOfVictoriaMetricsInOneFileOrInSeveral() {
+  void readsVictoriaMetricsExportFromOneOrSeveralFiles() {
     HistoryReader.Given all =
         new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null);
     HistoryReader one = new HistoryReader(all);
@@ -482,9 +506,11 @@ class PrometheusHistoryTest {
     assertDiskOf("etcd-cp1", several.explain("test"));
   }
 
-  /** A rotation of names: each pod was made anew, and so has another label from then on. */
+  /**
+   * Each pod is recreated partway through and has a different label from then on.
+   */
   @Test
-  void shouldTakeAMemberWithNewLabelsForTheSame() throws Exception {
+  void recognizesMemberAfterLabelChange() throws Exception {
     ScrapedCluster before = kubeadm(NONE).quiet();
     ScrapedCluster after =
         ScrapedCluster.of(

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Addresses, and answers without samples. */
+/**
+ * Tests URL handling and the errors for responses without samples.
+ */
 class PrometheusServerTest {
 
   private static PrometheusServer server(String url, Map<String, String> headers)
@@ -43,11 +45,13 @@ class PrometheusServerTest {
     "http://v:8428/vmui/#/?g0.expr=up, http://v:8428/api/v1/query",
     "https://t/?dedup=false, https://t/api/v1/query?dedup=false"
   })
-  void shouldFindTheApiFromWhateverAddressPeopleCopy(String url, String address) throws Exception {
+  void derivesQueryEndpointFromCopiedUrl(String url, String address) throws Exception {
     assertThat(server(url, Map.of()).address()).isEqualTo(address);
   }
 
-  /** Gives every request the same answer. */
+  /**
+   * Starts a server that returns the same response to every request.
+   */
   private static HttpServer answering(
       int status, Map<String, String> headers, String body, Map<String, String> asked)
       throws IOException {
@@ -85,9 +89,9 @@ class PrometheusServerTest {
         // Mimir without a tenant
         "401||no org id|returned HTTP 401 (no org id). Set the tenant with --header 'X-Scope-OrgID:"
             + " NAME'",
-        // Amazon's
+        // Amazon's managed Prometheus
         "403||{\"message\":\"Missing Authentication Token\"}|Amazon requires signed requests",
-        // Google's
+        // Google's managed Prometheus
         "403||{\"error\":{\"code\":403,\"message\":\"Permission"
             + " denied\",\"status\":\"X\"}}|returned HTTP 403 (Permission denied). Pass"
             + " --token-file",
@@ -113,7 +117,7 @@ class PrometheusServerTest {
             + " response is truncated",
         "200||{}|returned HTTP 200, which is not a Prometheus response"
       })
-  void shouldSayWhatIsWrongAndWhatToDo(int status, String location, String body, String reason)
+  void explainsErrorResponseAndSuggestsFix(int status, String location, String body, String reason)
       throws Exception {
     Map<String, String> headers = location == null ? Map.of() : Map.of("Location", location);
     HttpServer server = answering(status, headers, body == null ? "" : body, new HashMap<>());
@@ -129,7 +133,7 @@ class PrometheusServerTest {
   }
 
   @Test
-  void shouldSendHeadersAndUsePostForLongQuestionsOnly() throws Exception {
+  void sendsHeadersAndUsesPostOnlyForLongQueries() throws Exception {
     Map<String, String> asked = new HashMap<>();
     HttpServer server =
         answering(200, Map.of(), "{\"data\":{\"resultType\":\"matrix\",\"result\":[]}}", asked);
@@ -147,7 +151,7 @@ class PrometheusServerTest {
   }
 
   @Test
-  void shouldSayThatThereIsNoServer() throws Exception {
+  void reportsRefusedConnection() throws Exception {
     assertThatThrownBy(() ->
             server("http://127.0.0.1:1", Map.of())
                 .query("up", 1_000_000_000L, new MetricsDump(Set.of())))
@@ -156,7 +160,7 @@ class PrometheusServerTest {
   }
 
   @Test
-  void shouldNameNoParametersInErrors() throws Exception {
+  void omitsUrlParametersFromErrors() throws Exception {
     assertThatThrownBy(() -> ask("http://127.0.0.1:1/?apikey=secret", Proxy.NO_PROXY))
         .hasMessage(
             "http://127.0.0.1:1/: nothing is listening there, or a firewall blocks the connection");
@@ -168,7 +172,7 @@ class PrometheusServerTest {
         + " connection'",
     "proxy.invalid, the proxy proxy.invalid:1 cannot be resolved"
   })
-  void shouldSayThatItIsTheProxyThatDoesNotAnswer(String host, String reason) {
+  void reportsUnreachableProxy(String host, String reason) {
     Proxy proxy = new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(host, 1));
 
     assertThatThrownBy(() -> ask("http://p.example", proxy))
@@ -182,9 +186,11 @@ class PrometheusServerTest {
         .query("up", 1_000_000_000L, new MetricsDump(Set.of()));
   }
 
-  /** As kubectl does through {@code ssh -D 1080}. */
+  /**
+   * kubectl supports this too, for example through {@code ssh -D 1080}.
+   */
   @Test
-  void shouldUseASocksProxy() {
+  void usesSocksProxy() {
     Map<String, String> environment = Map.of("HTTPS_PROXY", "socks5://127.0.0.1");
 
     assertThat(ProxyVariables.of(URI.create("https://p.example"), environment::get))
@@ -210,7 +216,7 @@ class PrometheusServerTest {
         "https://localhost:9090|HTTPS_PROXY|proxy:3128||",
         "https://p.example|HTTPS_PROXY|http://a b||"
       })
-  void shouldUseTheProxyOfTheEnvironment(
+  void selectsProxyFromEnvironmentVariables(
       String url, String variable, String value, String except, String proxy) {
     Map<String, String> environment = new HashMap<>(Map.of(variable, value));
     if (except != null) {

@@ -14,17 +14,23 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats the answers of {@code can-stop}. */
+/**
+ * Formats the results of {@code can-stop}.
+ */
 public final class StopText {
   private static final int GAP = 2;
   private static final int ANSWER_COLUMNS = "unknown".length() + GAP;
 
-  /** With less room than this beside the names, a table's reasons go on their own lines. */
+  /**
+   * The minimum width of the table's reason column. With less space, reasons go on their own lines.
+   */
   private static final int NARROWEST_REASON = 24;
 
   private StopText() {}
 
-  /** Returns the answer, its reasons and their advice on one line, for logs. */
+  /**
+   * Returns the verdict, its reasons and their advice on one line, for logs.
+   */
   public static String line(StopAnswer answer) {
     return OneLine.of(
         answer.verdict().key()
@@ -35,7 +41,9 @@ public final class StopText {
                 .replace(".. ", ". "));
   }
 
-  /** Returns the answer and its reasons, followed by notes or the next step. */
+  /**
+   * Returns the verdict and its reasons, followed by notes or the next step.
+   */
   public static String full(StopAnswer answer, Style style) {
     StringBuilder text = new StringBuilder();
     Page page = new Page(text, style);
@@ -69,7 +77,7 @@ public final class StopText {
   }
 
   /**
-   * Returns one row for each member of a fleet. {@code -v} adds the reasons that did not decide.
+   * Returns a table with one row for each member of a fleet. {@code -v} adds the reasons that did not affect the verdict.
    */
   public static String table(List<StopAnswer> answers, Style style) {
     int clusters = width(answers, StopText::cluster, "cluster");
@@ -132,7 +140,9 @@ public final class StopText {
     return ": " + answer.member() + ": " + texts(decisive(answer));
   }
 
-  /** Returns the reasons that decide the answer. They come first in its list. */
+  /**
+   * Returns the reasons that determine the verdict. They come first in the list of reasons.
+   */
   private static List<StopReason> decisive(StopAnswer answer) {
     return answer.reasons().stream()
         .filter(reason -> reason.verdict() == answer.verdict())
@@ -150,7 +160,9 @@ public final class StopText {
         .distinct();
   }
 
-  /** Turns a phrase into a sentence. One that starts with a member's name keeps its case. */
+  /**
+   * Turns a phrase into a sentence. A phrase that starts with a member name is not capitalized.
+   */
   private static String sentence(String phrase) {
     boolean word = phrase.matches("(?s)(its?|the|no|only|old|writes) .*");
     return (word ? Character.toUpperCase(phrase.charAt(0)) + phrase.substring(1) : phrase) + ".";

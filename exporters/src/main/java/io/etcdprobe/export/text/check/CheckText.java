@@ -19,19 +19,23 @@ import java.util.List;
  */
 public final class CheckText {
 
-  /** A screen of 24 lines, less two for the prompt. */
+  /**
+   * The height of a 24-line screen, minus two lines for the prompt.
+   */
   private static final int SCREEN_LINES = 22;
 
   /**
-   * How much room the checklist gets.
+   * The level of detail of the checklist.
    *
-   * @param linesPerItem longer texts are shortened
-   * @param listsOk whether each OK row has its own line, or all share one
-   * @param subject whether to say what was checked
+   * @param linesPerItem the maximum number of lines per item; longer texts are shortened
+   * @param listsOk true if each OK item has its own line, false if they all share one
+   * @param subject whether to print the line that describes the checked target
    */
   private record Layout(int linesPerItem, boolean listsOk, boolean subject) {}
 
-  /** From the most detailed to the shortest. Problems and commands are the last to lose room. */
+  /**
+   * The layouts, from the most detailed to the shortest. Problems and commands are shortened last.
+   */
   private static final List<Layout> LAYOUTS =
       List.of(
           new Layout(4, true, true),
@@ -102,7 +106,7 @@ public final class CheckText {
           2,
           String.join(", ", merged));
     }
-    // The details that follow in verbose output have the impact and the advice of each finding.
+    // Verbose output already shows the impact and advice of each finding in the details below.
     boolean repeated =
         page.style().verbose()
             && report.watch() != null
@@ -120,7 +124,9 @@ public final class CheckText {
     return "  " + page.style().status(status, TextWidth.padded(status.name(), columns));
   }
 
-  /** Drops clauses from the end, and then words, until the text takes at most so many lines. */
+  /**
+   * Removes clauses from the end, and then words, until the text fits in the given number of lines.
+   */
   private static String shortened(String text, int columns, int lines) {
     String kept = text;
     String shown = text;

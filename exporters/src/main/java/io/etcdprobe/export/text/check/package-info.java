@@ -1,4 +1,6 @@
-/** The checklist of {@code etcd-probe check} as text. */
+/**
+ * The text output of {@code etcd-probe check}.
+ */
 @NullMarked
 package io.etcdprobe.export.text.check;
 

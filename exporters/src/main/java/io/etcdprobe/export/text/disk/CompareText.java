@@ -80,9 +80,7 @@ public final class CompareText {
   }
 
   /**
-   * The runs' names, none wider than the columns and each different from the others. If one is too
-   * wide, the common ending is removed first. Names that are still equal are replaced by the files'
-   * positions on the command line.
+   * Returns a unique name for each run that fits the given width. If any name is too wide, the common suffix is removed first. Names that are still equal are replaced by the file's position on the command line.
    */
   private List<String> names(int columns) {
     List<String> whole =
@@ -103,7 +101,9 @@ public final class CompareText {
         .toList();
   }
 
-  /** How many chars at the end all names share, from a sign between words on; 0 if none. */
+  /**
+   * Returns the length of the longest common suffix that starts with a separator, or 0 if there is none.
+   */
   private static int sharedEnding(List<String> names) {
     String first = names.getFirst();
     for (int at = 1; at < first.length(); at++) {

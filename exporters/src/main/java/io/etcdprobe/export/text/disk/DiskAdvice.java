@@ -21,12 +21,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says what a disk result means for a cluster, and what to do next. The texts are full sentences
- * with commands in backticks, as {@link io.etcdprobe.export.text.Page#footer} expects.
+ * Explains the impact of a disk result on a cluster and recommends the next step. The texts are full sentences with commands in backticks, as {@link io.etcdprobe.export.text.Page#footer} expects.
  */
 public final class DiskAdvice {
 
-  /** With a median at etcd's limit for the p99, a disk is always slow and no timeout helps. */
+  /**
+   * If the median reaches etcd's p99 limit of 10ms, the disk is always slow and longer timeouts do not help.
+   */
   private static final long SLOW_MEDIAN_NANOS = 10_000_000;
 
   private final DiskReport report;
@@ -39,7 +40,9 @@ public final class DiskAdvice {
     this.main = report.verdict().reasons().getFirst();
   }
 
-  /** Returns what clients of etcd would notice, or an empty string if no problem was found. */
+  /**
+   * Returns the impact on etcd clients, or an empty string if no problem was found.
+   */
   public static String impact(DiskReport report) {
     return report.verdict().reasons().isEmpty() ? "" : new DiskAdvice(report).impact();
   }
@@ -72,7 +75,9 @@ public final class DiskAdvice {
     };
   }
 
-  /** Returns the next step. Causes outside the disk come before the advice to replace it. */
+  /**
+   * Returns the next step. Advice about causes outside the disk takes precedence over replacing the disk.
+   */
   public static String next(DiskReport report) {
     return report.verdict().reasons().isEmpty() ? "" : new DiskAdvice(report).next();
   }
@@ -160,7 +165,9 @@ public final class DiskAdvice {
     return thenAgain("Replace this disk with a local SSD or a volume with more IOPS.") + timing();
   }
 
-  /** Offers longer timeouts as a stopgap, but only for a disk that is fast between its stalls. */
+  /**
+   * Suggests longer timeouts as a temporary workaround, but only for a disk that is fast between stalls.
+   */
   private String timing() {
     Forecast forecast = report.forecast();
     ElectionTiming advised = forecast == null ? null : forecast.advice().timing();

@@ -17,7 +17,9 @@ public final class DiskCommandText {
 
   private static final long SECOND = 1_000_000_000;
 
-  /** The last write may complete shortly before the planned time is over. */
+  /**
+   * The fraction of the planned duration that counts as a full run, because the last write may complete slightly early.
+   */
   private static final double NEARLY = 0.95;
 
   private static final double DEFAULT_RATE = 150;
@@ -55,7 +57,7 @@ public final class DiskCommandText {
   }
 
   /**
-   * Returns a short command with the same load and limits, which leaves out default values.
+   * Returns a short command with the same load and limits. Options with default values are omitted.
    *
    * @param options additional options, such as {@code --duration=3m}
    */
@@ -103,8 +105,7 @@ public final class DiskCommandText {
   }
 
   /**
-   * Returns whether the run used all its time, in which case only {@code --full} is sure to measure
-   * as long. The fio pattern always runs to its end.
+   * Returns whether the run lasted its planned duration, so that a repeat needs {@code --full} to be sure to last as long. Returns false for the fio pattern, which never stops early.
    */
   private boolean lastedToTheEnd() {
     return load.pattern() != WritePattern.FIO
@@ -114,13 +115,15 @@ public final class DiskCommandText {
         && load.measuredNanos() >= NEARLY * load.plannedNanos();
   }
 
-  /** Adds the rounded warm-up time. A warm-up ends with a write, so it is never exact. */
+  /**
+   * Adds the warm-up time. It is rounded, because a warm-up lasts until its last write completes and is never exact.
+   */
   private void warmup() {
     long nanos = load.warmupNanos();
     long unit = nanos < SECOND ? SECOND / 100 : nanos < 10 * SECOND ? SECOND / 10 : SECOND;
     long given = (nanos + unit / 2) / unit * unit;
     long usual = load.pattern() == WritePattern.FIO ? 0 : 2 * SECOND;
-    // A disk that is clearly too slow ends its warm-up after one second.
+    // The warm-up stops after one second if the disk is clearly too slow.
     boolean cutShort = load.decided() && given >= SECOND && given < usual;
     if (given != usual && !cutShort) {
       line.add("warmup", CommandText.duration(given));

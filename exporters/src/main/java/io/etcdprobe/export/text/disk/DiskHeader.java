@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** Describes the plan and the target of a run. */
 public final class DiskHeader {
 
-  /** Mount options without an effect on speed or safety. */
+  /**
+   * Mount options that do not affect performance or durability.
+   */
   private static final Set<String> USUAL = Set.of("rw", "seclabel", "inode64", "attr2", "noquota");
 
   private DiskHeader() {}
@@ -62,7 +64,9 @@ public final class DiskHeader {
         + ". Ctrl-C ends it early.";
   }
 
-  /** The copied load of a member. */
+  /**
+   * Describes the load that was copied from a live member.
+   */
   public static String like(CopiedLoad like) {
     return like.endpoint()
         + (like.version() == null ? "" : " (etcd " + like.version() + ")")
@@ -124,8 +128,7 @@ public final class DiskHeader {
   }
 
   /**
-   * The reason why a run of this length cannot pass a disk; empty if it can. A run that is too
-   * short can still fail a disk.
+   * Explains why the planned run is too short for an OK verdict, or returns an empty string if it is long enough. A disk can still fail in a short run.
    */
   private static String tooShort(DiskPlan plan) {
     boolean commits = plan.pattern() == WritePattern.ETCD;
@@ -146,7 +149,9 @@ public final class DiskHeader {
         : "";
   }
 
-  /** The file system, where it is mounted and how, and its space. */
+  /**
+   * Describes the file system, its mount point and options, and its free space.
+   */
   public static String fileSystem(TargetFacts target) {
     List<String> options =
         target.mountOptions().stream().filter(option -> !USUAL.contains(option)).toList();
@@ -160,7 +165,9 @@ public final class DiskHeader {
             Quantity.bytes(target.totalBytes()));
   }
 
-  /** The device under the file system. */
+  /**
+   * Describes the block device that holds the file system.
+   */
   public static String device(TargetFacts target) {
     List<String> facts = new ArrayList<>();
     TargetFacts.BlockDevice device = target.device();

@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The plan of a disk measurement.
  *
- * @param pattern how the disk will be written
- * @param ratePerSecond writes per second, 0 for as fast as they complete
- * @param sizeBytes payload of one write
- * @param plannedNanos planned length of the run, 0 for no limit
- * @param count number of writes, 0 for no limit
- * @param warmupNanos length of the warm-up before the run
- * @param full whether the run goes to its end even if the verdict is certain earlier
- * @param burstNanos longest time of the writes back to back after it, 0 for none
- * @param like the load of a live member that the run copies; null without one
+ * @param pattern the write pattern
+ * @param ratePerSecond writes per second, or 0 to write as fast as possible
+ * @param sizeBytes the payload size of one write
+ * @param plannedNanos the planned duration of the run, or 0 for no limit
+ * @param count the number of writes, or 0 for no limit
+ * @param warmupNanos the duration of the warm-up before the run
+ * @param full whether the run continues to the end even if the verdict is certain earlier
+ * @param burstNanos the maximum duration of the back-to-back writes after the run, or 0 for none
+ * @param like the load that the run copies from a live member, or null if none is copied
  */
 public record DiskPlan(
     WritePattern pattern,

@@ -54,7 +54,9 @@ public final class DiskText {
     render(report, style, ZoneId.systemDefault(), out);
   }
 
-  /** As {@link #render(DiskReport, Style, Appendable)} with times of day in the given zone. */
+  /**
+   * Works like {@link #render(DiskReport, Style, Appendable)}, but prints times in the given zone.
+   */
   static void render(DiskReport report, Style style, ZoneId zone, Appendable out) {
     new DiskText(report, new Page(out, style), zone).render();
   }
@@ -95,7 +97,7 @@ public final class DiskText {
   }
 
   private void reasons() {
-    // A critical result ends the run early, so what is still unknown then is only noise.
+    // A critical result stops the run early, so hide the checks that are still unknown.
     boolean all = page.style().verbose() || report.verdict().status() != Status.CRITICAL;
     for (Reason reason : report.verdict().reasons()) {
       if (all || reason.status() != Status.UNKNOWN) {
@@ -109,7 +111,9 @@ public final class DiskText {
     }
   }
 
-  /** Prints the notes. Those from the measurement come last in the report and matter most. */
+  /**
+   * Prints the notes. Without {@code -v}, prints only the last ones, which come from the measurement and matter most.
+   */
   private void notes() {
     List<TargetWarning> notes = report.warnings().stream().filter(each -> !each.judged()).toList();
     boolean verbose = page.style().verbose();

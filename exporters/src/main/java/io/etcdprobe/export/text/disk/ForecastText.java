@@ -9,10 +9,14 @@ import io.etcdprobe.export.text.CommandText;
 import io.etcdprobe.export.text.Quantity;
 import java.util.Locale;
 
-/** The forecast for a day, as sentences. */
+/**
+ * Formats the forecast of a disk's daily impact as sentences.
+ */
 public final class ForecastText {
 
-  /** A shorter run says too little about a day, so its forecast appears only in JSON. */
+  /**
+   * The minimum run duration for printing a forecast. A shorter run says too little about a whole day, so its forecast appears only in JSON.
+   */
   static final long MIN_NANOS = 300_000_000_000L;
 
   private static final double SECOND_NANOS = 1e9;
@@ -109,7 +113,9 @@ public final class ForecastText {
     return LatencyText.of(Math.min(seconds, 86_400) * SECOND_NANOS);
   }
 
-  /** Two significant digits: the samples do not support more. */
+  /**
+   * Formats a number with two significant digits, because the samples do not support more precision.
+   */
   private static String number(double value) {
     if (value < 0.1) {
       return "0.1";

@@ -10,8 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * One line on a terminal, rewritten about once a second: the progress of the run, the figures so
- * far, and the p99 of the last intervals as a sparkline. Closing removes the line.
+ * Shows one terminal line that is updated about once a second. The line has the run's progress, the statistics so far, and a sparkline of recent p99 values. Closing removes the line.
  */
 public final class LiveProgress implements DiskObserver, AutoCloseable {
 
@@ -25,7 +24,9 @@ public final class LiveProgress implements DiskObserver, AutoCloseable {
   private boolean closed;
 
   /**
-   * @param terminal a terminal with ANSI escapes
+   * Creates a progress line.
+   *
+   * @param terminal a terminal that supports ANSI escape sequences
    */
   public LiveProgress(Appendable terminal, Style style) {
     this.terminal = terminal;

@@ -10,7 +10,9 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Disturbances by the machine and other processes, in a few lines. */
+/**
+ * Summarizes interference from the host and other processes in a few lines.
+ */
 public final class NoiseText {
 
   private final HostNoise host;
@@ -19,7 +21,9 @@ public final class NoiseText {
     this.host = host;
   }
 
-  /** Lines by their short names, in the order in which they are shown. */
+  /**
+   * Returns the lines by label, in display order.
+   */
   public static Map<String, String> of(HostNoise host) {
     return new NoiseText(host).lines();
   }

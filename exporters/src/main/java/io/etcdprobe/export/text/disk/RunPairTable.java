@@ -8,20 +8,26 @@ import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.TextWidth;
 import java.util.List;
 
-/** Compares two runs, value by value. A narrow page has the ratio and the outcome only. */
+/**
+ * Prints a table that compares two runs metric by metric. A narrow page shows only the ratio and the outcome.
+ */
 final class RunPairTable {
 
   private static final int LABEL_COLUMNS = 17;
   private static final int VALUE_COLUMNS = 12;
 
-  /** The widest heading of a run: a blank is before it. */
+  /**
+   * The maximum width of a run's name in the heading, which leaves room for a leading space.
+   */
   static final int NAME_COLUMNS = VALUE_COLUMNS - 1;
 
   private static final int RATIO_COLUMNS = 8;
   private static final int INTERVAL_COLUMNS = 17;
   private static final int OUTCOME_COLUMNS = 12;
 
-  /** Values are called similar only if the interval rules out a larger ratio than this. */
+  /**
+   * Two values are reported as similar only if the confidence interval excludes a ratio larger than this.
+   */
   private static final double SIMILAR = 1.5;
 
   private final ComparedRun first;
@@ -44,7 +50,7 @@ final class RunPairTable {
   /**
    * Writes the table.
    *
-   * @param names of both runs, of at most {@link #NAME_COLUMNS}
+   * @param names the names of both runs, each at most {@link #NAME_COLUMNS} columns wide
    */
   static void render(
       ComparedRun first,

@@ -3,14 +3,16 @@ package io.etcdprobe.export.text.disk;
 import java.util.Collection;
 
 /**
- * A row of small bars on a logarithmic scale: ten times the latency is always the same step higher.
+ * Draws latencies as a row of small bars on a logarithmic scale, so that each factor of ten adds the same height.
  */
 final class Sparkline {
 
   private static final String BARS = "▁▂▃▄▅▆▇█";
   private static final String ASCII = "_.-=+*%#";
 
-  /** The lowest bar means 100 µs or less, the highest one second or more: four decades. */
+  /**
+   * The bottom of the scale. The bars span four powers of ten, from 100µs or less to 1s or more.
+   */
   private static final double LOWEST_NANOS = 1e5;
 
   private static final double DECADES = 4;

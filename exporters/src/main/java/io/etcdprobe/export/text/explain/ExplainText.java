@@ -21,7 +21,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** An explanation as text. Without {@code -v}, it shows the worst incident on one screen. */
+/**
+ * Prints the result of {@code explain}. Without {@code -v}, shows the worst incident on one screen.
+ */
 public final class ExplainText {
 
   static final String ELECTIONS_UNKNOWN =
@@ -44,7 +46,7 @@ public final class ExplainText {
   /**
    * Writes an explanation.
    *
-   * @param zone of the times in the output
+   * @param zone the time zone for times in the output
    * @throws java.io.UncheckedIOException if {@code out} fails
    */
   public static void render(Explanation explanation, Style style, ZoneId zone, Appendable out) {
@@ -120,7 +122,8 @@ public final class ExplainText {
         .unseen()
         .ifPresent(advice -> {
           layout.blank();
-          // Advice for a client has commands. Any other has names from the input instead.
+          // Only advice about a client contains commands. Other advice contains names from the
+          // input, whose backticks must not start a command.
           layout.required(
               Priority.NEXT_STEP,
               advice,
@@ -178,7 +181,9 @@ public final class ExplainText {
     layout.add(Priority.INPUT, forms);
   }
 
-  /** Returns what limits the result. Routine notes, such as an assumed time zone, do not. */
+  /**
+   * Returns the input problems that limit the result. Routine notes, such as an assumed time zone, are not included.
+   */
   private List<String> problems() {
     List<String> problems = new ArrayList<>();
     explanation.sources().stream()

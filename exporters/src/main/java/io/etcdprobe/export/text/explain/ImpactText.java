@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What an incident did to the cluster and to its clients. */
+/**
+ * Describes the impact of an incident on the cluster and its clients.
+ */
 public record ImpactText(Explanation explanation, Incident incident) {
 
   /** Returns one or more sentences: first the effect on clients, then on the cluster. */

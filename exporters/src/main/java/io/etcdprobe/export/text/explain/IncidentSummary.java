@@ -24,12 +24,16 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Incidents, and what an explanation comes to, in few words. */
+/**
+ * Formats short summaries of incidents and of a whole explanation.
+ */
 public final class IncidentSummary {
 
   private IncidentSummary() {}
 
-  /** Returns the first word of the output, which also decides the exit status. */
+  /**
+   * Returns the status that starts the output and determines the exit code.
+   */
   public static WatchStatus status(Explanation explanation) {
     return switch (explanation.status()) {
       case UNKNOWN, OPEN -> WatchStatus.UNKNOWN;
@@ -41,7 +45,9 @@ public final class IncidentSummary {
     };
   }
 
-  /** What all incidents come to: {@code m1 caused it: disk stalls}. */
+  /**
+   * Returns a one-line summary of all incidents, such as {@code m1 caused it: disk stalls}.
+   */
   public static String of(Explanation explanation) {
     int incidents = explanation.incidents().size();
     return switch (explanation.status()) {
@@ -55,7 +61,9 @@ public final class IncidentSummary {
     };
   }
 
-  /** What would make the answer to the worst incident surer; empty if nothing is known to. */
+  /**
+   * Suggests a missing source that would help explain the worst incident, or returns an empty string if none is known.
+   */
   private static String next(List<Incident> incidents) {
     return incidents.stream().min(Incident.WORST_FIRST).stream()
         .flatMap(worst -> worst.missing().stream())
@@ -88,12 +96,16 @@ public final class IncidentSummary {
     return first.member() + " caused " + caused + ": " + first.why();
   }
 
-  /** {@code no quorum without m1 and m2}. */
+  /**
+   * Returns a phrase such as {@code no quorum without m1 and m2}.
+   */
   public static String withoutQuorum(LeaderOutage outage) {
     return "no quorum without " + WordList.of(outage.out());
   }
 
-  /** Returns how many incidents have a known cause: {@code m1 caused 2 of 3 incidents}. */
+  /**
+   * Returns how many incidents the main culprit caused, such as {@code m1 caused 2 of 3 incidents}.
+   */
   static String tally(Explanation explanation, UnaryOperator<String> names) {
     List<Incident> incidents = explanation.incidents();
     String all = Quantity.count(incidents.size(), "incident", "incidents");
@@ -129,7 +141,9 @@ public final class IncidentSummary {
         .findFirst();
   }
 
-  /** Returns the culprit, with all members that the quorum lacked if each is a named suspect. */
+  /**
+   * Returns the culprit's name. Also lists the members that were missing from the quorum, if each of them is a suspect with a confidence level.
+   */
   private static String culprits(Incident incident, Blame blame) {
     LeaderOutage outage = incident.outage();
     List<String> named =
@@ -144,7 +158,9 @@ public final class IncidentSummary {
         Stream.concat(outage.out().stream(), Stream.of(blame.member())).distinct().toList());
   }
 
-  /** Returns what happened to the leadership, such as {@code 2 elections}, if anything did. */
+  /**
+   * Returns the incident's effect on the leadership, such as {@code 2 elections}, or empty if it had none.
+   */
   public static Optional<String> effect(Incident incident) {
     LeaderOutage outage = incident.outage();
     if (outage != null && outage.quorumLost()) {
@@ -158,7 +174,9 @@ public final class IncidentSummary {
         : Optional.empty();
   }
 
-  /** Returns a suspect under the given name: {@code m1, disk stalls}. */
+  /**
+   * Formats a suspect with the given name, such as {@code m1, disk stalls}.
+   */
   public static String suspect(String name, Suspect suspect) {
     Confidence confidence = suspect.confidence();
     return name
@@ -167,17 +185,23 @@ public final class IncidentSummary {
         + (confidence == null ? "" : " " + confidence(confidence));
   }
 
-  /** Returns a culprit: {@code m1: disk stalls or CPU starved (low confidence)}. */
+  /**
+   * Formats a culprit, such as {@code m1: disk stalls or CPU starved (low confidence)}.
+   */
   public static String culprit(Culprit culprit) {
     return culprit.member() + ": " + culprit.why() + " " + confidence(culprit.confidence());
   }
 
-  /** Returns a level in parentheses: {@code (high confidence)}. */
+  /**
+   * Formats a confidence level, such as {@code (high confidence)}.
+   */
   public static String confidence(Confidence confidence) {
     return "(" + confidence.key() + " confidence)";
   }
 
-  /** Returns why a culprit has its level of confidence. */
+  /**
+   * Returns the reason for a culprit's confidence level.
+   */
   static String basis(Culprit culprit) {
     return switch (culprit.confidence()) {
       case HIGH -> "the sources state the cause";
@@ -188,7 +212,9 @@ public final class IncidentSummary {
 
   private record Kind(EventType type, String member, String peer) {}
 
-  /** At most so many events, in order of time: of each kind the worst or first one, then more. */
+  /**
+   * Returns at most the given number of events, sorted by time. Selects the worst or first event of each kind before selecting a second one of any kind.
+   */
   public static List<Event> course(List<Event> course, int most) {
     if (course.size() <= most) {
       return inOrder(course.stream());
@@ -211,7 +237,9 @@ public final class IncidentSummary {
     return inOrder(course.stream().filter(chosen::contains));
   }
 
-  /** In the order of the times that are shown. */
+  /**
+   * Sorts the events by their displayed time.
+   */
   private static List<Event> inOrder(Stream<Event> events) {
     return events.sorted(Comparator.comparingLong(TimeText::shown)).toList();
   }

@@ -32,7 +32,9 @@ record IncidentText(
   private static final int POSSIBLE = 2;
   private static final int BRIEF_EVENT = 100;
 
-  /** With its parentheses, a location of this width fits on one line. */
+  /**
+   * The maximum width of a source location, so that it fits on one line with its parentheses.
+   */
   private static final int LOCATION_COLUMNS = 64;
 
   /** Matches a command with the punctuation after it, or else the period that ends a sentence. */
@@ -44,7 +46,9 @@ record IncidentText(
       " The log is in /var/log/pods, or in the journal (unit etcd, k3s or rke2-server):"
           + " `journalctl -u etcd`";
 
-  /** Returns the member, the cause and the confidence. A lost quorum comes before them. */
+  /**
+   * Returns the verdict line with the member, the cause and the confidence. A lost quorum is mentioned first.
+   */
   String verdict() {
     Optional<String> culprit =
         incident.culprit().map(each -> IncidentSummary.culprit(renamed(each)));
@@ -92,7 +96,7 @@ record IncidentText(
               : signs.stream().distinct().toList());
     }
     explanation.unseen().ifPresent(error -> optional(Priority.CONTEXT, "client", error));
-    // Without a culprit, the first missing sources are the next step.
+    // Without a culprit, skip the first missing sources, because the next step already names them.
     incident.missing().stream()
         .skip(culprit == null ? Math.max(1, missingLogs().size()) : 0)
         .limit(layout.verbose() ? Long.MAX_VALUE : 1)
@@ -122,7 +126,7 @@ record IncidentText(
   private void evidence(List<Event> evidence) {
     for (int i = 0; i < evidence.size() && (i < EVIDENCE || layout.verbose()); i++) {
       Event event = evidence.get(i);
-      // Only the first event decides, so the others lose a long error or list of keys.
+      // Only the first event is decisive, so omit long errors and key lists from the others.
       boolean brief = i > 0 && !layout.verbose() && event.text().length() > BRIEF_EVENT;
       String what = brief ? EventText.of(event) : event.text();
       String text =
@@ -153,7 +157,9 @@ record IncidentText(
             culprit -> advice(restoreQuorum() + renamed(culprit).advice()), this::missing);
   }
 
-  /** Returns the first step if the quorum is still lost because members are down. */
+  /**
+   * Returns the advice to start the members that are down if the quorum is still lost, or else an empty string.
+   */
   private String restoreQuorum() {
     LeaderOutage outage = incident.outage();
     if (outage == null || !outage.quorumLost() || outage.ended()) {
@@ -171,7 +177,9 @@ record IncidentText(
         : "";
   }
 
-  /** Adds advice that can only be shortened by whole sentences and commands, from its end. */
+  /**
+   * Adds advice that is shortened only by removing whole sentences and commands from its end.
+   */
   private void advice(String advice) {
     List<Consumer<Page>> forms = new ArrayList<>();
     END_OF_STEP
@@ -183,7 +191,9 @@ record IncidentText(
     layout.add(Priority.NEXT_STEP, forms);
   }
 
-  /** Returns the members whose logs are the first missing sources. */
+  /**
+   * Returns the members whose logs are at the start of the list of missing sources.
+   */
   private List<String> missingLogs() {
     return incident.missing().stream()
         .map(MISSING_LOG::matcher)
@@ -206,7 +216,9 @@ record IncidentText(
         prose("Next", first.matches("the logs? of .*") ? WHERE_LOGS_ARE : ""));
   }
 
-  /** Returns a writer of text from the input, in which a backtick must not start a command. */
+  /**
+   * Returns a footer writer for text that comes from the input. It replaces backticks so that they do not start a command.
+   */
   static BiConsumer<Page, String> prose(String label, String advice) {
     return (page, text) -> page.footer(label, text.replace('`', '\'') + advice);
   }

@@ -10,13 +10,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Fits the parts of a result into a terminal of 80 by 24 characters. Each part has forms of
- * different lengths. All parts start in their shortest form, and then grow in the order of their
- * priority while there is room. Verbose output has every part in its longest form.
+ * Fits the parts of a result into an 80x24 terminal. Each part has variants of different lengths. All parts start with their shortest variant and then grow in priority order while there is room. Verbose output uses the longest variant of every part.
  */
 final class ScreenLayout {
 
-  /** What a part is, from the most to the least important. */
+  /**
+   * The kinds of parts, from the most to the least important.
+   */
   enum Priority {
     VERDICT,
     FIRST_EVIDENCE,
@@ -29,7 +29,9 @@ final class ScreenLayout {
     DETAIL
   }
 
-  /** One line is left for the prompt. */
+  /**
+   * The height of a 24-line screen, minus one line for the prompt.
+   */
   private static final int LINES = 23;
 
   private static final int COLUMNS = 80;
@@ -59,12 +61,16 @@ final class ScreenLayout {
     return page.style().verbose();
   }
 
-  /** Adds a part below the previous one, with its longest form first. */
+  /**
+   * Adds a part below the previous one. Its variants must be ordered from longest to shortest.
+   */
   void add(Priority priority, List<Consumer<Page>> forms) {
     parts.add(new Part(priority, forms));
   }
 
-  /** Adds a text that is always shown: in at most {@code most} lines, or else in fewer. */
+  /**
+   * Adds a text that is always shown. It is shortened from the maximum to the minimum number of lines as space gets tight.
+   */
   void required(Priority priority, String text, int most, int least, BiConsumer<Page, String> to) {
     List<Consumer<Page>> forms = new ArrayList<>();
     for (int lines = most; lines >= least; lines--) {
@@ -88,8 +94,7 @@ final class ScreenLayout {
   }
 
   /**
-   * Returns a form of at most so many lines. A longer text loses its middle, because an error names
-   * its subject at the start and its reason at the end.
+   * Returns a variant of the text that fits in the given number of lines. A longer text is shortened in the middle, because an error names its subject at the start and its reason at the end.
    */
   Consumer<Page> limited(String text, int lines, BiConsumer<Page, String> writer) {
     String fitting = shortened(text, lines * COLUMNS);
@@ -110,12 +115,15 @@ final class ScreenLayout {
     return shortened(member, LONGEST_NAME);
   }
 
-  /** Returns the text without its middle if it is too wide. Verbose output keeps all of it. */
+  /**
+   * Shortens the text in the middle if it is too wide. Verbose output is not shortened.
+   */
   String shortened(String text, int columns) {
     if (verbose()) {
       return text;
     }
-    // Measuring is slow, and the input decides how long a text is.
+    // Cut the text first, because measuring its width is slow and the input can be arbitrarily
+    // long.
     String ends =
         text.length() <= 2 * columns
             ? text

@@ -10,7 +10,9 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Times since the epoch in words, in one zone. */
+/**
+ * Formats nanoseconds since the epoch in a given time zone.
+ */
 public record TimeText(ZoneId zone) {
 
   private static final long SECOND = 1_000_000_000L;
@@ -22,22 +24,30 @@ public record TimeText(ZoneId zone) {
   private static final DateTimeFormatter MOMENT =
       DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
 
-  /** {@code 2026-12-01 03:17:00}, or that the time is unknown. */
+  /**
+   * Formats a time as {@code 2026-12-01 03:17:00}, or returns {@code time unknown}.
+   */
   public String day(long nanos) {
     return LineOrder.is(nanos) ? "time unknown" : DAY.format(time(nanos));
   }
 
-  /** {@code 03:17:00}. */
+  /**
+   * Formats a time as {@code 03:17:00}.
+   */
   String second(long nanos) {
     return TIME.format(time(nanos));
   }
 
-  /** {@code 03:17:00.123}; a dash if it is unknown. */
+  /**
+   * Formats a time as {@code 03:17:00.123}, or returns a dash if the time is unknown.
+   */
   String moment(long nanos) {
     return LineOrder.is(nanos) ? "-" : MOMENT.format(time(nanos));
   }
 
-  /** {@code 2026-12-01 03:17:00 to 03:17:02}, without repeating an equal date or time. */
+  /**
+   * Formats a range as {@code 2026-12-01 03:17:00 to 03:17:02}, without repeating an equal date or time.
+   */
   String span(TimeRange range) {
     long from = range.fromNanos();
     long to = range.toNanos();
@@ -51,17 +61,23 @@ public record TimeText(ZoneId zone) {
     return day(from) + " to " + (oneDay ? second(to) : day(to));
   }
 
-  /** The same with the zone behind it. */
+  /**
+   * Formats a range followed by the time zone.
+   */
   String zoned(TimeRange range) {
     return LineOrder.is(range.fromNanos()) ? "unknown" : span(range) + " " + zone;
   }
 
-  /** When an event was. Of metrics only the scrape is known that first showed it. */
+  /**
+   * Formats the time of an event. For an event from metrics, only the time of the first scrape that showed it is known.
+   */
   public String of(Event event) {
     return event.origin().metrics() ? "by " + second(event.toNanos()) : moment(shown(event));
   }
 
-  /** Returns the time to show. The event of a start begins at the previous process's last line. */
+  /**
+   * Returns the time to display. A start event uses the end of its range, because the range starts at the previous process's last log line.
+   */
   static long shown(Event event) {
     return event.origin().metrics() || event.is(EventType.STARTED)
         ? event.toNanos()

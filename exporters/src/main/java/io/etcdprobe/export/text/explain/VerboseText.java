@@ -13,13 +13,17 @@ import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.TextWidth;
 import java.util.List;
 
-/** The sections that {@code -v} adds: timelines, the other incidents, and what was read. */
+/**
+ * Prints the sections that {@code -v} adds, which show timelines, the other incidents and the sources.
+ */
 record VerboseText(Explanation explanation, Page page, TimeText times) {
 
   private static final int DETAILED_INCIDENTS = 3;
   private static final int SOURCES = 20;
 
-  /** As wide as the labels of a page. */
+  /**
+   * The same label width that {@code Page} uses.
+   */
   private static final int LABEL_COLUMNS = 15;
 
   void write() {

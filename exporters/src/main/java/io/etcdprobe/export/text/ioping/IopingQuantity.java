@@ -4,9 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 
 /**
- * Numbers as ioping prints them, in the largest unit that fits. A multiple of the unit has no
- * decimals, a number from ten units on has one, a smaller number two. Counts go up to the trillion,
- * and sizes use powers of 1024.
+ * Formats numbers as ioping does, in the largest unit that fits. An exact multiple of the unit has no decimals, a value of ten units or more has one, and a smaller value has two. Count units go up to trillions, and sizes use powers of 1024.
  */
 public final class IopingQuantity {
 
@@ -40,25 +38,35 @@ public final class IopingQuantity {
 
   private static final double[] POWERS = {1, 10, 100};
 
-  /** Up to here a scaled value keeps at least three binary digits after its point. */
+  /**
+   * Below this limit, a scaled value keeps at least three bits after the binary point.
+   */
   private static final double LARGEST_SCALED = 1e9;
 
-  /** Up to here a whole number fits into a long. */
+  /**
+   * Below this limit, a whole number fits into a long.
+   */
   private static final double LARGEST_WHOLE = 9e18;
 
   private IopingQuantity() {}
 
-  /** {@code 9}, {@code 1.23 k}; fractions are cut off. */
+  /**
+   * Formats a count, such as {@code 9} or {@code 1.23 k}. The count is first truncated to an integer.
+   */
   public static String count(double count) {
     return render((long) count, COUNT);
   }
 
-  /** {@code 4 KiB}, {@code 19.2 MiB}; fractions of a byte are cut off. */
+  /**
+   * Formats a size, such as {@code 4 KiB} or {@code 19.2 MiB}. Fractions of a byte are dropped.
+   */
   public static String size(double bytes) {
     return render((long) bytes, SIZE);
   }
 
-  /** {@code 201.7 us}, {@code 1.90 ms}; fractions of a nanosecond are cut off. */
+  /**
+   * Formats a duration, such as {@code 201.7 us} or {@code 1.90 ms}. Fractions of a nanosecond are dropped.
+   */
   public static String time(double nanos) {
     return render((long) nanos, TIME);
   }
@@ -95,7 +103,7 @@ public final class IopingQuantity {
   }
 
   /**
-   * Formats like C's {@code %.Nf}: the double's exact value is rounded, a tie to the even digit.
+   * Formats like C's {@code %.Nf}, which rounds the double's exact value half to even.
    */
   public static String fixed(double value, int decimals) {
     StringBuilder text = new StringBuilder(24);
@@ -103,14 +111,16 @@ public final class IopingQuantity {
     return text.toString();
   }
 
-  /** Appends what {@link #fixed} returns; allocates nothing for up to two decimals. */
+  /**
+   * Appends the result of {@link #fixed}. Does not allocate for up to two decimals.
+   */
   static void appendFixed(StringBuilder text, double value, int decimals) {
     if (!Double.isFinite(value)) {
       text.append('0');
       return;
     }
     if (decimals == 0 && value >= 0 && value < LARGEST_WHOLE) {
-      // Exact, and a tie goes to the even number.
+      // Math.rint is exact and rounds half to even.
       text.append((long) Math.rint(value));
       return;
     }
@@ -121,15 +131,19 @@ public final class IopingQuantity {
     text.append(new BigDecimal(value).setScale(decimals, RoundingMode.HALF_EVEN).toPlainString());
   }
 
-  /** Rounds the exact product {@code value * power} to a whole number, a tie to the even one. */
+  /**
+   * Rounds the exact product {@code value * power} to an integer, half to even.
+   */
   private static long rounded(double value, double power) {
     double scaled = value * power;
     long below = (long) Math.floor(scaled);
     if (Math.abs(scaled - below - 0.5) > 1e-3) {
-      // Far from a tie the rounding error of the multiplication makes no difference.
+      // The fraction is far from 0.5, so the multiplication's rounding error cannot change the
+      // result.
       return (long) Math.rint(scaled);
     }
-    // Twice the distance from the tie. It is rounded only once, so its sign is right.
+    // Compute twice the distance from the halfway point. Math.fma rounds only once, so the sign is
+    // correct.
     double distance = Math.fma(value, 2 * power, -(2.0 * below + 1));
     boolean up = distance == 0 ? (below & 1) == 1 : distance > 0;
     return up ? below + 1 : below;

@@ -6,9 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ioping's raw statistics: ten numbers in a line. Valid requests, time in them (ns), requests per
- * second, bytes per second, min, average, max and deviation (ns), requests made, total time (ns).
- * If the user asked for quantiles, p50, p90, p99 and p99.9 (ns) follow.
+ * Formats ioping's raw statistics as one line of ten numbers. They are valid requests, total time in those requests (ns), requests per second, bytes per second, min, average, max and deviation (ns), requests made, and total time (ns). If the user requested quantiles, p50, p90, p99 and p99.9 (ns) follow.
  */
 public final class IopingRaw {
 
@@ -43,7 +41,9 @@ public final class IopingRaw {
     }
   }
 
-  /** A quantile, to three digits, but never above the largest request, which is known exactly. */
+  /**
+   * Returns a quantile in nanoseconds, accurate to three digits and capped at the exact maximum latency.
+   */
   public static long quantile(
       RequestStatistics figures, LatencyProfile latencies, double quantile) {
     return Math.min(latencies.quantileNanos(quantile), figures.maxNanos());

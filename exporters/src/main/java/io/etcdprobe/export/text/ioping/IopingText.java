@@ -18,22 +18,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests as ioping prints them for people: a line for each, a raw line per period, the
- * statistics. Additions come after ioping's own lines, and only on request.
+ * Prints requests in ioping's human-readable format, with one line per request, one raw line per period, and the final statistics. Extra output follows ioping's own lines and is printed only on request.
  *
- * @param <T> receives the text and can be flushed
+ * @param <T> the flushable destination of the text
  */
 public final class IopingText<T extends Appendable & Flushable> implements RequestObserver {
 
   /**
-   * The content of the output.
+   * Selects the content of the output.
    *
    * @param alternating whether reads and writes alternate
    * @param writing whether requests are writes
-   * @param quiet whether single requests are left out
-   * @param periodic whether there are lines for periods
+   * @param quiet whether to omit the lines for individual requests
+   * @param periodic whether to print a line for each period
    * @param percentiles whether to add quantiles
-   * @param histogram whether to draw the distribution
+   * @param histogram whether to draw the latency distribution
    */
   public record Content(
       boolean alternating,
@@ -51,7 +50,9 @@ public final class IopingText<T extends Appendable & Flushable> implements Reque
   private String where = "";
 
   /**
-   * @param localTime the time to print before each request, or null to print none
+   * Creates a printer.
+   *
+   * @param localTime supplies the time to print before each request, or null to print none
    */
   public IopingText(T out, Style style, Content content, @Nullable Supplier<String> localTime) {
     this.out = out;
@@ -72,7 +73,9 @@ public final class IopingText<T extends Appendable & Flushable> implements Reque
             + IopingQuantity.size(target.deviceBytes());
   }
 
-  /** Allocates only what the local time needs, because the next request follows at once. */
+  /**
+   * Prints one request. Allocates only to format the local time, because the next request follows immediately.
+   */
   @Override
   public void request(Request request) {
     line.setLength(0);
@@ -92,7 +95,9 @@ public final class IopingText<T extends Appendable & Flushable> implements Reque
     print(line.append(request.endsBurst() ? "\n\n" : "\n"));
   }
 
-  /** Allocates nothing unless there are quantiles, like {@link #request}. */
+  /**
+   * Prints the raw statistics of one period. Like {@link #request}, avoids allocation, unless there are quantiles.
+   */
   @Override
   public void period(RequestStatistics statistics, @Nullable LatencyProfile latencies) {
     line.setLength(0);
@@ -193,7 +198,9 @@ public final class IopingText<T extends Appendable & Flushable> implements Reque
     }
   }
 
-  /** Replaces control characters of a name. */
+  /**
+   * Replaces each control character with "?".
+   */
   private static String printable(String text) {
     return text.replaceAll("\\p{Cntrl}", "?");
   }

@@ -11,7 +11,9 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** The verdict on slow requests, with a line for each of them. */
+/**
+ * Prints the verdict on slow requests, with one line for each slow request.
+ */
 public final class IopingVerdict {
 
   private static final DateTimeFormatter TIME =

@@ -11,12 +11,16 @@ import java.util.Optional;
 /** Summarizes a preflight result: its main problem, the impact, and the next step. */
 public final class PreflightSummary {
 
-  /** A check that decided the verdict, and the link that it belongs to. */
+  /**
+   * A check that determined the verdict, and the link that it tested.
+   */
   public record Problem(PathResult link, PathCheck check) {}
 
   private PreflightSummary() {}
 
-  /** Returns the first check with the status of the whole result, unless that status is OK. */
+  /**
+   * Returns the first check whose status equals the overall status, or empty if the overall status is OK.
+   */
   public static Optional<Problem> mainProblem(PreflightReport report) {
     return report.deciding().stream()
         .flatMap(link -> link.open().stream().map(check -> new Problem(link, check)))
@@ -72,7 +76,9 @@ public final class PreflightSummary {
     };
   }
 
-  /** Returns what the main problem does to etcd, or an empty string if none is known. */
+  /**
+   * Returns the impact of the main problem on etcd, or an empty string if it is unknown.
+   */
   public static String impact(PreflightReport report) {
     return mainProblem(report)
         .filter(problem -> report.status() != Status.UNKNOWN)

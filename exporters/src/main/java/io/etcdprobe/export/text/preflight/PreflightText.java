@@ -27,7 +27,9 @@ public final class PreflightText {
 
   private static final int STATUS_COLUMNS = 10;
 
-  /** A larger matrix does not fit a screen, so it needs {@code -v}. */
+  /**
+   * The maximum number of members for which the matrix is shown without {@code -v}. A larger matrix does not fit on a screen.
+   */
   private static final int MATRIX_MEMBERS = 5;
 
   private static final int GAP = 2;
@@ -73,7 +75,9 @@ public final class PreflightText {
     page.footer("Next", next);
   }
 
-  /** The matrix of all pairs: the worst status and the p99 of the round trip. */
+  /**
+   * Prints a matrix with the worst status and the p99 round-trip time of each pair of members.
+   */
   private void matrix(List<String> members) {
     List<String> columns = columns(members);
     List<List<String>> cells = new ArrayList<>();
@@ -120,7 +124,9 @@ public final class PreflightText {
     }
   }
 
-  /** An external name, without control characters. */
+  /**
+   * Returns an externally supplied name with its control characters replaced.
+   */
   private String shown(String name) {
     return page.style().plain(Page.printable(name));
   }
@@ -129,7 +135,9 @@ public final class PreflightText {
     return " ".repeat(GAP) + text + " ".repeat(width - TextWidth.of(text));
   }
 
-  /** The members, and further addresses as columns of their own. */
+  /**
+   * Returns the column names, one for each member and one for each of its additional addresses.
+   */
   private List<String> columns(List<String> members) {
     List<String> columns = new ArrayList<>();
     for (String member : members) {
@@ -231,7 +239,7 @@ public final class PreflightText {
   private void problem(Problem problem) {
     PathResult link = problem.link();
     String reason = problem.check().reason();
-    // Some checks name the direction themselves, and it may be the reverse one.
+    // Some reasons already name a direction, which may be the reverse of the link's direction.
     boolean directed =
         link.ends().index() == 0
             && (reason.startsWith(link.ends().from() + " to ")
@@ -240,7 +248,7 @@ public final class PreflightText {
   }
 
   private void allProblems() {
-    // A problem of one member is the same for each link to it, and is printed once.
+    // A problem of one member appears on every link to that member, so print it only once.
     Map<List<PathCheck>, List<String>> alike = new LinkedHashMap<>();
     for (PathResult pair : report.pairs()) {
       alike.computeIfAbsent(pair.open(), first -> new ArrayList<>()).add(heading(pair));

@@ -15,7 +15,9 @@ public final class Viewport {
   private static final DateTimeFormatter CLOCK =
       DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
-  /** If the head leaves fewer lines for the body, all of it but the verdict scrolls too. */
+  /**
+   * The minimum number of lines for the body. If the head leaves fewer, only its first line (the verdict) stays pinned.
+   */
   private static final int SMALLEST_BODY = 5;
 
   private final ZoneId zone;
@@ -32,7 +34,9 @@ public final class Viewport {
     offset += lines;
   }
 
-  /** Scrolls by the visible height, less one line of overlap. */
+  /**
+   * Scrolls by whole pages. A page is the visible height minus one line of overlap.
+   */
   public void scrollPages(int pages) {
     offset += (long) pages * page;
   }

@@ -1,4 +1,6 @@
-/** The layout of a live screen: a pinned head, a scrolling body and a bar with the keys. */
+/**
+ * The layout of a live screen, which has a pinned head, a scrolling body and a bar that lists the keyboard shortcuts.
+ */
 @NullMarked
 package io.etcdprobe.export.text.screen;
 

@@ -24,19 +24,29 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The result of {@code top} as text: the most written keys, then the load of each member. */
+/**
+ * Formats the result of {@code top}, with the most written keys followed by the load of each member.
+ */
 public record TopText(TopReport report) implements View {
 
-  /** Methods shown per member without {@code -v}. */
+  /**
+   * The number of gRPC methods shown per member without {@code -v}.
+   */
   private static final int METHODS = 3;
 
-  /** Keys shown in the summary without {@code -v}. */
+  /**
+   * The number of keys shown in the summary without {@code -v}.
+   */
   private static final int KEYS = 6;
 
-  /** A page narrower than this has only the first two columns of the table of keys. */
+  /**
+   * On a page narrower than this, the key table has only its first two numeric columns.
+   */
   private static final int NARROW = 64;
 
-  /** Returns a screen that says why the latest count failed. */
+  /**
+   * Returns a screen that explains why the latest measurement failed.
+   */
   public static View failure(String reason, Instant time) {
     return new View() {
       @Override
@@ -222,7 +232,9 @@ public record TopText(TopReport report) implements View {
     return parts;
   }
 
-  /** Writes the quota forecast, and what the rates leave out. */
+  /**
+   * Writes the quota forecast and notes about traffic that the rates do not include.
+   */
   private void notes(Page page) {
     report.databases().stream()
         .flatMap(database -> Stream.ofNullable(database.untilQuotaNanos()))
@@ -258,7 +270,9 @@ public record TopText(TopReport report) implements View {
     return endpoint.replaceFirst("^https?://", "");
   }
 
-  /** Returns a rate with one decimal below 10, and with none from there on. */
+  /**
+   * Formats a rate with one decimal below 10, and without decimals otherwise.
+   */
   private static String rate(double perSecond) {
     if (perSecond > 0 && perSecond < 0.05) {
       return "<0.1";

@@ -5,14 +5,15 @@ import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 
-/** Describes the timing that a watch has to assume, for the terminal and the pages. */
+/**
+ * Describes the heartbeat interval and election timeout that {@code watch} had to assume, for the terminal and the web pages.
+ */
 public final class AssumedTimingText {
 
   private AssumedTimingText() {}
 
   /**
-   * Returns sentences, without the final period, that name the assumed timing and say what to do.
-   * Empty if the timing of every responding member is known.
+   * Returns a note, without a final period, that names the assumed timing and explains how to override it. Returns an empty string if the timing of every responding member is known.
    */
   public static String of(WatchReport report) {
     for (MemberReport member : report.members()) {

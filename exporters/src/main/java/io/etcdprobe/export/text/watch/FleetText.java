@@ -17,14 +17,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Many clusters as text: the most urgent problem, its next step, and a row for each cluster. */
+/**
+ * Formats a fleet report with the most urgent problem, its next step, and a row for each cluster.
+ */
 public record FleetText(FleetReport report) implements View {
 
   private static final String GAP = "  ";
   private static final int STATUS_WIDTH = "CRITICAL".length();
   private static final int UP_WIDTH = "10/10".length();
 
-  /** The summary fills up to this many rows with healthy clusters. */
+  /**
+   * The summary lists healthy clusters only until it has this many rows.
+   */
   private static final int SUMMARY_ROWS = 8;
 
   @Override
@@ -114,7 +118,7 @@ public record FleetText(FleetReport report) implements View {
                 latest == null ? "-" : latest.answering() + "/" + latest.known(), UP_WIDTH));
     int width = nameWidth + STATUS_WIDTH + UP_WIDTH + 2 * GAP.length();
     String problem = problem(cluster);
-    // A configuration error is never cut, because the user has to fix it.
+    // Never truncate a configuration error, because the user needs it to fix the problem.
     boolean onlyTrouble = !problem.isEmpty() && problem.equals(cluster.trouble());
     if (onlyTrouble || (style.verbose() && !problem.isEmpty())) {
       page.beside(cells, width, GAP.length(), problem);
@@ -131,7 +135,8 @@ public record FleetText(FleetReport report) implements View {
   private static String problem(ClusterState cluster) {
     Finding lead = lead(cluster).orElse(null);
     if (lead != null) {
-      // A row has little room, so the process that disturbs the member comes before the numbers.
+      // A row has little room, so name the interfering process instead of the numbers if it is
+      // known.
       String users = UsageText.of(lead.text());
       return Headline.title(lead) + (users.isEmpty() ? " - " + lead.text() : ", while " + users);
     }

@@ -10,16 +10,22 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The recent past of a cluster, for the live screen. Immutable, and limited in size. */
+/**
+ * Holds a cluster's recent latencies and events for the live screen. Instances are immutable and limited in size.
+ */
 public final class WatchHistory {
 
   /** A history without reports. */
   public static final WatchHistory EMPTY = new WatchHistory(null, Map.of(), List.of());
 
-  /** A sample for which a request failed or the member was unreachable. */
+  /**
+   * Marks a sample in which a request failed or the member was unreachable.
+   */
   static final long FAILED = -1;
 
-  /** A sample for which no request had finished. */
+  /**
+   * Marks a sample in which no request had finished yet.
+   */
   static final long NONE = 0;
 
   /** The test requests that need the quorum, as keys of {@link MemberReport#latency}. */
@@ -75,7 +81,9 @@ public final class WatchHistory {
     return List.copyOf(all.subList(Math.max(0, all.size() - count), all.size()));
   }
 
-  /** Returns the slowest test request of each report in nanoseconds, oldest first. */
+  /**
+   * Returns the latency of the slowest test request in each report, in nanoseconds, oldest first.
+   */
   List<Long> latencies(MemberReport member) {
     return latencies.getOrDefault(member.endpoint(), List.of());
   }

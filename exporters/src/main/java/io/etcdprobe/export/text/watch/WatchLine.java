@@ -22,8 +22,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watch reports as log lines, one for each change: the time in UTC, a label and plain sentences. A
- * line about a finding ends with the key of its cause in brackets, as in JSON and metrics.
+ * Formats the changes between watch reports as log lines. Each line has the time in UTC, a label and plain sentences. A line about a finding ends with its cause key in brackets, as used in JSON and metrics.
  */
 public final class WatchLine {
 
@@ -34,8 +33,8 @@ public final class WatchLine {
    *
    * @param label a status word, INFO or ENDED
    * @param title a few words without a period
-   * @param rest what follows the title in a log line
-   * @param notable whether the live screen lists it
+   * @param rest the text after the title in a log line
+   * @param notable whether the live screen lists the change
    */
   record Change(String label, String title, String rest, boolean notable) {
 
@@ -54,7 +53,9 @@ public final class WatchLine {
 
   private WatchLine() {}
 
-  /** Returns a line of one of many clusters, with the cluster's name after the time. */
+  /**
+   * Inserts the cluster's name after the timestamp of a log line, for output that covers several clusters.
+   */
   public static String of(String cluster, String line) {
     int blank = line.indexOf(' ');
     return line.substring(0, blank + 1)
@@ -92,7 +93,8 @@ public final class WatchLine {
     leader(before.cluster(), after.cluster(), renamedLeader(before, after), changes);
     members(before, after, changes);
     unwatched(before, after, changes);
-    // A change to WARNING or CRITICAL already has its finding's line, unless nothing was visible.
+    // Skip the verdict for a change to WARNING or CRITICAL, which the finding's line already shows,
+    // unless the status was UNKNOWN.
     if (after.status() != before.status()
         && (before.status() == WatchStatus.UNKNOWN
             || after.status() == WatchStatus.UNKNOWN
@@ -108,7 +110,9 @@ public final class WatchLine {
     return new Change(report.status().name(), Headline.of(report).title(), rest.toString(), true);
   }
 
-  /** A leader is called by its ID until the member list has been read. */
+  /**
+   * Returns whether only the leader's display name changed. A leader is shown by its ID until the member list has been read.
+   */
   private static boolean renamedLeader(WatchReport before, WatchReport after) {
     return after.members().stream()
         .anyMatch(member ->
@@ -178,7 +182,9 @@ public final class WatchLine {
     }
   }
 
-  /** Compares IDs, or addresses and names for a member that has not responded yet. */
+  /**
+   * Returns whether two reports describe the same member. Compares IDs, or endpoints and names if a member has not responded yet.
+   */
   private static boolean same(MemberReport one, MemberReport other) {
     if (one.id().isEmpty() || other.id().isEmpty()) {
       return one.endpoint().equals(other.endpoint()) || one.name().equals(other.name());
@@ -219,7 +225,9 @@ public final class WatchLine {
     };
   }
 
-  /** The live screen has its own line for the latest of these. */
+  /**
+   * Converts a protection event to a change. The live screen does not list it, because it has a separate line for the latest protection event.
+   */
   private static Change protection(ProtectionEvent event) {
     boolean bad =
         event.event() == ProtectionEvent.Kind.FAILED

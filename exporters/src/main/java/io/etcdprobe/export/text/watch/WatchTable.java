@@ -21,12 +21,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members, one per row and sorted by name. Which columns appear depends only on the page's
- * width, so the table stays still while its values change.
+ * Prints the members, one per row and sorted by name. The columns depend only on the page width, so the layout is stable while the values change.
  */
 final class WatchTable {
 
-  /** A value, and its severity if it is bad. */
+  /**
+   * A cell's text, with a severity if the value indicates a problem.
+   */
   private record Cell(String text, @Nullable Severity severity) {}
 
   /** A column of fixed width that appears on pages of at least {@code minimumPage} columns. */
@@ -37,7 +38,9 @@ final class WatchTable {
   private static final String GAP = "  ";
   private static final int ROLE_WIDTH = "unreachable".length();
 
-  /** The sparkline's scale is logarithmic and the same for all members: 2ms to 2s. */
+  /**
+   * The bottom of the sparkline's logarithmic scale, which runs from 2ms to 2s for all members.
+   */
   private static final double LOWEST_NANOS = 2e6;
 
   private static final double HIGHEST_NANOS = 2e9;
@@ -152,7 +155,9 @@ final class WatchTable {
     return nanos == null ? UNKNOWN : new Cell(LatencyText.of(nanos), slowness(member, nanos));
   }
 
-  /** Rates a request against the member's heartbeat interval and election timeout. */
+  /**
+   * Returns the severity of a request latency, compared with the member's heartbeat interval and election timeout.
+   */
   private static @Nullable Severity slowness(MemberReport member, long nanos) {
     ElectionTiming timing =
         member.timing() == null ? ElectionTiming.DEFAULT : member.timing().timing();
@@ -162,7 +167,9 @@ final class WatchTable {
     return nanos >= timing.heartbeatNanos() ? Severity.WARNING : null;
   }
 
-  /** The p99 covers a longer time than a finding and misses single stalls, so a finding wins. */
+  /**
+   * Returns the fsync cell. A disk finding takes precedence over the p99, because the p99 covers a longer time and misses single stalls.
+   */
   private Cell fsync(MemberReport member) {
     Optional<Finding> found = worst(member, DISK::contains);
     if (found.isPresent()) {

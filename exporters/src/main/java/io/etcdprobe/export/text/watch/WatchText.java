@@ -28,7 +28,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A watch report as text: the verdict, the members, and the findings with their next steps. */
+/**
+ * Formats a watch report with the verdict, the members, and the findings with their next steps.
+ */
 public final class WatchText {
 
   private static final DateTimeFormatter MOMENT =
@@ -43,7 +45,9 @@ public final class WatchText {
   private final Style style;
   private final ZoneId zone;
 
-  /** The warnings and critical findings, the headline's first. */
+  /**
+   * The warnings and critical findings, starting with the finding in the headline.
+   */
   private final List<Finding> problems;
 
   private WatchText(WatchReport report, Page page, ZoneId zone) {
@@ -160,7 +164,9 @@ public final class WatchText {
     return reason;
   }
 
-  /** Returns {@code Leader m1, 2 of 3 members responding (quorum 2), 1 leader change}. */
+  /**
+   * Returns a summary such as {@code Leader m1, 2 of 3 members responding (quorum 2), 1 leader change}.
+   */
   static String overview(WatchReport report) {
     WatchReport.Cluster cluster = report.cluster();
     return (cluster.leader().isEmpty() ? "No known leader" : "Leader " + cluster.leader())
@@ -230,7 +236,8 @@ public final class WatchText {
   private void rule(String painted, int paintedWidth, String title) {
     int room = style.width() - paintedWidth - "--  --".length();
     String text = style.plain(TextWidth.cut(style.plain(Page.printable(title)), room));
-    // JLine would replace the light line, U+2500, with the alternate character set or a hyphen.
+    // Use the heavy line, because JLine would replace the light line (U+2500) with the alternate
+    // character set or a hyphen.
     String line = style.unicode() ? "━" : "-";
     page.raw(
         style.faint(line.repeat(2) + " ")
@@ -243,13 +250,16 @@ public final class WatchText {
     page.beside(style.heading(TextWidth.padded(label, LABEL_WIDTH)), LABEL_WIDTH, 2, text);
   }
 
-  /** Returns what the verdict does not cover, and the titles of minor findings. */
+  /**
+   * Returns notes about gaps in the verdict, and the titles of minor findings.
+   */
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
     for (MemberReport member : WatchTable.sorted(report)) {
       if (problems.stream().noneMatch(finding -> finding.member().equals(member.name()))) {
         String failure = failure(member);
-        // With a problem elsewhere, failed test requests are its effect.
+        // Omit failed test requests if another member has a problem, because that problem causes
+        // them.
         if (!failure.isEmpty() && (!member.reachable() || problems.isEmpty())) {
           notes.add(failure);
         }
@@ -279,7 +289,9 @@ public final class WatchText {
     return "";
   }
 
-  /** Returns a sentence for each thing that the watch can't see or has to assume. */
+  /**
+   * Returns a sentence for each missing data source and each assumption of the watch.
+   */
   static List<String> gaps(WatchReport report) {
     List<String> gaps = new ArrayList<>();
     report

@@ -22,11 +22,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Explains an evaluation for {@code watch --why}: the facts, the rules that fired, and their fate.
+ * Explains an evaluation for {@code watch --why} by listing the facts, the rules that fired, and the outcome of each rule.
  */
 public final class WhyText {
 
-  /** What the last explanation showed, without the numbers that change all the time. */
+  /**
+   * The content of the last explanation, without its constantly changing numbers.
+   */
   private List<String> shown = List.of();
 
   /**
@@ -103,7 +105,9 @@ public final class WhyText {
         .orElse("pending until it has lasted " + FigureText.nanos(suspicion.afterNanos()));
   }
 
-  /** Returns a line for the quorum, and one for the probe and each member with anything unusual. */
+  /**
+   * Returns a line for the quorum, followed by a line for the probe and for each member if they show anything unusual.
+   */
   private static List<String> facts(Facts facts) {
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -35,7 +35,7 @@ class StopTextTest {
   }
 
   @Test
-  void shouldGiveTheReasonsForTheVerdictAlone() {
+  void showsOnlyDecisiveReasonsUnlessVerbose() {
     StopAnswer no =
         answer(
             "m1",
@@ -51,7 +51,7 @@ class StopTextTest {
   }
 
   @Test
-  void yesHasNotesWithCommandsThatCanBePasted() {
+  void yesVerdictShowsNotesWithAdvice() {
     assertGolden(
         "can-stop-yes.txt",
         answer(
@@ -67,7 +67,7 @@ class StopTextTest {
   }
 
   @Test
-  void noHasANextStep() {
+  void noVerdictShowsNextStep() {
     assertGolden(
         "can-stop-no.txt",
         answer(
@@ -78,7 +78,7 @@ class StopTextTest {
   }
 
   @Test
-  void unknownHasANextStep() {
+  void unknownVerdictShowsNextStep() {
     assertGolden(
         "can-stop-unknown.txt",
         answer(
@@ -98,7 +98,7 @@ class StopTextTest {
   }
 
   @Test
-  void shouldListTheMembersOfManyClusters() {
+  void listsMembersOfSeveralClusters() {
     StopReason leads = new StopReason(StopVerdict.YES, "it leads", null);
     StopReason nobody = new StopReason(StopVerdict.UNKNOWN, "no member\nanswers", null);
 

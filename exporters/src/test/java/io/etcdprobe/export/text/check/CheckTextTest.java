@@ -78,7 +78,7 @@ class CheckTextTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("results")
-  void survivesJsonAndBecomesAReport(String name, CheckReport report) throws Exception {
+  void roundTripsThroughJsonAndRendersAsReport(String name, CheckReport report) throws Exception {
     ResultObject saved =
         ResultObject.parse(DocumentType.CHECK.line(report).getBytes(StandardCharsets.UTF_8));
 
@@ -147,7 +147,7 @@ class CheckTextTest {
   }
 
   @Test
-  void doesNotBlameTheCpuInTheFirstLineForMereSilence() {
+  void reportsUnresponsiveMemberWithoutBlamingCpuInHeadline() {
     Finding silent =
         new Finding(
             "m1",

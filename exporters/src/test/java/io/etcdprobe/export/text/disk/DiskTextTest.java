@@ -89,7 +89,7 @@ class DiskTextTest {
   }
 
   @Test
-  void shouldSayWhatARunLacksThatIsTooShortToPass() {
+  void explainsWhyARunIsTooShortToPass() {
     assertThat(
             header(
                 new DiskPlan(WritePattern.DSYNC, 50, 2300, 3_000_000_000L, 0, 0, false, 0, null)))
@@ -106,7 +106,7 @@ class DiskTextTest {
   }
 
   @Test
-  void shouldNeverBeWiderThanThePage() {
+  void neverExceedsPageWidth() {
     for (DiskReport report :
         List.of(Reports.healthy(), Reports.stalling(), Reports.empty(), Reports.hostile())) {
       for (int width = 40; width <= 200; width++) {
@@ -118,7 +118,7 @@ class DiskTextTest {
   }
 
   @Test
-  void shouldNotLetAnybodysNamesReachTheTerminalAsCommands() {
+  void removesControlCharactersFromExternalNames() {
     for (Style style : List.of(PLAIN, VERBOSE, new Style(false, false, 60, true))) {
       String text = text(Reports.hostile(), style);
       StringBuilder header = new StringBuilder();
@@ -133,19 +133,19 @@ class DiskTextTest {
   }
 
   @Test
-  void shouldUseOnlyAsciiWhereNothingElseCanBeShown() {
+  void printsOnlyAsciiWithoutUnicodeSupport() {
     assertThat(text(Reports.stalling(), new Style(false, false, 80, true))).matches("\\p{ASCII}*");
   }
 
   @Test
-  void shouldPaintTheVerdictOnlyWhenColoursAreWanted() {
+  void colorsVerdictOnlyWhenColorIsEnabled() {
     assertThat(text(Reports.stalling(), new Style(true, true, 80)))
         .contains("\u001b[31mCRITICAL\u001b[0m");
     assertThat(text(Reports.stalling(), PLAIN)).doesNotContain("\u001b");
   }
 
   @Test
-  void shouldKeepTheLiveLineOnOneLineAndRemoveIt() {
+  void keepsProgressOnOneLineAndClearsItOnClose() {
     StringBuilder terminal = new StringBuilder();
     Histogram interval = LatencyRecorder.emptyHistogram();
     interval.recordValue(2_000_000);
@@ -170,7 +170,7 @@ class DiskTextTest {
   }
 
   @Test
-  void shouldShowATenfoldLatencyAlwaysTheSameStepHigher() {
+  void drawsSparklineOnLogarithmicScale() {
     assertThat(
             Sparkline.of(
                 List.of(1L, 100_000L, 1_000_000L, 10_000_000L, 100_000_000L, 5_000_000_000L), true))

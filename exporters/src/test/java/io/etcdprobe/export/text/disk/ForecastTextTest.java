@@ -18,7 +18,7 @@ class ForecastTextTest {
   private static final long MINUTE = 60_000_000_000L;
 
   @Test
-  void shouldSayHowLittleAShortRunExcludes() {
+  void reportsUpperLimitForRunWithoutStalls() {
     Forecast forecast = StallForecaster.of(new StallHistory(List.of(), MINUTE, 9000), TIMING, 3);
 
     assertThat(ForecastText.of(forecast, TIMING))
@@ -34,7 +34,7 @@ class ForecastTextTest {
   }
 
   @Test
-  void shouldGiveARangeAndNoEstimateForASingleStall() {
+  void givesRangeWithoutPointEstimateForSingleStall() {
     Forecast forecast = StallForecaster.of(history(1, 1500), TIMING, 3);
 
     assertThat(ForecastText.of(forecast, TIMING))
@@ -46,7 +46,7 @@ class ForecastTextTest {
   }
 
   @Test
-  void shouldSayThatNoStallWasLongEnoughToCostALeadership() {
+  void reportsThatNoStallWasLongEnoughForAnElection() {
     Forecast forecast = StallForecaster.of(history(8, 300), TIMING, 3);
 
     assertThat(ForecastText.of(forecast, TIMING))
@@ -54,7 +54,7 @@ class ForecastTextTest {
   }
 
   @Test
-  void shouldSayThatLossesRestOnAFit() {
+  void marksElectionForecastAsExtrapolated() {
     SplittableRandom random = new SplittableRandom(1);
     List<Spell> spells = new ArrayList<>();
     for (int i = 0; i < 300; i++) {
@@ -68,7 +68,7 @@ class ForecastTextTest {
   }
 
   @Test
-  void shouldNotSpeakOfOthersInAClusterOfOne() {
+  void omitsHeartbeatsAndElectionsForSingleMemberCluster() {
     Forecast forecast = StallForecaster.of(history(8, 1500), TIMING, 1);
 
     assertThat(ForecastText.of(forecast, TIMING))

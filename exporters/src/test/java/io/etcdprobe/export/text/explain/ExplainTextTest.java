@@ -55,7 +55,7 @@ class ExplainTextTest {
   }
 
   @Test
-  void shouldNameWhatSlowRequestsRead() {
+  void namesTheKeysThatSlowRequestsRead() {
     assertThat(text(Explanations.overloaded(), PLAIN).replaceAll("\\s+", " "))
         .contains(
             "m1 had 80 slow requests, up to 3.2s: 62 lists of pods/* (4100 keys, 31 MB on average)"
@@ -64,14 +64,14 @@ class ExplainTextTest {
 
   @ParameterizedTest
   @CsvSource({"m2 m3, m2 and m3", "m3 m2, m2 and m3", "m2, m2", "m1 m2 m3, 'm2, m3 and m1'"})
-  void closesWithAllMembersThatWereDownIfEachIsNamed(String named, String culprits) {
+  void summaryListsAllDownMembersIfEachIsASuspect(String named, String culprits) {
     assertThat(
             text(Explanations.withoutQuorum(named.split(" ", -1)), PLAIN).replaceAll("\\s+", " "))
         .contains("EXPLAINED: " + culprits + " caused the incident, and the quorum was lost.");
   }
 
   @Test
-  void showsASingleMomentOnce() {
+  void printsOneTimeWhenStartEqualsEnd() {
     assertThat(text(Explanations.open(), PLAIN)).contains("2026-12-01 03:17:00 UTC\n");
   }
 
@@ -93,27 +93,27 @@ class ExplainTextTest {
   }
 
   @Test
-  void shouldSayWhatLogsWithoutAnIncidentDoNotShow() {
+  void pointsOutLimitsOfLogsWhenNoIncidentIsFound() {
     assertThat(text(Explanations.quiet(), PLAIN).replaceAll("\\s+", " "))
         .contains("fsync delays under 1s. Add the metrics of all members.");
     assertThat(text(Explanations.open(), PLAIN)).doesNotContain("Add the metrics of all members");
   }
 
   @Test
-  void shouldSayWhatIsMissingWhereNobodyIsNamed() {
+  void namesMissingSourcesWhenNoCulpritIsFound() {
     assertThat(text(Explanations.open(), PLAIN))
         .contains("possible  m1, CPU starved", "Next    Get logs of m1");
   }
 
   @Test
-  void shouldNotDenyElectionsOfWhichTheLogsWouldNotTell() {
+  void reportsElectionsAsUnknownWithoutInfoLevelLogs() {
     assertThat(text(Explanations.warningsOnly(), PLAIN))
         .contains("The effect on the leader is unknown", "no info-level")
         .doesNotContain("no election");
   }
 
   @Test
-  void shouldNotLetAStrangerMoveTheCursor() {
+  void removesControlCharactersFromInput() {
     assertThat(text(Explanations.hostile(), PLAIN))
         .doesNotContainPattern("[\\p{Cntrl}&&[^\\n]]|\u202e");
     assertThat(text(Explanations.hostile(), new Style(true, false, 40, true)))

@@ -37,13 +37,17 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The default output fits 80 by 24 characters, however long the names and errors are. */
+/**
+ * Tests that the default output fits an 80x24 terminal, however long the names and errors are.
+ */
 class OneScreenTest {
 
   private static final long START = 1_796_000_000_000_000_000L;
   private static final TimeRange TIME = new TimeRange(START, START + 100_000_000_000_000L);
 
-  /** About 300 characters. */
+  /**
+   * An error message of about 300 characters.
+   */
   private static final String ERROR =
       "open /var/lib/etcd/member/wal: "
           + "failed to read the next record: ".repeat(8)
@@ -57,7 +61,7 @@ class OneScreenTest {
   }
 
   @Property(tries = 60)
-  void fitsWhateverTheInputHolds(
+  void fitsOneScreenForAnyInput(
       @ForAll("texts") String name,
       @ForAll("texts") String path,
       @ForAll("texts") String error,
@@ -78,7 +82,7 @@ class OneScreenTest {
     }
     if (incidents > 0 && confidence != null) {
       assertThat(joined(text)).contains(cause.text(), "(" + confidence.key() + " confidence)");
-      // Every command is complete.
+      // Check that no command is truncated.
       String advice = explanation.incidents().getFirst().culprit().orElseThrow().advice();
       assertThat(text.substring(text.indexOf("\nNext ")).lines())
           .filteredOn(line -> line.matches(" {10}\\S.*[^\\\\]"))
@@ -134,7 +138,7 @@ class OneScreenTest {
     for (int i = 0; i < count; i++) {
       Cause each = causes.get((causes.indexOf(cause) + i) % causes.size());
       if (i > 0 && each == Cause.DATA_LOST) {
-        // Lost data would come before the incident under test.
+        // Avoid DATA_LOST, because it would rank above the incident under test.
         each = Cause.MEMBER_DOWN;
       }
       Cause second = each == Cause.CPU_STARVED ? Cause.DISK_STALL : Cause.CPU_STARVED;

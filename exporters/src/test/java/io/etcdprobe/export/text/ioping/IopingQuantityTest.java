@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class IopingQuantityTest {
 
   @Test
-  void shouldUseTheLargestUnitThatFits() {
+  void usesLargestUnitThatFits() {
     assertThat(IopingQuantity.time(0)).isEqualTo("0 ns");
     assertThat(IopingQuantity.time(999)).isEqualTo("999 ns");
     assertThat(IopingQuantity.time(1500)).isEqualTo("1.50 us");
@@ -29,7 +29,7 @@ class IopingQuantityTest {
   }
 
   @Property
-  void shouldRoundAsCDoes(
+  void roundsLikeCPrintf(
       @ForAll @LongRange(min = 0, max = 4_000_000_000_000L) long value,
       @ForAll @LongRange(min = 1, max = 1_000_000) long factor,
       @ForAll @IntRange(min = 0, max = 2) int decimals) {
@@ -40,7 +40,7 @@ class IopingQuantityTest {
   }
 
   @Property
-  void shouldRoundNearTiesAsCDoes(
+  void roundsLikeCPrintfNearHalfwayPoints(
       @ForAll @LongRange(min = 0, max = 999_999_999) long below,
       @ForAll @IntRange(min = 1, max = 2) int decimals,
       @ForAll @IntRange(min = -1, max = 1) int steps) {
@@ -52,7 +52,7 @@ class IopingQuantityTest {
   }
 
   @Test
-  void shouldRoundTiesToTheEvenDigitOfTheExactValue() {
+  void roundsExactValueHalfToEven() {
     assertThat(IopingQuantity.fixed(0.125, 2)).isEqualTo("0.12");
     assertThat(IopingQuantity.fixed(0.375, 2)).isEqualTo("0.38");
     assertThat(IopingQuantity.fixed(2.675, 2)).isEqualTo("2.67");

@@ -21,7 +21,9 @@ class IopingTextTest {
 
   private static final int LINES = 2000;
 
-  /** Discards what is appended, without even making a string of it. */
+  /**
+   * A writer that discards its input without converting it to a string.
+   */
   private static final class Nowhere extends Writer {
     @Override
     public Writer append(CharSequence text) {
@@ -39,7 +41,7 @@ class IopingTextTest {
   }
 
   @Test
-  void shouldAllocateNothingForALine() {
+  void printsLinesWithoutAllocating() {
     IopingText.Content content = new IopingText.Content(false, false, false, true, false, false);
     IopingText<Nowhere> text =
         new IopingText<>(new Nowhere(), new Style(false, true, 80), content, null);
@@ -47,7 +49,8 @@ class IopingTextTest {
     List<Request> requests = new ArrayList<>();
     List<RequestStatistics> figures = new ArrayList<>();
     for (int i = 1; i <= LINES; i++) {
-      // In microseconds, every tenth time is a tie between two second decimals.
+      // In microseconds, every tenth value is exactly halfway between two numbers with two
+      // decimals.
       long nanos = 512 + 13L * i;
       requests.add(new Request(i, Operation.READ, 4096, nanos, true, Notice.SLOW, false));
       RequestTally tally = new RequestTally(RequestFilter.DEFAULT, 0);

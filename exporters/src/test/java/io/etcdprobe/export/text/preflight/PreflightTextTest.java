@@ -41,14 +41,14 @@ class PreflightTextTest {
   }
 
   @Test
-  void shouldCompareTheAddressesAndSayWhenThatDoesNotMatter() {
+  void comparesAddressesAndNotesThatOnlyTheFirstCounts() {
     assertThat(text(Preflights.overlay(), VERBOSE).replaceAll("\\s+", " "))
         .contains("a to b +30µs (95%: +30µs to +30µs) over 10.244.0.b")
         .contains("Only the first address counts for the verdict");
   }
 
   @Test
-  void shouldNotLetAStrangerMoveTheCursor() {
+  void removesControlCharactersFromExternalNames() {
     assertThat(text(Preflights.hostile(), PLAIN) + text(Preflights.hostile(), VERBOSE))
         .doesNotContainPattern("[\\p{Cntrl}&&[^\\n]]|\u202e");
     assertThat(text(Preflights.hostile(), new Style(true, false, 40))).doesNotContain("\u001b[2J");

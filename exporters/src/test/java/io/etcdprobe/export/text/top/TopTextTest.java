@@ -118,13 +118,13 @@ class TopTextTest {
   }
 
   @Test
-  void notesADroppedMessage() {
+  void warnsThatRatesAreTooLowAfterADroppedMessage() {
     assertThat(text(FLOOD.keys().withDroppedMessage(), new RaftTraffic(44, 0)))
         .contains("These rates are too low");
   }
 
   @Test
-  void notesEntriesThatTheWatchDoesNotSeeButNotThoseOfSidecars() {
+  void reportsUnwatchedRaftEntriesExceptSidecarTraffic() {
     KeyActivity idle = new KeyActivity(10_000_000_000L, 0, 0, 0, 0, List.of());
 
     assertThat(text(idle, new RaftTraffic(6, 0))).doesNotContain("Note");
@@ -134,7 +134,7 @@ class TopTextTest {
   }
 
   @Test
-  void shouldReadItsOwnJson() throws Exception {
+  void roundTripsThroughJson() throws Exception {
     ByteArrayOutputStream json = new ByteArrayOutputStream();
     DocumentType.TOP.write(FLOOD, json);
 

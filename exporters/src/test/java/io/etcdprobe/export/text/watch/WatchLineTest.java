@@ -42,7 +42,7 @@ class WatchLineTest {
   }
 
   @Test
-  void shouldSayNothingWhereNothingChanged() {
+  void printsNothingWhenNothingChanged() {
     for (WatchReport report :
         List.of(WatchReports.healthy(), WatchReports.troubled(), WatchReports.hostile())) {
       assertThat(WatchLine.changes(report, report)).isEmpty();
@@ -50,7 +50,7 @@ class WatchLineTest {
   }
 
   @Test
-  void reportsAFindingWithItsNextStepAndItsEnd() {
+  void reportsStartOfFindingWithAdviceAndThenItsEnd() {
     WatchReport well = WatchReports.healthy();
     WatchReport ill =
         WatchReports.report(
@@ -74,7 +74,7 @@ class WatchLineTest {
   }
 
   @Test
-  void shouldKnowAFindingByItsMemberAndCauseWhateverItsTextSays() {
+  void identifiesFindingByMemberAndCauseRegardlessOfText() {
     assertThat(
             WatchLine.changes(
                 found(finding("m1", Cause.QUOTA, Severity.WARNING, "81%")),
@@ -90,7 +90,7 @@ class WatchLineTest {
   }
 
   @Test
-  void shouldSayWhatGotWorseOrBetter() {
+  void reportsSeverityChanges() {
     WatchReport warned = found(finding("m1", Cause.QUOTA, Severity.WARNING, "91%"));
     WatchReport critical = found(finding("m1", Cause.QUOTA, Severity.CRITICAL, "99%"));
 
@@ -103,7 +103,7 @@ class WatchLineTest {
   }
 
   @Test
-  void shouldNameWhoDisturbsAMemberAsSoonAsThatIsKnown() {
+  void namesInterferingProcessAsSoonAsItIsKnown() {
     Finding before = finding("m1", Cause.DISK_SLOW, Severity.WARNING, "slow");
     Contributor tar =
         new Contributor(
@@ -122,7 +122,7 @@ class WatchLineTest {
   }
 
   @Test
-  void shouldSayWhoLeadsNow() {
+  void reportsLeaderChanges() {
     assertThat(WatchLine.changes(led("m1", 1), led("m2", 2)))
         .containsExactly(AT + "INFO m2 is now the leader (was m1, term 7).");
     assertThat(WatchLine.changes(led("m1", 1), led("", 1)))
@@ -134,7 +134,7 @@ class WatchLineTest {
   }
 
   @Test
-  void shouldSayWhoCameAndWhoWent() {
+  void reportsAddedAndRemovedMembers() {
     WatchReport two = of(WatchReports.member("m1"), WatchReports.member("m2"));
     WatchReport others = of(WatchReports.member("m3"), WatchReports.member("m1"));
 
@@ -145,7 +145,7 @@ class WatchLineTest {
   }
 
   @Test
-  void shouldKnowAMemberAgainThatHasToldItsNameMeanwhile() {
+  void recognizesMemberAfterItsNameBecomesKnown() {
     MemberReport known = WatchReports.member("m1");
     MemberReport unknown =
         new MemberReport(
@@ -168,7 +168,7 @@ class WatchLineTest {
   }
 
   @Test
-  void repeatsTheVerdictWhenTheClusterIsLostOrBack() {
+  void repeatsVerdictWhenClusterBecomesUnreachableOrReachable() {
     assertThat(WatchLine.changes(WatchReports.healthy(), WatchReports.blind()).getLast())
         .startsWith(AT + "UNKNOWN ")
         .contains("0 of 1 member responding");
@@ -177,7 +177,7 @@ class WatchLineTest {
   }
 
   @Test
-  void shouldStayOneLineWhateverNamesAre() {
+  void keepsEachChangeOnOneLineForAnyName() {
     WatchReport hostile = WatchReports.hostile();
     assertThat(String.join("", WatchLine.changes(null, hostile)))
         .doesNotContainPattern("[\\p{C}\\p{Zl}\\p{Zp}]");

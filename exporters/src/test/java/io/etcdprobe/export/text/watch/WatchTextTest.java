@@ -136,7 +136,7 @@ class WatchTextTest {
   }
 
   @Test
-  void saysWhatIsNotSeenAndWhatIsAssumed() {
+  void reportsMissingDiskMetricsAndAssumedTiming() {
     assertThat(text(WatchReports.unseen(), PLAIN).replaceAll("\\s+", " "))
         .contains(
             "No disk metrics from m1: this port serves only gRPC.",
@@ -188,7 +188,7 @@ class WatchTextTest {
   }
 
   @Test
-  void usesTheReadersTimeZone() {
+  void printsTimesInTheGivenTimeZone() {
     StringBuilder out = new StringBuilder();
     WatchText.render(WatchReports.troubled(), VERBOSE, ZoneId.of("Asia/Kathmandu"), out);
 
@@ -288,7 +288,9 @@ class WatchTextTest {
     return out.toString();
   }
 
-  /** Returns the live screen after ten healthy reports, and five times the given one. */
+  /**
+   * Returns the live screen after ten healthy reports and five copies of the given report.
+   */
   private static String screen(WatchReport report, Style style) {
     WatchHistory history = WatchHistory.EMPTY;
     for (int i = 0; i < 15; i++) {

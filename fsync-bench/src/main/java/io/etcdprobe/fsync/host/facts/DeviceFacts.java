@@ -25,7 +25,9 @@ final class DeviceFacts {
     this.sys = sys;
   }
 
-  /** The device of a mount, or null if it has none. */
+  /**
+   * Returns the block device of a mount, or null if it has none.
+   */
   @Nullable BlockDevice of(Mount mount) {
     Path mounted = directory(mount);
     if (mounted == null) {
@@ -52,13 +54,16 @@ final class DeviceFacts {
         backing(directory));
   }
 
-  /** The mounted device in /sys, which may be a partition; null if there is none. */
+  /**
+   * Returns the /sys directory of the mounted device or partition, or null if there is none.
+   */
   @Nullable Path directory(Mount mount) {
     Path byNumber = sys.resolve("dev/block").resolve(mount.deviceNumber());
     if (Files.exists(byNumber)) {
       return real(byNumber);
     }
-    // btrfs and others mount under a number of their own and name the device as the source.
+    // btrfs and some other file systems use their own device number and give the real device as the
+    // mount source.
     if (!mount.source().startsWith(DEV)) {
       return null;
     }
@@ -68,7 +73,9 @@ final class DeviceFacts {
     return named == null ? linked(mount.source()) : named;
   }
 
-  /** A slash within a device's name is an exclamation mark in /sys. */
+  /**
+   * Returns the /sys directory of a device, or null. In /sys, a slash in the device name becomes an exclamation mark.
+   */
   private @Nullable Path named(String device) {
     try {
       return device.isEmpty() || device.startsWith(".")
@@ -79,7 +86,9 @@ final class DeviceFacts {
     }
   }
 
-  /** The target of a link like /dev/disk/by-label/data. */
+  /**
+   * Resolves a link such as /dev/disk/by-label/data to the device's /sys directory, or returns null.
+   */
   private @Nullable Path linked(String source) {
     try {
       Path device = real(Path.of(source));
@@ -119,7 +128,9 @@ final class DeviceFacts {
     return SmallFile.text(directory.resolve("dm/name"));
   }
 
-  /** The scheduler in use. /sys puts it in brackets if there is a choice. */
+  /**
+   * Returns the active I/O scheduler. /sys puts it in brackets if several are available.
+   */
   static @Nullable String scheduler(@Nullable String schedulers) {
     if (schedulers == null) {
       return null;

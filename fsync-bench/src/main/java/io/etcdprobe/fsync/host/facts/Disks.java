@@ -12,25 +12,30 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the physical disks under a device or a mount. Partitions and logical volumes of one disk
- * share it. Reads only /proc and /sys. Use from one thread at a time.
+ * Finds the physical disks under a device or a mount, so that partitions and logical volumes on the same disk resolve to that disk. Reads only /proc and /sys. Not thread-safe.
  */
 public final class Disks {
 
   private static final String UPPER = "upperdir=";
 
-  /** Loop devices whose files are on loop devices. */
+  /**
+   * Maximum nesting depth for loop devices whose backing files are on other loop devices.
+   */
   private static final int DEEPEST = 3;
 
   private final Path proc;
   private final Path sys;
 
-  /** The mounts that this process sees; null if they are to be read. */
+  /**
+   * Cached mounts of this process, or null if they must be read first.
+   */
   private @Nullable List<Mount> own;
 
   /**
-   * @param proc the proc file system
-   * @param sys the sys file system
+   * Creates an instance that reads from the given file systems.
+   *
+   * @param proc the path of the proc file system
+   * @param sys the path of the sys file system
    */
   public Disks(Path proc, Path sys) {
     this.proc = proc;
@@ -38,10 +43,10 @@ public final class Disks {
   }
 
   /**
-   * The disks under a device.
+   * Returns the physical disks under a device.
    *
-   * @param device its kernel name: {@code vda1}, {@code dm-0}
-   * @return their kernel names; empty if there is no such block device
+   * @param device the device's kernel name, such as {@code vda1} or {@code dm-0}
+   * @return the kernel names of the disks, or an empty set if there is no such block device
    */
   public Set<String> under(String device) {
     Set<String> disks = new TreeSet<>();
@@ -54,10 +59,10 @@ public final class Disks {
   }
 
   /**
-   * How often the disks under a device receive each write: a RAID 1 or 10 (md(4)) has copies.
+   * Returns how many copies of each write go to the disks under a device. RAID 1 and RAID 10 (md(4)) write more than one.
    *
-   * @param device its kernel name
-   * @return 1 if there are no copies, or if it is unknown
+   * @param device the device's kernel name
+   * @return 1 if the device is not mirrored or the number is unknown
    */
   public int copies(String device) {
     try {
@@ -74,7 +79,8 @@ public final class Disks {
       return (int) Math.max(1, number(whole, "md/raid_disks") - number(whole, "md/degraded"));
     }
     if (level != null && level.equals("raid10")) {
-      // The copies near each other are in the lowest byte, those far from each other in the next.
+      // The lowest byte holds the number of "near" copies, and the next byte holds the number of
+      // "far" copies.
       long layout = number(whole, "md/layout");
       return (int) Math.max(1, (layout & 0xff) * (layout >> 8 & 0xff));
     }
@@ -97,8 +103,7 @@ public final class Disks {
   }
 
   /**
-   * The disks that receive what is written to a mount; empty if it has none or if they are unknown.
-   * A loop device is among them, and so are the disks under the file that it stands for.
+   * Returns the disks that receive a mount's writes, or an empty set if there are none or they are unknown. For a loop device, the result includes the loop device and the disks under its backing file.
    */
   public Set<String> under(Mount mount) {
     return under(mount, DEEPEST);
@@ -120,7 +125,9 @@ public final class Disks {
     return disks;
   }
 
-  /** Forgets the mounts that this process sees. Otherwise they are read only once. */
+  /**
+   * Clears the cached mounts. Without this call, the mounts are read only once.
+   */
   public void refresh() {
     own = null;
   }
@@ -142,7 +149,9 @@ public final class Disks {
     }
   }
 
-  /** The mount of an overlay's upper directory, which receives the writes; null if unknown. */
+  /**
+   * Returns the mount that holds an overlay's upper directory, which receives the writes, or null if unknown.
+   */
   private @Nullable Mount upper(Mount overlay) {
     for (String option : overlay.options()) {
       if (option.startsWith(UPPER)) {

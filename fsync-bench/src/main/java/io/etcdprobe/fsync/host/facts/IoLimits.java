@@ -10,20 +10,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds limits of control groups on writes to a device, in cgroup v1 and v2. */
+/**
+ * Finds cgroup limits on writes to a device, in cgroup v1 and v2.
+ */
 final class IoLimits {
 
-  /** Deepest level searched. Containers' groups are some five levels deep. */
+  /**
+   * Maximum search depth. Container cgroups are about five levels deep.
+   */
   private static final int DEPTH = 12;
 
   private IoLimits() {}
 
   /**
-   * The groups below the root with such a limit.
+   * Returns the cgroups, other than the root, that have a write limit on a device.
    *
-   * @param groups where control groups are mounted
-   * @param device the device's numbers, {@code 8:0}
-   * @return their names, as /proc/PID/cgroup has them; empty if none can be seen
+   * @param groups the cgroup mount point
+   * @param device the device's major and minor number, such as {@code 8:0}
+   * @return the cgroup names as they appear in /proc/PID/cgroup, or an empty list if none is visible
    */
   static List<String> of(Path groups, String device) {
     Path first = groups.resolve("blkio");
@@ -41,12 +45,12 @@ final class IoLimits {
   }
 
   /**
-   * The limit on this process's own writes, of its group or one above it.
+   * Returns the write limit that applies to this process, from its own cgroup or an ancestor.
    *
    * @param proc the proc file system
-   * @param groups where control groups are mounted
-   * @param device the device's numbers, {@code 8:0}
-   * @return {@code 120 writes} or {@code 1048576 bytes}, each second; null if there is none
+   * @param groups the cgroup mount point
+   * @param device the device's major and minor number, such as {@code 8:0}
+   * @return the limit per second, such as {@code 120 writes} or {@code 1048576 bytes}, or null if there is none
    */
   static @Nullable String own(Path proc, Path groups, String device) {
     String membership = SmallFile.text(proc.resolve("self/cgroup"));
@@ -57,7 +61,8 @@ final class IoLimits {
       }
       Path top = fields[1].isEmpty() ? groups : groups.resolve("blkio");
       Path own = Path.of(top + "/" + fields[2]).normalize();
-      // In a container, the path may be that of the host, while the mount is the group's own root.
+      // In a container, the path may be the host's cgroup path, while the mount starts at the
+      // container's own cgroup.
       Path group = own.startsWith(top) && Files.isDirectory(own) ? own : top;
       for (Path at = group; at != null && at.startsWith(top); at = at.getParent()) {
         String limit = limit(at, device);
@@ -80,7 +85,9 @@ final class IoLimits {
     return bytes == null ? null : bytes + " bytes";
   }
 
-  /** The first group of a pattern in the line of a device; null if there is none. */
+  /**
+   * Matches a pattern against a device's line in a cgroup file. Returns the first capture group, or null if there is no match.
+   */
   private static @Nullable String figure(Path group, String file, String device, String pattern) {
     String text = SmallFile.text(group.resolve(file));
     return text == null
@@ -102,7 +109,9 @@ final class IoLimits {
     };
   }
 
-  /** {@code 8:16 rbps=max wbps=1048576 riops=max wiops=120}. */
+  /**
+   * Returns whether io.max limits writes to a device. A line looks like {@code 8:16 rbps=max wbps=1048576 riops=max wiops=120}.
+   */
   private static boolean limitsWrites(@Nullable String text, String device) {
     return text != null
         && text.lines()

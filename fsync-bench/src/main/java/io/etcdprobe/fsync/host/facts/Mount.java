@@ -14,16 +14,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * One line of /proc/self/mountinfo (proc(5)).
  *
- * @param deviceNumber {@code major:minor}; 0:N for a file system without a device of its own
- * @param mountPoint where it is mounted
- * @param type file system type
- * @param source device or export
- * @param options of the mount and of the superblock, each once
+ * @param deviceNumber {@code major:minor}, or 0:N for a file system without its own device
+ * @param mountPoint the directory where the file system is mounted
+ * @param type the file system type
+ * @param source the device or network export
+ * @param options the mount options and the superblock options, without duplicates
  */
 public record Mount(
     String deviceNumber, Path mountPoint, String type, String source, List<String> options) {
 
-  /** Reads a line; empty if the line is malformed. */
+  /**
+   * Parses a mountinfo line, or returns empty if the line is malformed.
+   */
   public static Optional<Mount> parse(String line) {
     String[] halves = line.split(" - ", 2);
     if (halves.length != 2) {
@@ -53,20 +55,23 @@ public record Mount(
   }
 
   /**
-   * Whether the kernel has made the file system read-only, as it does after an error: the options
-   * of the mount itself, which come first, still allow writes.
+   * Returns whether the kernel made the file system read-only, as it does after an error. In that case the mount's own options, which come first, still allow writes.
    */
   boolean isReadOnlyAfterError() {
     int writable = options.indexOf("rw");
     return options.contains("emergency_ro") || (writable >= 0 && writable < options.indexOf("ro"));
   }
 
-  /** The mount of a path: the deepest mount point; of several mounts there, the last. */
+  /**
+   * Returns the mount that contains a path. The deepest mount point wins, and the last mount wins if several share that point.
+   */
   static @Nullable Mount of(Path path, String mountinfo) {
     return of(path, all(mountinfo));
   }
 
-  /** The same among mounts that were parsed before. */
+  /**
+   * Returns the mount that contains a path, from a list of parsed mounts.
+   */
   static @Nullable Mount of(Path path, List<Mount> mounts) {
     Mount best = null;
     for (Mount mount : mounts) {
@@ -78,12 +83,16 @@ public record Mount(
     return best;
   }
 
-  /** All mounts of a mountinfo, without malformed lines. */
+  /**
+   * Parses all mounts in a mountinfo text, skipping malformed lines.
+   */
   static List<Mount> all(String mountinfo) {
     return Stream.of(mountinfo.split("\n", -1)).flatMap(line -> parse(line).stream()).toList();
   }
 
-  /** White space and backslashes are written in octal: {@code \040}. */
+  /**
+   * Decodes the octal escapes, such as {@code \040}, that mountinfo uses for whitespace and backslashes.
+   */
   static String unescape(String text) {
     if (text.indexOf('\\') < 0) {
       return text;

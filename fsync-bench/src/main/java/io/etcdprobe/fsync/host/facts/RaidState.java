@@ -10,18 +10,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Finds arrays of md(4) under a device that are slower for now, as they are checked or rebuilt. */
+/**
+ * Finds md(4) RAID arrays under a device that are degraded, or temporarily slow because they are being checked or rebuilt.
+ */
 final class RaidState {
 
-  /** What md/sync_action has while an array reads or writes all of its disks. */
+  /**
+   * Values of md/sync_action while an array is reading or writing all of its disks.
+   */
   private static final Set<String> BUSY = Set.of("resync", "recover", "reshape", "repair", "check");
 
   private RaidState() {}
 
   /**
-   * Notes about the arrays.
+   * Returns notes about busy or degraded arrays under a device.
    *
-   * @param device a directory of /sys/class/block
+   * @param device the device's directory in /sys/class/block
    */
   static List<TargetWarning> of(Path device) {
     List<TargetWarning> notes = new ArrayList<>();

@@ -17,33 +17,37 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes the file system and device under a directory. Reads only /proc and /sys, without
- * privileges.
+ * Describes the file system and device that hold a directory. Reads only /proc and /sys, and needs no privileges.
  */
 public final class TargetInspector {
 
   /**
-   * Smallest volume for a member: five WAL segments that it keeps (embed/config.go DefaultMaxWALs)
-   * and the next one, of 64 MB each. The database comes on top.
+   * Minimum volume size for a member: five retained WAL segments (embed/config.go DefaultMaxWALs) plus the next one, at 64 MB each. The database needs additional space.
    */
   public static final long LEAST_BYTES = 6L * 64 * 1000 * 1000;
 
   private static final String UNKNOWN = "unknown";
 
-  /** A line of /proc/fs/ext4/DEVICE/fc_info; 0 without the feature. */
+  /**
+   * Matches a nonzero commit count in /proc/fs/ext4/DEVICE/fc_info. The count is 0 if fast commits are disabled.
+   */
   private static final Pattern FAST_COMMITS = Pattern.compile("(?m)^[1-9][0-9]* commits$");
 
   private final Path proc;
   private final Path sys;
 
-  /** Inspects this system. */
+  /**
+   * Creates an inspector that reads this machine's /proc and /sys.
+   */
   public TargetInspector() {
     this(Path.of("/proc"), Path.of("/sys"));
   }
 
   /**
-   * @param proc the proc file system
-   * @param sys the sys file system
+   * Creates an inspector that reads from the given file systems.
+   *
+   * @param proc the path of the proc file system
+   * @param sys the path of the sys file system
    */
   public TargetInspector(Path proc, Path sys) {
     this.proc = proc;
@@ -51,15 +55,15 @@ public final class TargetInspector {
   }
 
   /**
-   * Collects the facts.
+   * Returns the properties of a directory's file system and device.
    *
-   * @param realDirectory an existing directory, free of symbolic links
-   * @throws IOException if it cannot be examined
+   * @param realDirectory an existing directory whose path has no symbolic links
+   * @throws IOException if the directory cannot be examined
    */
   public TargetFacts inspect(Path realDirectory) throws IOException {
     Mount mount = mount(realDirectory);
     if (mount == null) {
-      // In a chroot, the mount of its root may not be listed.
+      // In a chroot, mountinfo may not list the mount that holds the root directory.
       String device = FileStatus.of(realDirectory).deviceNumber();
       mount = new Mount(device, Path.of("/"), UNKNOWN, UNKNOWN, List.of());
     }
@@ -68,7 +72,7 @@ public final class TargetInspector {
   }
 
   /**
-   * Whether the kernel made a directory's file system read-only after an error; false if unknown.
+   * Returns whether the kernel made a directory's file system read-only after an error, or false if unknown.
    */
   public boolean isReadOnlyAfterError(Path directory) {
     try {
@@ -79,7 +83,9 @@ public final class TargetInspector {
     }
   }
 
-  /** The mount of a directory; null if unknown. */
+  /**
+   * Returns the mount that contains a directory, or null if unknown.
+   */
   @Nullable Mount mount(Path realDirectory) {
     String mounts = SmallFile.text(proc.resolve("self/mountinfo"));
     return mounts == null ? null : Mount.of(realDirectory, mounts);
@@ -99,7 +105,7 @@ public final class TargetInspector {
   }
 
   /**
-   * Warnings and notes about a target, whatever its speed. Some appear only after a durable write.
+   * Returns the warnings and notes about a target that do not depend on its speed. Some appear only after a durable write.
    */
   public List<TargetWarning> warnings(TargetFacts target) {
     List<TargetWarning> warnings = new ArrayList<>(TargetWarnings.of(target));
@@ -133,12 +139,16 @@ public final class TargetInspector {
     return List.of();
   }
 
-  /** The numbers of a device, {@code 8:0}; null if unknown. */
+  /**
+   * Returns a device's major and minor number, such as {@code 8:0}, or null if unknown.
+   */
   private @Nullable String number(String device) {
     return SmallFile.text(sys.resolve("class/block").resolve(device).resolve("dev"));
   }
 
-  /** The present configuration of a target's file system. */
+  /**
+   * Returns the current configuration of a target's file system.
+   */
   public FileSystemState fileSystem(TargetFacts target) {
     BlockDevice device = target.device();
     String name = device == null ? "" : device.name();
@@ -150,16 +160,17 @@ public final class TargetInspector {
         target.mountOptions(),
         target.freeBytes(),
         commits != null && FAST_COMMITS.matcher(commits).find(),
-        // There may be thousands of groups, and only on btrfs does another group's limit delay us.
+        // Scan only on btrfs, where another cgroup's limit can delay our writes. There may be
+        // thousands of cgroups.
         number == null || !target.fileSystem().equals("btrfs")
             ? List.of()
             : IoLimits.of(sys.resolve("fs/cgroup"), number));
   }
 
   /**
-   * The warning about a disk that is too fast to be durable.
+   * Returns a warning if fdatasync is too fast to be durable.
    *
-   * @param p50Nanos measured median of fdatasync
+   * @param p50Nanos the measured median fdatasync latency
    */
   public Optional<TargetWarning> notDurable(TargetFacts target, long p50Nanos) {
     return TargetWarnings.notDurable(target, p50Nanos);

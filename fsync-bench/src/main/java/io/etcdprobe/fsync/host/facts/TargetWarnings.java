@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Warnings and notes about a target, whatever its speed. Reads no files. */
+/**
+ * Derives warnings and notes from the properties of a target. Reads no files.
+ */
 final class TargetWarnings {
 
   private static final Set<String> MEMORY = Set.of("tmpfs", "ramfs");
@@ -34,20 +36,28 @@ final class TargetWarnings {
           "fuse.sshfs",
           "fuse.s3fs");
 
-  /** Directories of a virtual machine's host. */
+  /**
+   * File system types that share a host directory with a virtual machine.
+   */
   private static final Set<String> SHARED =
       Set.of("9p", "virtiofs", "vboxsf", "prl_fs", "vmhgfs", "fuse.vmhgfs-fuse");
 
-  /** Options of a mount whose fdatasyncs do not flush the disk's cache. */
+  /**
+   * Mount options that stop fdatasync from flushing the disk's cache.
+   */
   private static final Set<String> WITHOUT_FLUSH =
       Set.of("nobarrier", "barrier=0", "fsync_mode=nobarrier");
 
-  /** Devices in ordinary memory. Persistent memory is called pmem. */
+  /**
+   * Matches devices backed by ordinary RAM. Persistent memory (pmem) does not match.
+   */
   private static final Pattern MEMORY_DEVICE = Pattern.compile("(ram|zram)[0-9]+");
 
   private static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs");
 
-  /** No known flush to a medium without power-loss protection is faster. */
+  /**
+   * Minimum plausible latency of a durable flush. No known disk without power-loss protection is faster.
+   */
   static final long DURABLE_NANOS = 15_000;
 
   private TargetWarnings() {}
@@ -145,7 +155,9 @@ final class TargetWarnings {
     }
   }
 
-  /** Whether a hypervisor gives the disks. It may call any of them a spinning disk, sda too. */
+  /**
+   * Returns whether the target is in a virtual machine. A hypervisor may report any disk as rotational, even one named sda.
+   */
   private static boolean isGuest(TargetFacts target) {
     String machine = target.virtualisation();
     return machine != null
@@ -154,8 +166,7 @@ final class TargetWarnings {
   }
 
   /**
-   * Whether the device is virtual. The hypervisor may set a virtual disk's rotational flag to any
-   * value, and devices on top of the disk inherit it.
+   * Returns whether the device is virtual. The hypervisor may set a virtual disk's rotational flag to any value, and devices on top of the disk inherit it.
    */
   private static boolean isVirtual(TargetFacts.BlockDevice device) {
     String virtual = "(loop|vd|xvd|zram|nbd|ram).*";
@@ -181,7 +192,9 @@ final class TargetWarnings {
     }
   }
 
-  /** The warning that follows from a measured median. */
+  /**
+   * Returns a warning if the median fdatasync latency is too low for the writes to be durable.
+   */
   static Optional<TargetWarning> notDurable(TargetFacts target, long p50Nanos) {
     if (p50Nanos <= 0
         || p50Nanos >= DURABLE_NANOS
@@ -200,8 +213,7 @@ final class TargetWarnings {
   }
 
   /**
-   * Whether the drive itself reports that a power cut cannot empty its cache: persistent memory, or
-   * NVMe without a volatile write cache. In a virtual machine it is the hypervisor that reports it.
+   * Returns whether the drive reports that it loses no cached data in a power cut. That applies to persistent memory and to NVMe without a volatile write cache. Returns false in a virtual machine, where the report comes from the hypervisor.
    */
   private static boolean hasNoVolatileCache(TargetFacts target) {
     TargetFacts.BlockDevice device = target.device();

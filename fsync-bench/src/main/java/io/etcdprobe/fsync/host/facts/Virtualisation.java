@@ -11,15 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects hypervisors and containers.
  *
- * @param proc the proc file system, with the processors
- * @param sys the sys file system, with the firmware's tables
+ * @param proc the proc file system, for CPU information
+ * @param sys the sys file system, for the firmware tables
  * @param root the root directory, for the marker files of container engines
  */
 record Virtualisation(Path proc, Path sys, Path root) {
 
   /**
-   * The kind of machine: {@code none}, {@code kvm}, {@code container (docker) on kvm}; null if
-   * nothing is known.
+   * Returns the kind of machine, such as {@code none}, {@code kvm} or {@code container (docker) on kvm}, or null if unknown.
    */
   @Nullable String detect() {
     String machine = machine();
@@ -60,7 +59,9 @@ record Virtualisation(Path proc, Path sys, Path root) {
     return guest == null && vendor == null ? null : "none";
   }
 
-  /** Whether the processor's flags name a hypervisor; null if there are no flags (not an x86). */
+  /**
+   * Returns whether the CPU flags include "hypervisor", or null if there are no flags (not x86).
+   */
   static @Nullable Boolean hasHypervisorFlag(@Nullable String cpuinfo) {
     if (cpuinfo == null) {
       return null;
@@ -73,7 +74,9 @@ record Virtualisation(Path proc, Path sys, Path root) {
         .orElse(null);
   }
 
-  /** Firecracker has no DMI. But its name is in its ACPI tables, which only root can read. */
+  /**
+   * Detects Firecracker, which has no DMI data. Its name appears in the ACPI tables, which only root can read.
+   */
   private boolean isFirecracker() {
     try (InputStream table = Files.newInputStream(sys.resolve("firmware/acpi/tables/DSDT"))) {
       byte[] header = table.readNBytes(16);
@@ -84,7 +87,9 @@ record Virtualisation(Path proc, Path sys, Path root) {
     }
   }
 
-  /** Names the hypervisor by the clock that it offers. */
+  /**
+   * Identifies the hypervisor by the clock source that it provides.
+   */
   private String byClock() {
     String clocks =
         SmallFile.text(
@@ -99,7 +104,8 @@ record Virtualisation(Path proc, Path sys, Path root) {
 
   private static @Nullable String byName(String machine) {
     if (machine.contains("amazon ec2")) {
-      // Bare metal instances also have the vendor Amazon EC2, but their type as product name.
+      // Bare-metal instances also report the vendor Amazon EC2, but their product name is an
+      // instance type with ".metal".
       return machine.contains(".metal") ? "none" : "kvm (Amazon EC2)";
     }
     if (machine.contains("google compute")) {

@@ -1,6 +1,5 @@
 /**
- * The file system, mount and device under a directory: parsers of /proc and /sys, and the resulting
- * warnings.
+ * Parses /proc and /sys to describe the file system, mount and device that hold a directory, and derives warnings from them.
  */
 @NullMarked
 package io.etcdprobe.fsync.host.facts;

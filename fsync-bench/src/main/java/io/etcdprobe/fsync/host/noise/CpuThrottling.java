@@ -7,16 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the throttled time of our control group. A container that has used up its CPU quota is
- * stopped, and no other one.
+ * Reads how long our cgroup was throttled. A container that has used up its CPU quota is paused, while other containers keep running.
  */
 final class CpuThrottling {
 
   private final @Nullable Path stat;
 
   /**
+   * Locates the cpu.stat file of our cgroup.
+   *
    * @param proc the proc file system
-   * @param groups where the control groups are mounted
+   * @param groups the cgroup mount point
    */
   CpuThrottling(Path proc, Path groups) {
     String membership = SmallFile.text(proc.resolve("self/cgroup"));
@@ -35,7 +36,8 @@ final class CpuThrottling {
         continue;
       }
       Path mount = second ? groups : groups.resolve("cpu");
-      // In a container, the path may be that of the host, while the mount is the group's own root.
+      // In a container, the path may be the host's cgroup path, while the mount starts at the
+      // container's own cgroup.
       for (String path : List.of(fields[2].replaceFirst("^/+", ""), "")) {
         try {
           Path file = mount.resolve(path).resolve("cpu.stat");
@@ -51,14 +53,16 @@ final class CpuThrottling {
     return null;
   }
 
-  /** The group's throttled time since its creation, nanoseconds; -1 if unknown. */
+  /**
+   * Returns the cgroup's total throttled time in nanoseconds, or -1 if unknown.
+   */
   long nanos() {
     String text = stat == null ? null : SmallFile.text(stat);
     return text == null ? -1 : parse(text);
   }
 
   /**
-   * Reads the text of cpu.stat, of either version of control groups; -1 if the figure is missing.
+   * Parses the throttled time in nanoseconds from cpu.stat (cgroup v1 or v2). Returns -1 if the value is missing.
    */
   static long parse(String stat) {
     for (String line : stat.split("\n", -1)) {

@@ -6,26 +6,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The processors' lines of /proc/stat: how they spent their time, in ticks of 10 ms.
+ * The CPU lines of /proc/stat, which show how the CPUs spent their time, in ticks of 10ms.
  *
- * @param all all processors together
- * @param each each processor that is online
+ * @param all the sum over all CPUs
+ * @param each one entry per online CPU
  */
 record CpuTimes(Ticks all, List<Ticks> each) {
 
-  /** A tick of /proc/stat (USER_HZ). */
+  /**
+   * Length of a tick in /proc/stat (USER_HZ).
+   */
   static final long TICK_NANOS = 10_000_000;
 
   private static final int IDLE = 4;
   private static final int STEAL = 8;
 
   /**
-   * One processor's ticks.
+   * The tick counters of one CPU.
    *
-   * @param name {@code cpu} for all together, or for example {@code cpu0}
-   * @param total all ticks; guests' ticks are not counted twice
-   * @param busy ticks in use
-   * @param steal ticks that the hypervisor gave to other guests
+   * @param name the CPU name such as {@code cpu0}, or {@code cpu} for the sum over all CPUs
+   * @param total all ticks, with guest ticks counted only once
+   * @param busy the ticks in which the CPU was in use
+   * @param steal the ticks that the hypervisor gave to other guests
    */
   record Ticks(String name, long total, long busy, long steal) {
 
@@ -39,7 +41,8 @@ record CpuTimes(Ticks all, List<Ticks> each) {
       }
       try {
         long total = 0;
-        // user, nice, system, idle, iowait, irq, softirq, steal; guest times are part of user's.
+        // Sum user, nice, system, idle, iowait, irq, softirq and steal. Guest time is already
+        // included in user time.
         for (int i = 1; i <= STEAL; i++) {
           total += Long.parseLong(fields.get(i));
         }
@@ -57,16 +60,20 @@ record CpuTimes(Ticks all, List<Ticks> each) {
     }
   }
 
-  /** Copies the list. */
+  /**
+   * Makes an immutable copy of the list.
+   */
   CpuTimes {
     each = List.copyOf(each);
   }
 
-  /** Reads the text of /proc/stat; null if it is malformed. */
+  /**
+   * Parses the text of /proc/stat, or returns null if it is malformed.
+   */
   static @Nullable CpuTimes parse(String stat) {
     Ticks all = null;
     List<Ticks> each = new ArrayList<>();
-    // Lazily, as a line follows the processors' lines that grows with the machine's interrupts.
+    // Split lazily, because the interrupt line after the CPU lines can be very long.
     for (Iterator<String> lines = stat.lines().iterator(); lines.hasNext(); ) {
       String line = lines.next();
       Ticks ticks = Ticks.parse(line);
@@ -82,13 +89,15 @@ record CpuTimes(Ticks all, List<Ticks> each) {
     return all == null ? null : new CpuTimes(all, each);
   }
 
-  /** The part of all processors' time that was stolen since an earlier reading, 0 to 1. */
+  /**
+   * Returns the fraction of all CPU time that was stolen since an earlier reading, 0 to 1.
+   */
   double stealRatioSince(CpuTimes earlier) {
     return all.stealRatioSince(earlier.all);
   }
 
   /**
-   * The same for the processor that lost the largest part. Our thread may have waited for that one.
+   * Returns the highest steal ratio of any single CPU since an earlier reading. Our thread may have been waiting for that CPU.
    */
   double worstStealRatioSince(CpuTimes earlier) {
     double worst = 0;

@@ -5,8 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block device's stat file (Documentation/block/stat.rst): 11 fields, 15 with discards, 17 with
- * flushes from kernel 5.5 on. Times are milliseconds, sectors 512 bytes.
+ * The counters from a block device's stat file (Documentation/block/stat.rst). The file has 11 fields, 15 with discards, or 17 with flushes (since kernel 5.5). Times are in milliseconds, and a sector is 512 bytes.
  */
 record DeviceStat(
     long reads,
@@ -17,7 +16,9 @@ record DeviceStat(
     @Nullable Long flushes,
     @Nullable Long flushMillis) {
 
-  /** Reads the text of the file; null if it is malformed. */
+  /**
+   * Parses the text of a stat file, or returns null if it is malformed.
+   */
   static @Nullable DeviceStat parse(String stat) {
     List<String> fields = ProcFields.of(stat);
     if (fields.size() < 11) {
@@ -39,8 +40,7 @@ record DeviceStat(
   }
 
   /**
-   * What happened since an earlier reading, {@code nanos} ago. {@code ownBytes} of the bytes were
-   * ours.
+   * Returns the device activity since an earlier reading taken {@code nanos} ago. This process wrote {@code ownBytes} in that time.
    */
   DeviceActivity since(DeviceStat earlier, String name, long nanos, long ownBytes) {
     long bytes = (writtenSectors - earlier.writtenSectors) * 512;

@@ -12,12 +12,9 @@ import javax.management.NotificationListener;
 import javax.management.openmbean.CompositeData;
 
 /**
- * This process's garbage collections, with times exact to one or two milliseconds.
+ * Records this process's garbage collections, with times accurate to 1ms or 2ms.
  *
- * <p>The JVM gives a collection's time only in milliseconds since an origin of its own. This origin
- * is not that of the JVM's uptime: the VM's start, about 40 ms to 300 ms, lies between the two. So
- * the end is taken from the wall clock time that the JVM stamps on the notification. It is
- * converted to nanoTime when the notification arrives, moments later.
+ * <p>The JVM reports a collection's time only in milliseconds since an internal origin. That origin differs from the origin of the JVM's uptime by the VM's startup time, about 40ms to 300ms. The end of a collection is therefore taken from the wall-clock timestamp of its notification, and converted to nanoTime when the notification arrives shortly afterward.
  */
 final class GcLog implements AutoCloseable {
 
@@ -53,32 +50,38 @@ final class GcLog implements AutoCloseable {
     }
   }
 
-  /** Collections since the virtual machine started, independent of {@link #begin}. */
+  /**
+   * Returns the number of collections since the JVM started, regardless of {@link #begin}.
+   */
   long totalCount() {
     return sum(GarbageCollectorMXBean::getCollectionCount);
   }
 
-  /** The time of all these collections, nanoseconds. */
+  /**
+   * Returns the total collection time since the JVM started, in nanoseconds.
+   */
   long totalNanos() {
     return sum(GarbageCollectorMXBean::getCollectionTime) * 1_000_000;
   }
 
-  /** The number of collections in the log. A collection enters it moments after its end. */
+  /**
+   * Returns the number of collections in the log. A collection is logged shortly after it ends.
+   */
   long noted() {
     return noted;
   }
 
   /**
-   * ZGC and Shenandoah also report their cycles, which run beside the program and are not pauses.
+   * Returns whether a collector reports pauses. ZGC and Shenandoah also report concurrent cycles, which are not pauses.
    */
   static boolean isPause(String collector) {
     return !collector.endsWith(" Cycles");
   }
 
   /**
-   * Notes a collection. The JVM cuts durations to whole milliseconds, so one millisecond is added.
+   * Records a collection. Adds 1ms because the JVM truncates durations to whole milliseconds.
    */
-  @SuppressWarnings("NonAtomicVolatileUpdate") // notifications come one after another
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Notifications arrive one at a time.
   private void note(long now, long ageMillis, long millis) {
     long end = now - Math.max(0, ageMillis) * 1_000_000;
     collections.add(end - (millis + 1) * 1_000_000, end);
@@ -86,24 +89,30 @@ final class GcLog implements AutoCloseable {
   }
 
   /**
-   * Restarts the count. Earlier collections stay in the log; no measured operation overlaps them.
+   * Restarts the count. Earlier collections stay in the log, which is harmless because no measured operation overlaps them.
    */
   void begin() {
     countBefore = sum(GarbageCollectorMXBean::getCollectionCount);
     millisBefore = sum(GarbageCollectorMXBean::getCollectionTime);
   }
 
-  /** Collections since {@link #begin}. */
+  /**
+   * Returns the number of collections since {@link #begin}.
+   */
   long count() {
     return sum(GarbageCollectorMXBean::getCollectionCount) - countBefore;
   }
 
-  /** The time of these collections, nanoseconds. */
+  /**
+   * Returns the collection time since {@link #begin}, in nanoseconds.
+   */
   long nanos() {
     return (sum(GarbageCollectorMXBean::getCollectionTime) - millisBefore) * 1_000_000;
   }
 
-  /** Adds up a figure. A collector that does not count returns -1. */
+  /**
+   * Sums a metric over the collectors that pause the program. Ignores -1, which means that a collector does not provide the metric.
+   */
   private long sum(ToLongFunction<GarbageCollectorMXBean> figure) {
     long sum = 0;
     for (GarbageCollectorMXBean collector : collectors) {

@@ -5,20 +5,14 @@ import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.fsync.posix.Posix;
 
 /**
- * Measures the wake-up delay of a thread that only sleeps, five milliseconds at a time (jHiccup's
- * method).
+ * Measures the wake-up delay of a thread that repeatedly sleeps for 5ms (jHiccup's method).
  *
- * <p>Any thread of this process would have been as late at that moment: because of a garbage
- * collection, a safepoint, a busy processor, or a hypervisor that ran another guest. The meter does
- * not distinguish these causes. The measuring thread, on another processor, may not have been late.
- * A stalled disk does not delay this thread. The requested sleep is subtracted, but the kernel's
- * own inaccuracy (about 10 µs to 100 µs) is not. Allocates nothing per turn.
+ * <p>A delay can come from a garbage collection, a safepoint, a busy CPU, or a hypervisor that ran another guest. The meter does not distinguish these causes. They can delay any thread of this process, although the measuring thread may be unaffected if it runs on another CPU. A stalled disk does not delay the meter. The requested sleep time is subtracted, but the kernel's timer inaccuracy (about 10µs to 100µs) is not. The loop does not allocate.
  */
 final class HiccupMeter implements AutoCloseable {
 
   /**
-   * Length of a sleep. Pauses within one sleep are not measured, but each wake-up disturbs a small
-   * machine. Relevant stalls are twenty times as long.
+   * Length of one sleep. A pause that fits within a sleep is missed, but more frequent wake-ups would disturb a small machine. The stalls that matter are 20 times longer.
    */
   private static final long SLEEP_NANOS = 5_000_000;
 
@@ -35,8 +29,7 @@ final class HiccupMeter implements AutoCloseable {
   }
 
   /**
-   * Discards the delays so far, at the next wake-up. The times of pauses are kept, as one may
-   * overlap the first operation.
+   * Discards the recorded delays at the next wake-up. Keeps the pause times, because a pause may overlap the first operation.
    */
   void reset() {
     reset = true;
@@ -50,7 +43,9 @@ final class HiccupMeter implements AutoCloseable {
     recorder.record(Math.max(1, late));
   }
 
-  /** Ends the meter and returns the distribution of delays. */
+  /**
+   * Stops the meter and returns the distribution of delays.
+   */
   LatencyProfile finish() {
     close();
     if (reset) {

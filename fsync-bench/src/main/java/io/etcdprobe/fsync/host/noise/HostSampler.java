@@ -12,27 +12,31 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the host's figures at the start and end of the measured period, and steal time every 200 ms
- * in between. A figure that the kernel does not offer stays null. Only the sampler's thread and the
- * thread that finishes it read, never the measuring thread.
+ * Reads the host's metrics at the start and end of the measured period, and steal time every 200ms in between. A metric that the kernel does not provide stays null. Only the sampler thread and the thread that finishes the sampler do the reading, never the measuring thread.
  */
 final class HostSampler implements AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
-  /** Shortest interval with enough ticks for a steal ratio. */
+  /**
+   * Shortest interval that has enough ticks to compute a steal ratio.
+   */
   private static final Duration SHORTEST = Duration.ofMillis(50);
 
-  /** If more than this part of an interval was stolen from a processor, that explains a pause. */
+  /**
+   * Steal time explains a pause if a CPU lost more than this fraction of an interval.
+   */
   private static final double STOLEN = 0.5;
 
-  /** Shortest and longest time between two readings of other processes. */
+  /**
+   * Minimum time between two scans of other processes. The next constant is the maximum.
+   */
   private static final long WRITERS_NANOS = 1_000_000_000;
 
   private static final long WRITERS_LONGEST_NANOS = 5_000_000_000L;
 
   /**
-   * With many processes, readings are rarer: they take at most a fiftieth of a processor's time.
+   * Ratio of the scan interval to a scan's CPU time. With many processes, scans become less frequent so that they use at most 1/50 of a CPU.
    */
   private static final int WRITERS_PART = 50;
 
@@ -50,7 +54,9 @@ final class HostSampler implements AutoCloseable {
   private @Nullable CpuTimes taken;
   private long sampledAt;
 
-  /** All figures of one moment. */
+  /**
+   * A snapshot of all host metrics at one moment.
+   */
   private record Reading(
       long nanoTime,
       @Nullable CpuTimes cpu,
@@ -59,7 +65,9 @@ final class HostSampler implements AutoCloseable {
       @Nullable PressureTotals memoryPressure,
       @Nullable DeviceStat device) {}
 
-  /** The figures of the period. */
+  /**
+   * The host metrics for the whole measured period.
+   */
   record Account(
       @Nullable Double stealRatio,
       @Nullable Pressure pressure,
@@ -67,8 +75,10 @@ final class HostSampler implements AutoCloseable {
       List<OtherWriter> writers) {}
 
   /**
-   * @param deviceStat the device's stat file, null if there is no device
-   * @param writers read by the sampler's thread
+   * Creates the sampler and takes the first reading.
+   *
+   * @param deviceStat the device's stat file, or null if there is no device
+   * @param writers tracks the writes of other processes. The sampler thread updates it
    */
   HostSampler(
       Path proc,
@@ -92,7 +102,9 @@ final class HostSampler implements AutoCloseable {
     thread.start();
   }
 
-  /** Begins the period anew at the sampler's next turn, which comes at once. */
+  /**
+   * Restarts the measured period. Wakes the sampler thread so that it takes the new first reading immediately.
+   */
   void begin() {
     takeStealRatio();
     beginRequested = true;
@@ -119,14 +131,15 @@ final class HostSampler implements AutoCloseable {
     }
   }
 
-  /** This thread's time on a processor. The clock would count the time in which it had to wait. */
+  /**
+   * Returns this thread's CPU time. Wall-clock time would also include time spent waiting.
+   */
   private static long processorNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 
   /**
-   * Samples steal time and throttling. The steal's position within the interval is unknown, so the
-   * whole interval counts as stolen if more than half of it was, else nothing.
+   * Samples steal time and throttling. We cannot know when the steal happened within the interval, so the whole interval counts as stolen if more than half of it was stolen. Otherwise none of it counts.
    */
   private synchronized void sample() {
     CpuTimes now = cpu();
@@ -142,14 +155,18 @@ final class HostSampler implements AutoCloseable {
     sampledAt = time;
   }
 
-  /** Samples at once if the time up to {@code nanoTime} has not been sampled yet. */
+  /**
+   * Takes a sample immediately if the time up to {@code nanoTime} has not been sampled yet.
+   */
   synchronized void catchUp(long nanoTime) {
     if (!stopped && nanoTime - sampledAt > 0) {
       sample();
     }
   }
 
-  /** The steal between the latest samples before the last call and before this one. */
+  /**
+   * Returns the steal ratio since the previous call, based on the latest sample before each call, or null if unknown.
+   */
   synchronized @Nullable Double takeStealRatio() {
     CpuTimes before = taken;
     taken = sampled;
@@ -157,14 +174,14 @@ final class HostSampler implements AutoCloseable {
   }
 
   /**
-   * Ends the sampler and returns the figures of the period.
+   * Stops the sampler and returns the metrics for the measured period.
    *
-   * @param stalls the times of stalls, which are compared with those at which others wrote
+   * @param stalls the stall times, which are compared with the times when other processes wrote
    */
   Account finish(String deviceName, long ownBytes, List<OtherWriters.Span> stalls) {
     close();
     Reading last = read();
-    // The period ended before the sampler's next turn, so it began just now.
+    // If the sampler has not yet handled the restart, treat the period as starting now.
     Reading begun = first == null || beginRequested ? last : first;
     long nanos = last.nanoTime - begun.nanoTime;
     DeviceActivity device =

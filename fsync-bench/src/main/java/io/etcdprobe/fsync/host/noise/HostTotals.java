@@ -17,7 +17,7 @@ public final class HostTotals {
    * @param proc the proc file system
    * @param sys the sys file system
    * @param volume the state of the volume
-   * @param device the kernel name of its device; null if it has none
+   * @param device the kernel name of the volume's device, or null if it has none
    */
   public static HostReading read(
       Path proc, Path sys, HostReading.Volume volume, @Nullable String device) {

@@ -57,16 +57,17 @@ public final class NoiseMonitor implements AutoCloseable {
   }
 
   /**
-   * Starts watching.
+   * Starts monitoring a disk.
    *
-   * @param stallNanos length from which an operation is a stall, to be compared with other
-   *     processes' writes
+   * @param stallNanos the duration from which an operation counts as a stall. Stalls are compared with other processes' writes
    */
   public static NoiseMonitor start(TargetFacts target, long stallNanos) {
     return start(target, stallNanos, Path.of("/proc"), Path.of("/sys"));
   }
 
-  /** Starts watching only this process and the processors, for any kind of target. */
+  /**
+   * Starts monitoring only this process and the CPUs. Works for any kind of target.
+   */
   public static NoiseMonitor startWithoutDevice() {
     return started(new NoiseMonitor(null, Long.MAX_VALUE, Path.of("/proc"), Path.of("/sys")));
   }
@@ -82,7 +83,9 @@ public final class NoiseMonitor implements AutoCloseable {
     return monitor;
   }
 
-  /** Discards the figures so far. Fast, as the measured time begins right after. */
+  /**
+   * Discards the metrics collected so far. Returns quickly because the measurement starts right afterward.
+   */
   public void beginMeasuring() {
     meter.reset();
     host.begin();
@@ -91,25 +94,26 @@ public final class NoiseMonitor implements AutoCloseable {
   }
 
   /**
-   * The largest part of the measured time until now in which this process can have stood still,
-   * because its control group had used up its processor time; 0 to 1.
+   * Returns an upper estimate of the fraction of the measurement in which this process was throttled by its cgroup's CPU limit, 0 to 1.
    */
   public double throttledRatio() {
     return throttling.ratio();
   }
 
-  /** The same of the time before the measured time. */
+  /**
+   * Returns the CPU throttling ratio for the time before the measurement.
+   */
   public double throttledRatioBefore() {
     return throttling.ratioBefore();
   }
 
   /**
-   * Ends monitoring and returns the figures of the measured time.
+   * Stops monitoring and returns the host metrics for the measurement.
    *
-   * @param ownWrittenBytes bytes that we wrote in it
-   * @param runDelayNanos how long the measuring thread had no processor, -1 if unknown
+   * @param ownWrittenBytes the bytes that this process wrote during the measurement
+   * @param runDelayNanos how long the measuring thread waited for a CPU, or -1 if unknown
    * @param slowest the slowest operations
-   * @param outlierNanos length from which an operation is an outlier
+   * @param outlierNanos the duration from which an operation counts as an outlier
    */
   public HostNoise finish(
       long ownWrittenBytes, long runDelayNanos, SlowestOperations slowest, long outlierNanos) {
@@ -151,22 +155,22 @@ public final class NoiseMonitor implements AutoCloseable {
   }
 
   /**
-   * The longest wake-up delay of a sleeping thread since a nanoTime tick, nanoseconds; 0 if always
-   * below a millisecond.
+   * Returns the longest wake-up delay of a sleeping thread since a nanoTime value, in nanoseconds. Returns 0 if all delays were below 1ms.
    */
   public long longestHiccupSince(long nanoTime) {
     return hiccups.longestSince(nanoTime);
   }
 
   /**
-   * The ratio of steal time since the last call or the start, 0 to 1; null if unavailable. At most
-   * 0.2 s old.
+   * Returns the steal ratio (0 to 1) since the last call or the start, or null if unavailable. The value is at most 200ms old.
    */
   public @Nullable Double takeStealRatio() {
     return host.takeStealRatio();
   }
 
-  /** Returns the origin of a stall between two nanoTime ticks. */
+  /**
+   * Returns the origin of a stall between two nanoTime values.
+   */
   public StallOrigin originOf(long startNanos, long endNanos) {
     host.catchUp(endNanos);
     return attribution.originOf(startNanos, endNanos);

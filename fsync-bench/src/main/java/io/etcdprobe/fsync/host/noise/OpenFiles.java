@@ -19,47 +19,58 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a process's open files, and whether they are on the measured disk. Reads only /proc, never
- * the file systems themselves, as one may hang.
+ * Finds a process's open files and whether they are on the measured disk. Reads only /proc, because the file systems themselves may hang.
  *
- * <p>Any user can open any number of files, so time and memory are limited for each process and for
- * each reading. Ask for the most important processes first.
+ * <p>Any user can open any number of files, so time and memory are limited per process and per scan. Query the most important processes first.
  */
 public final class OpenFiles {
 
-  /** More file systems than a machine has at a time; containers bring new ones. */
+  /**
+   * Maximum number of cached mounts. A machine has fewer file systems at any one time, but containers keep adding new ones.
+   */
   private static final int MOST_MOUNTS = 1000;
 
-  /** Limits the files that one reading returns. Callers keep about 100 bytes of each. */
+  /**
+   * Maximum number of files that one scan returns. Callers keep about 100 bytes per file.
+   */
   public static final int FILES_PER_READING = 8192;
 
   private static final int FILES_PER_PROCESS = 2048;
 
-  /** These include sockets and pipes, which cost one system call each and no memory. */
+  /**
+   * Maximum number of descriptors to examine per process. Includes sockets and pipes, which cost one system call each but no memory.
+   */
   private static final int DESCRIPTORS_PER_PROCESS = 16_384;
 
   private static final int DESCRIPTORS_PER_READING = 32_768;
 
-  /** Enough for the host's mounts on a node with several hundred containers. */
+  /**
+   * Maximum mountinfo size per process. It is enough for the host's mounts on a node with several hundred containers.
+   */
   private static final int MOUNT_BYTES_PER_PROCESS = 1 << 20;
 
   private static final int MOUNT_BYTES_PER_READING = 16 << 20;
 
-  /** Position, flags and mount come first in fdinfo. A list of locks may follow. */
+  /**
+   * Bytes to read from fdinfo. The position, flags and mount ID come first, and a list of locks may follow.
+   */
   private static final int INFO_BYTES = 128;
 
-  /** Limits the text in the cache of mounts, in characters. */
+  /**
+   * Maximum size of the text in the mount cache, in characters.
+   */
   private static final int KNOWN_CHARS = 512 << 10;
 
-  /** The last descriptor of the standard streams. These may be logs without writes. */
+  /**
+   * Highest descriptor of the standard streams. These streams may point to log files that receive no writes.
+   */
   private static final int STANDARD = 2;
 
   private static final String DEVICES = "/dev/";
   private static final Path ANYWHERE = Path.of("/");
 
   /**
-   * File systems without storage (/proc/filesystems, and those of LXCFS and the desktops in FUSE).
-   * Any other may have some: a pool of ZFS is mounted from a name, as these are.
+   * File system types that have no storage (from /proc/filesystems, plus the FUSE types of LXCFS and desktops). Any other type may have storage. The mount source cannot decide this, because a ZFS pool is also mounted by name instead of by device.
    */
   private static final Set<String> WITHOUT_STORAGE =
       Set.of(
@@ -96,17 +107,23 @@ public final class OpenFiles {
           "tmpfs",
           "tracefs");
 
-  /** open(2), octal: the bits of the access mode, and O_APPEND. */
+  /**
+   * Mask of the access mode in the open(2) flags. The next constant is O_APPEND, in octal.
+   */
   private static final long ACCESS = 3;
 
   private static final long APPEND = 02000;
 
-  /** What a process does with a file. */
+  /**
+   * The kind of access that a process has to an open file.
+   */
   public enum Access {
     READ(1),
     WRITE(0);
 
-    /** The access mode that excludes it: O_WRONLY, O_RDONLY. */
+    /**
+     * The open mode that rules out this access: O_WRONLY for reading, O_RDONLY for writing.
+     */
     private final long excluding;
 
     Access(long excluding) {
@@ -115,10 +132,10 @@ public final class OpenFiles {
   }
 
   /**
-   * An open file.
+   * A file that a process has open.
    *
-   * @param here whether it lies on the measured disk
-   * @param position where the next write(2) goes; pwrite(2) does not move it
+   * @param here whether the file is on the measured disk
+   * @param position the offset of the next write(2). pwrite(2) does not change it
    * @param appends whether each write goes to the end of the file
    */
   public record OpenFile(boolean here, long position, boolean appends) {}
@@ -134,6 +151,8 @@ public final class OpenFiles {
   private boolean skipped;
 
   /**
+   * Creates an instance for the given disks.
+   *
    * @param measured the disks under the measured directory
    */
   public OpenFiles(Path proc, Disks disks, Set<String> measured) {
@@ -142,7 +161,9 @@ public final class OpenFiles {
     this.measured = measured;
   }
 
-  /** Starts a reading of the processes. Renews the limits and forgets the mounts. */
+  /**
+   * Starts a new scan of the processes. Resets the limits and clears the cached mounts.
+   */
   public void refresh() {
     disks.refresh();
     filesLeft = FILES_PER_READING;
@@ -151,16 +172,17 @@ public final class OpenFiles {
     skipped = false;
   }
 
-  /** Returns whether this reading has skipped a process because of a limit. */
+  /**
+   * Returns whether the current scan has skipped a process because of a limit.
+   */
   public boolean skipped() {
     return skipped;
   }
 
   /**
-   * Returns the files by their descriptors, or null if a limit was reached. Files without storage,
-   * such as pipes, are left out.
+   * Returns a process's open files by descriptor, or null if a limit was reached. Omits files without storage, such as pipes.
    *
-   * @param access only files that are open for this
+   * @param access only files opened for this kind of access are returned
    */
   public @Nullable Map<Integer, OpenFile> of(int pid, Access access) {
     Path process = proc.resolve(Integer.toString(pid));
@@ -180,7 +202,8 @@ public final class OpenFiles {
         }
         String name = String.valueOf(descriptor.getFileName());
         String link = link(process.resolve("fd").resolve(name));
-        // The fdinfo of epoll and inotify has a line for each watched file.
+        // Skip descriptors without a path, because the fdinfo of epoll and inotify has one line per
+        // watched file.
         boolean anonymous = !link.isEmpty() && !link.startsWith("/");
         String info = anonymous ? null : SmallFile.head(descriptor, INFO_BYTES);
         long flags = info == null ? 0 : field(info, "flags:", 8);
@@ -211,7 +234,9 @@ public final class OpenFiles {
     return files;
   }
 
-  /** Returns a process's mountinfo: empty if it is unreadable, null if it exceeds a limit. */
+  /**
+   * Returns a process's mountinfo. The result is empty if the file is unreadable, and null if it exceeds a limit.
+   */
   private @Nullable String mounts(Path process) {
     if (mountBytesLeft <= 0) {
       skipped = true;
@@ -232,8 +257,7 @@ public final class OpenFiles {
   }
 
   /**
-   * Whether a process can write to the measured disk only, as all its mounts lie there. Then it is
-   * certain where its bytes went, even if its files are open only for a moment.
+   * Returns whether all writable mounts of a process are on the measured disk. If so, its writes must have gone there, even if its files are open only briefly.
    */
   public boolean reachesNoOther(int pid) {
     String mounts = mounts(proc.resolve(Integer.toString(pid)));
@@ -254,11 +278,11 @@ public final class OpenFiles {
   }
 
   /**
-   * The bytes that certainly went to the measured disk, or came from it.
+   * Returns how many bytes were certainly written to, or read from, the measured disk.
    *
-   * @param bytes bytes that a process wrote to any disk, or read, since the last reading
-   * @param files what it has open for that
-   * @param before the same at the last reading; null if unknown
+   * @param bytes the bytes that the process wrote to or read from any disk since the last scan
+   * @param files the files that the process has open for that kind of access
+   * @param before the files that it had open at the last scan, or null if unknown
    */
   public static long here(
       long bytes, Map<Integer, OpenFile> files, @Nullable Map<Integer, OpenFile> before) {
@@ -280,7 +304,8 @@ public final class OpenFiles {
       here += file.here() ? moved : 0;
       elsewhere += file.here() ? 0 : moved;
       if (moved == 0 && entry.getKey() > STANDARD) {
-        // It may be written by pwrite(2) or through memory.
+        // The position did not move, but the file may be written with pwrite(2) or through a memory
+        // mapping.
         maybeHere |= file.here();
         maybeElsewhere |= !file.here();
       }
@@ -289,24 +314,28 @@ public final class OpenFiles {
     return Math.min(bytes, here + rest);
   }
 
-  /** The disks of a file, empty if unknown; null if it has no storage. */
+  /**
+   * Returns the disks that hold a file. The result is empty if they are unknown, and null if the file has no storage.
+   */
   private @Nullable Set<String> disksOf(@Nullable Mount mount, String link) {
     if (link.startsWith(DEVICES)) {
       Set<String> raw = disks.under(link.substring(DEVICES.length()).replace('/', '!'));
-      // Volumes may be mounted below /dev, too.
+      // A path below /dev is not always a device, because volumes can be mounted there too.
       if (!raw.isEmpty() || mount == null || !mount.mountPoint().toString().startsWith(DEVICES)) {
         return raw.isEmpty() ? null : raw;
       }
     }
     if (mount == null) {
-      // Pipes, sockets and memory have no path. Other files are of another mount namespace.
+      // Pipes, sockets and memory files have no real path. Any other file belongs to another mount
+      // namespace.
       return link.startsWith("/") && !link.startsWith("/memfd:") ? Set.of() : null;
     }
     return isStorage(mount) ? disksOf(mount) : null;
   }
 
   private Set<String> disksOf(Mount mount) {
-    // One file system may be mounted in each container. Only an overlay's disk is in its options.
+    // Many containers may mount the same file system, so the key omits the options. Only an overlay
+    // needs them to find its disk.
     List<String> options = mount.type().equals("overlay") ? mount.options() : List.of();
     Mount key = new Mount(mount.deviceNumber(), ANYWHERE, mount.type(), mount.source(), options);
     if (!known.containsKey(key)) {
@@ -323,7 +352,9 @@ public final class OpenFiles {
     return !WITHOUT_STORAGE.contains(mount.type());
   }
 
-  /** The mount with this number in the text of mountinfo, null if it has none. */
+  /**
+   * Returns the mount with the given ID from a mountinfo text, or null if there is none.
+   */
   private static @Nullable Mount mount(String mounts, long id) {
     String begin = id + " ";
     int at = mounts.startsWith(begin) ? 0 : mounts.indexOf("\n" + begin) + 1;
@@ -342,7 +373,9 @@ public final class OpenFiles {
     }
   }
 
-  /** A number of the text of /proc/PID/fdinfo/FD; 0 if it is missing. */
+  /**
+   * Returns a numeric field from the text of /proc/PID/fdinfo/FD, or 0 if it is missing.
+   */
   private static long field(String info, String name, int radix) {
     int at = info.startsWith(name) ? 0 : info.indexOf("\n" + name) + 1;
     if (at == 0 && !info.startsWith(name)) {

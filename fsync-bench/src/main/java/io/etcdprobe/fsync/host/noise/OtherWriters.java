@@ -18,24 +18,27 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds other processes that write to the measured disk. Only root can see those of other users.
+ * Finds other processes that write to the measured disk. Only root can see other users' processes.
  *
- * <p>The kernel counts a process's writes to storage ({@code write_bytes} of /proc/PID/io) for all
- * disks together, and adds those of an ended child to its parent. So this class reads the counters
- * repeatedly. Writes since the last reading count only if the process's open files show that they
- * went to this disk.
+ * <p>The kernel counts a process's writes to all disks together ({@code write_bytes} in /proc/PID/io), and adds the count of an exited child to its parent. This class therefore reads the counters repeatedly. New writes count only if the process's open files show that they went to this disk.
  */
 final class OtherWriters {
 
   private static final int NAMED = 5;
 
-  /** Limits the writers that a run remembers. The smallest one makes room for a new one. */
+  /**
+   * Maximum number of writers that a run remembers. A new writer replaces the one that wrote least.
+   */
   private static final int MOST_WRITERS = 1000;
 
-  /** Limits the threads that are read of one process. The writes of the others are not counted. */
+  /**
+   * Maximum number of threads to read per process. Writes by further threads are not counted.
+   */
   private static final int MOST_THREADS = 4096;
 
-  /** A time in which a process wrote to the disk, nanoTime ticks. */
+  /**
+   * A period in which a process wrote to the disk, as nanoTime values.
+   */
   record Span(long fromNanos, long toNanos) {}
 
   private static final class Writer {
@@ -45,7 +48,9 @@ final class OtherWriters {
     private long total;
     private long bytes;
 
-    /** Its files at the last reading with new writes; null if unknown. */
+    /**
+     * The process's open files at the last scan that found new writes, or null if unknown.
+     */
     private @Nullable Map<Integer, OpenFile> files;
 
     private Writer(int pid, long total, @Nullable Map<Integer, OpenFile> files) {
@@ -73,8 +78,9 @@ final class OtherWriters {
   private long readAt;
 
   /**
-   * @param open finds files on the measured disk; null without a disk, and then there are no
-   *     writers
+   * Creates an instance that ignores the process {@code ownPid}.
+   *
+   * @param open finds files on the measured disk. If null, there is no disk and no writers are reported
    */
   OtherWriters(Path proc, long ownPid, @Nullable OpenFiles open) {
     this.proc = proc;
@@ -82,7 +88,9 @@ final class OtherWriters {
     this.open = open;
   }
 
-  /** Reads all processes and discards their earlier writes. */
+  /**
+   * Scans all processes and discards their earlier writes.
+   */
   synchronized void begin(long nanoTime) {
     read(nanoTime);
     for (Writer writer : wrote) {
@@ -92,7 +100,9 @@ final class OtherWriters {
     wrote.clear();
   }
 
-  /** Reads all processes. */
+  /**
+   * Scans all processes for new writes.
+   */
   synchronized void read(long nanoTime) {
     if (open == null) {
       return;
@@ -102,7 +112,7 @@ final class OtherWriters {
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
       for (Path process : processes) {
         int pid = Integer.parseInt(String.valueOf(process.getFileName()));
-        // Negative if the process has ended or is not readable.
+        // The total is negative if the process has exited or is not readable.
         long total = pid == ownPid ? -1 : writtenBytes(process);
         if (total >= 0) {
           now.put(pid, read(process, pid, total, open, nanoTime));
@@ -117,7 +127,9 @@ final class OtherWriters {
     readAt = nanoTime;
   }
 
-  /** Drops the files of processes that have exited, and those beyond the limit of one reading. */
+  /**
+   * Drops the file lists of exited processes, and any lists that exceed the per-scan limit.
+   */
   private void forgetFiles() {
     for (Writer writer : wrote) {
       writer.files = writer.equals(living.get(writer.pid)) ? writer.files : null;
@@ -136,10 +148,11 @@ final class OtherWriters {
   private Writer read(Path process, int pid, long total, OpenFiles open, long nanoTime) {
     Writer writer = living.get(pid);
     if (writer == null || total < writer.total) {
-      // It has begun since the last reading, or may be older than the first one.
+      // After the first scan, an unknown process is new, so all its writes count. In the first
+      // scan, its writes may be old.
       writer = hasRead ? new Writer(pid, 0, Map.of()) : new Writer(pid, total, null);
     }
-    // A parent has the bytes of its ended children, but its threads do not have them.
+    // A process's counter includes its exited children, but its threads' counters do not.
     long bytes = total == writer.total ? 0 : Math.min(total - writer.total, ofThreads(process));
     writer.total = total;
     if (bytes > 0) {
@@ -171,11 +184,10 @@ final class OtherWriters {
   }
 
   /**
-   * The processes with the most writes to the disk since the start.
+   * Returns the processes that wrote the most to the disk since the start.
    *
-   * @param most all bytes that the disk received from others; data in the page cache is not
-   *     included
-   * @param stalls times of stalls, each compared with the times of a process's writes
+   * @param most the total bytes that the disk received from other processes, excluding data still in the page cache
+   * @param stalls the stall periods, which are compared with each process's write periods
    */
   synchronized List<OtherWriter> since(long most, List<Span> stalls) {
     return wrote.stream()
@@ -212,7 +224,9 @@ final class OtherWriters {
     return io == null ? -1 : parse(io);
   }
 
-  /** Returns write_bytes of the text of /proc/PID/io, or -1. */
+  /**
+   * Parses write_bytes from the text of /proc/PID/io, or returns -1.
+   */
   static long parse(String io) {
     for (String line : io.split("\n", -1)) {
       if (line.startsWith("write_bytes: ")) {

@@ -6,9 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The latest pauses of one kind, each from a start to an end in nanoTime ticks. One thread writes,
- * any thread reads. Nothing is allocated by writing. When the log is full, the oldest pauses are
- * dropped.
+ * Stores the most recent pauses of one kind as start and end nanoTime values. One thread writes, without allocating, and any thread may read. When the log is full, the oldest pauses are dropped.
  */
 final class PauseLog {
 
@@ -17,14 +15,18 @@ final class PauseLog {
   private long count;
 
   /**
-   * @param kept number of pauses kept
+   * Creates an empty log.
+   *
+   * @param kept the maximum number of pauses to keep
    */
   PauseLog(int kept) {
     starts = new long[kept];
     ends = new long[kept];
   }
 
-  /** Notes a pause. Pauses may come in any order and may overlap. */
+  /**
+   * Records a pause. Pauses may arrive in any order and may overlap.
+   */
   synchronized void add(long start, long end) {
     int place = (int) (count % starts.length);
     starts[place] = start;
@@ -32,7 +34,9 @@ final class PauseLog {
     count++;
   }
 
-  /** The longest pause that ended at this moment or later, nanoseconds; 0 if there is none. */
+  /**
+   * Returns the length of the longest pause that ended at or after the given time, in nanoseconds, or 0 if there is none.
+   */
   synchronized long longestSince(long moment) {
     long longest = 0;
     for (int i = 0; i < Math.min(count, starts.length); i++) {
@@ -43,7 +47,9 @@ final class PauseLog {
     return longest;
   }
 
-  /** Returns the pauses of at least this length that ended at this moment or later. */
+  /**
+   * Returns the pauses of at least the given length that ended at or after the given time.
+   */
   synchronized List<ProbeDelay> since(long moment, long shortestNanos) {
     List<ProbeDelay> pauses = new ArrayList<>();
     for (long n = Math.max(0, count - starts.length); n < count; n++) {
@@ -55,13 +61,15 @@ final class PauseLog {
     return pauses;
   }
 
-  /** The part of the time from {@code start} to {@code end} that the pauses cover, 0 to 1. */
+  /**
+   * Returns the fraction of the time from {@code start} to {@code end} that is covered by pauses, 0 to 1.
+   */
   synchronized double covered(long start, long end) {
     long length = end - start;
     if (length <= 0) {
       return 0;
     }
-    // Only differences to the start are used, as the ticks' origin is arbitrary and may wrap.
+    // Use offsets from the start, because nanoTime has an arbitrary origin and may overflow.
     List<long[]> within = new ArrayList<>();
     for (int i = 0; i < Math.min(count, starts.length); i++) {
       long from = Math.max(0, starts[i] - start);

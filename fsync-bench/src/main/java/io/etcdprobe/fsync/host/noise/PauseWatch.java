@@ -10,25 +10,20 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records pauses of this process and its machine, at little cost, for as long as the process runs.
- * A thread sleeps 100 ms at a time. From the moment at which a measurement is expected, it sleeps
- * 25 ms at a time. The virtual machine reports garbage collections. Each {@link #mark} reads steal
- * time, the throttling of our control group and the calling thread's wait for a processor.
+ * Records pauses of this process and its machine, cheaply enough to run for the life of the process. A background thread sleeps 100ms at a time, or 25ms at a time once a measurement is expected. The JVM reports garbage collections. Each {@link #mark} reads the steal time, our cgroup's throttled time and the calling thread's CPU wait time.
  *
  * {@snippet :
  * pauses.expect(due);
- * // until it is nearly time
+ * // wait until shortly before the due time
  * pauses.mark();
  * long start = System.nanoTime();
- * // what is measured
+ * // run the measured operation
  * long end = System.nanoTime();
  * StallOrigin origin = end - start > 100_000_000 ? pauses.originOf(start, end) : DISK;
  * pauses.expect(nextDue);
  * }
  *
- * <p>If a pause of 100 ms, the default heartbeat interval, delays a measurement, at least three
- * quarters of it are recorded. At other times, only the part beyond 100 ms is. One thread calls
- * {@link #expect}, {@link #mark} and {@link #originOf}; any thread may read the other figures.
+ * <p>If a pause of 100ms (the default heartbeat interval) delays a measurement, at least 75% of the pause is recorded. At other times, only the part beyond 100ms is recorded. One thread calls {@link #expect}, {@link #mark} and {@link #originOf}. Any thread may read the other values.
  */
 public final class PauseWatch implements StallOrigins, AutoCloseable {
 
@@ -39,7 +34,9 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   private static final long SETTLED_WITHIN_NANOS = Duration.ofMillis(100).toNanos();
   private static final long RETRY_NANOS = Duration.ofMillis(5).toNanos();
 
-  /** Shortest interval with enough ticks for a steal ratio. */
+  /**
+   * Shortest interval that has enough ticks to compute a steal ratio.
+   */
   private static final long SHORTEST_NANOS = Duration.ofMillis(50).toNanos();
 
   private final PauseLog ownPauses = new PauseLog(512);
@@ -53,7 +50,9 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   private final Path proc;
   private final Path stat;
 
-  /** The text of /proc/stat. It is kept unparsed, as it is hardly ever needed. */
+  /**
+   * The text of /proc/stat at the last mark. It is stored unparsed because it is rarely needed.
+   */
   private @Nullable String marked;
 
   private long markedThrottle = -1;
@@ -68,7 +67,9 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
     throttle = new CpuThrottling(proc, groups);
   }
 
-  /** Starts watching. */
+  /**
+   * Starts recording pauses.
+   */
   public static PauseWatch start() {
     PauseWatch watch = new PauseWatch(Path.of("/proc"), Path.of("/sys/fs/cgroup"));
     watch.sleeper.start();
@@ -91,10 +92,9 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   }
 
   /**
-   * The length of the next sleep. Without a pause, the measurement ends before the thread wakes. So
-   * one wake-up detects any pause that began earlier.
+   * Returns the length of the next sleep. Unless there is a pause, the measurement finishes before the thread wakes, so one wake-up detects any pause that started earlier.
    *
-   * @param away nanoseconds until the measurement begins; negative if it has begun
+   * @param away nanoseconds until the measurement starts, or negative if it has started
    */
   static long sleepNanos(long away) {
     return Math.min(IDLE_NANOS, Math.max(away, 0) + MEASURING_NANOS);
@@ -135,9 +135,7 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   }
 
   /**
-   * How long the calling thread waited for a processor during a measurement, at least; nanoseconds.
-   * The sleeping thread may have got one in that time. All time since the mark that lies outside
-   * the measurement is subtracted, as the thread may have waited then.
+   * Returns the minimum time that the calling thread waited for a CPU during a measurement, in nanoseconds. The sleeping thread may have missed this delay if it got a CPU. All time since the mark that is outside the measurement is subtracted, because the wait may have happened then.
    */
   private long runDelayWithin(long measuredNanos) {
     long total = RunDelay.ofThisThread(proc);
@@ -159,8 +157,7 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   }
 
   /**
-   * The longest wake-up delay within the last 15 s, nanoseconds, which is the window of the rules;
-   * 0 if always below a millisecond. A pause that still lasts is not included.
+   * Returns the longest wake-up delay in the last 15s (the window that the rules use), in nanoseconds. Returns 0 if all delays were below 1ms. A pause that is still in progress is not included.
    */
   public long longestDelayNanos() {
     return hiccups.longestSince(System.nanoTime() - RECENT.toNanos());
@@ -171,12 +168,16 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
     return hiccups.since(System.nanoTime() - ProbeDelay.KEPT_NANOS, ProbeDelay.SHORTEST_NANOS);
   }
 
-  /** The number of garbage collections that stopped the process since it started. */
+  /**
+   * Returns the number of garbage collections that paused the process since it started.
+   */
   public long collections() {
     return collections.totalCount();
   }
 
-  /** The time of all these collections, nanoseconds. */
+  /**
+   * Returns the total garbage collection pause time since the process started, in nanoseconds.
+   */
   public long collectionNanos() {
     return collections.totalNanos();
   }

@@ -3,14 +3,16 @@ package io.etcdprobe.fsync.host.noise;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The totals of one file of /proc/pressure, in microseconds since boot.
+ * The totals from one file in /proc/pressure, in microseconds since boot.
  *
- * @param some time in which some task waited
- * @param full time in which all tasks waited; 0 if the kernel does not count it
+ * @param some the time in which at least one task was waiting
+ * @param full the time in which all tasks were waiting, or 0 if the kernel does not count it
  */
 record PressureTotals(long some, long full) {
 
-  /** Reads the text of the file; null if it is malformed. */
+  /**
+   * Parses the text of a pressure file, or returns null if it is malformed.
+   */
   static @Nullable PressureTotals parse(String pressure) {
     long some = -1;
     long full = 0;

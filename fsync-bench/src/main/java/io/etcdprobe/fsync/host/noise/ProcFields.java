@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.StringTokenizer;
 
 /**
- * Splits a line of the kernel's at its blanks. Used every second, so without regular expressions.
+ * Splits a line of a kernel file at whitespace. Avoids regular expressions because it runs every second.
  */
 final class ProcFields {
 

@@ -5,12 +5,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** How long a thread was ready but had no processor: the second figure of its schedstat. */
+/**
+ * Reads how long a thread was runnable but waiting for a CPU, from the second field of its schedstat file.
+ */
 public final class RunDelay {
 
   private RunDelay() {}
 
-  /** Returns the calling thread's total in nanoseconds, or -1 if the kernel does not count it. */
+  /**
+   * Returns the calling thread's total CPU wait time in nanoseconds, or -1 if the kernel does not count it.
+   */
   public static long ofThisThread() {
     return ofThisThread(Path.of("/proc"));
   }

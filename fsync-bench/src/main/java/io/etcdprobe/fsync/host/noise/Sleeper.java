@@ -6,12 +6,13 @@ import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
 
 /**
- * A thread that only sleeps, a few milliseconds at a time, and measures its wake-up delay
- * (jHiccup's method). Allocates nothing per turn.
+ * Runs a thread that sleeps a few milliseconds at a time and measures how late it wakes up (jHiccup's method). The loop does not allocate.
  */
 final class Sleeper implements AutoCloseable {
 
-  /** A delay of this length or more is kept with its time. */
+  /**
+   * Minimum delay that is recorded as a pause, with its start and end times.
+   */
   private static final long PAUSE_NANOS = 1_000_000;
 
   private final LongUnaryOperator sleep;
@@ -23,11 +24,12 @@ final class Sleeper implements AutoCloseable {
   private volatile boolean stopped;
 
   /**
-   * @param sleep gives the length of the next sleep in nanoseconds, at a nanoTime tick. A pause
-   *     within one sleep is not seen. Called on the thread
-   * @param pauses keeps delays of a millisecond or more with their times
-   * @param atStart called by the thread before its first turn
-   * @param lateness receives the delay of each turn in nanoseconds, on the thread
+   * Creates the sleeper without starting it.
+   *
+   * @param sleep maps the current nanoTime to the length of the next sleep in nanoseconds. A pause that fits within one sleep is missed. Called on the sleeper thread
+   * @param pauses receives delays of 1ms or more, with their times
+   * @param atStart runs on the sleeper thread before the first sleep
+   * @param lateness receives the delay of each wake-up in nanoseconds, on the sleeper thread
    */
   Sleeper(LongUnaryOperator sleep, PauseLog pauses, Runnable atStart, LongConsumer lateness) {
     this.sleep = sleep;
@@ -57,7 +59,9 @@ final class Sleeper implements AutoCloseable {
     }
   }
 
-  /** When the thread was last awake and had noted its delay, a nanoTime tick. */
+  /**
+   * Returns the nanoTime of the last wake-up whose delay has been recorded.
+   */
   long awakeAt() {
     return awakeAt;
   }

@@ -1,30 +1,32 @@
 package io.etcdprobe.fsync.host.noise;
 
 /**
- * Keeps the slowest operations with their times. Use from one thread. Nothing is allocated after
- * construction. An operation that is not among the slowest costs one comparison. Read only after
- * the writer has ended.
+ * Keeps the slowest operations and their start times. Does not allocate after construction, and a faster operation costs only one comparison. Not thread-safe, so read it only after the writer has finished.
  */
 public final class SlowestOperations {
 
-  /** How many operations are kept. */
+  /**
+   * Maximum number of operations to keep.
+   */
   static final int KEPT = 256;
 
-  /** Receives the operations of a reading. */
+  /**
+   * Receives each stored operation.
+   */
   interface Visitor {
     void operation(long startNanos, long nanos);
   }
 
-  // A heap with the fastest of the kept operations at the root.
+  // A min-heap, with the fastest of the stored operations at the root.
   private final long[] lengths = new long[KEPT];
   private final long[] starts = new long[KEPT];
   private int size;
 
   /**
-   * Notes an operation if it is among the slowest so far.
+   * Records an operation if it is among the slowest so far.
    *
-   * @param startNanos its start, a nanoTime tick
-   * @param nanos its length
+   * @param startNanos the start of the operation as a nanoTime value
+   * @param nanos the duration of the operation
    */
   public void offer(long startNanos, long nanos) {
     if (size < KEPT) {
@@ -67,7 +69,9 @@ public final class SlowestOperations {
     starts[parent] = start;
   }
 
-  /** Visits the kept operations, in no order. */
+  /**
+   * Visits the stored operations in no particular order.
+   */
   void visit(Visitor visitor) {
     for (int i = 0; i < size; i++) {
       visitor.operation(starts[i], lengths[i]);

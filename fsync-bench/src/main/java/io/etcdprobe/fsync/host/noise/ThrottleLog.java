@@ -3,9 +3,7 @@ package io.etcdprobe.fsync.host.noise;
 import java.nio.file.Path;
 
 /**
- * Notes when this process stood still because its control group had used up its processor time, as
- * in a container with a limit. No other process stands still then, so neither the disk nor the host
- * is the cause.
+ * Records when this process was throttled because its cgroup had used up its CPU quota, as in a container with a CPU limit. Other processes keep running then, so neither the disk nor the host is the cause.
  */
 final class ThrottleLog {
 
@@ -17,9 +15,11 @@ final class ThrottleLog {
   private volatile double ratioBefore;
 
   /**
+   * Creates the log and reads the initial throttled time.
+   *
    * @param proc the proc file system
-   * @param groups where the control groups are mounted
-   * @param pauses receives the times
+   * @param groups the cgroup mount point
+   * @param pauses receives the throttled periods
    */
   ThrottleLog(Path proc, Path groups, PauseLog pauses) {
     this.group = new CpuThrottling(proc, groups);
@@ -29,7 +29,9 @@ final class ThrottleLog {
     this.begunAt = System.nanoTime();
   }
 
-  /** Discards the time so far. */
+  /**
+   * Starts a new period for the throttling ratio.
+   */
   void begin() {
     ratioBefore = ratio();
     begun = group.nanos();
@@ -37,8 +39,7 @@ final class ThrottleLog {
   }
 
   /**
-   * Looks at an interval that ends now. It is unknown where in it the process stood still. So all
-   * of it is a pause if more than half of it was.
+   * Samples an interval that ends now. We cannot know when the throttling happened within it, so the whole interval counts as a pause if more than half of it was throttled.
    */
   void sample(long from, long now) {
     long before = sampled;
@@ -49,8 +50,7 @@ final class ThrottleLog {
   }
 
   /**
-   * The largest part of the time since {@link #begin} in which the process can have stood still, 0
-   * to 1. The kernel adds up the times of all processors on which it wanted to run.
+   * Returns an upper estimate of the throttled fraction of the time since {@link #begin}, 0 to 1. It can be too high because the kernel sums the throttled time over all CPUs that the process tried to run on.
    */
   double ratio() {
     long nanos = group.nanos() - begun;
@@ -58,7 +58,9 @@ final class ThrottleLog {
     return begun < 0 || nanos < 0 || time <= 0 ? 0 : Math.min(1, (double) nanos / time);
   }
 
-  /** The same of the time that {@link #begin} discarded last. */
+  /**
+   * Returns the throttling ratio of the period before the last call to {@link #begin}.
+   */
   double ratioBefore() {
     return ratioBefore;
   }

@@ -19,29 +19,34 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what the control groups of this machine use: of version 2 io.stat, cpu.stat and
- * memory.current, of version 1 the files of blkio, cpuacct and memory. Everybody may read them, and
- * they have what processes did that have ended. A group's account has those of the groups inside,
- * which are taken off. So if the kernel has no account of a unit, its slice has it.
+ * Reads the resource usage of this machine's cgroups. Uses io.stat, cpu.stat and memory.current on cgroup v2, and the blkio, cpuacct and memory files on v1. Any user can read these counters, and they include exited processes. A cgroup's counters also include its child cgroups, so those are subtracted. If the kernel has no counters for a unit, its usage is attributed to its slice.
  */
 final class GroupAccounts {
 
-  /** Limits the cgroups of each hierarchy. The use of a cgroup that is left out is its parent's. */
+  /**
+   * Maximum number of cgroups per hierarchy. The usage of a skipped cgroup is attributed to its parent.
+   */
   static final int MOST = 2000;
 
-  /** Limits the length of a path. A container in a nested Kubernetes has about 350 characters. */
+  /**
+   * Maximum length of a cgroup path. A container's path in nested Kubernetes has about 350 characters.
+   */
   static final int LONGEST_PATH = 512;
 
   private static final int DEEPEST = 12;
 
-  /** The files of a group, without a look at each of them. */
+  /**
+   * Matches the names of a cgroup's control files, so that they can be skipped without a stat call.
+   */
   private static final Pattern FILE =
       Pattern.compile(
           "(?:cgroup|cpu|cpuacct|cpuset|io|blkio|memory|pids|hugetlb|rdma|misc|irq|freezer|devices"
               + "|dmem|net_cls|net_prio|perf_event)\\.(?!.*\\.?(?:slice|scope|service)$).*"
               + "|tasks|notify_on_release|release_agent");
 
-  /** Parts of an account, each from a hierarchy. */
+  /**
+   * The cgroup hierarchies. Each provides some of the usage counters.
+   */
   private enum Source {
     UNIFIED("", "cgroup.controllers"),
     BLOCK("blkio", "blkio.throttle.io_service_bytes_recursive"),
@@ -57,7 +62,9 @@ final class GroupAccounts {
     }
   }
 
-  /** Its groups, and how many links the folder had when they were listed. */
+  /**
+   * The child cgroups of a directory, and the directory's link count when they were listed.
+   */
   private record Children(int links, List<String> names) {}
 
   /** The totals of a hierarchy's cgroups by path, and whether cgroups were left out. */
@@ -72,27 +79,33 @@ final class GroupAccounts {
   private boolean seesDisk;
 
   /**
-   * @param root where the control groups are mounted
+   * Creates a reader for the cgroups below a directory.
+   *
+   * @param root the cgroup mount point
    */
   GroupAccounts(Path root) {
     this.root = root;
   }
 
-  /** Whether the groups of the whole machine are there, with their use of disks. */
+  /**
+   * Returns whether the cgroups of the whole machine are visible and have disk I/O counters.
+   */
   boolean seesDisk() {
     return seesDisk;
   }
 
-  /** Returns whether the last reading left out cgroups because of a limit. */
+  /**
+   * Returns whether the last scan skipped cgroups because of a limit.
+   */
   boolean skipped() {
     return known.values().stream().anyMatch(Tree::truncated);
   }
 
   /**
-   * Reads all groups.
+   * Reads the counters of all cgroups.
    *
-   * @param disks numbers of the disks under etcd's data: {@code 259:0}
-   * @return what was used since the last reading; nothing in the first one
+   * @param disks the device numbers of the disks that hold etcd's data, such as {@code 259:0}
+   * @return the usage since the last call, or an empty list on the first call
    */
   List<Usage> read(long nanoTime, Set<String> disks) {
     Map<Source, Tree> trees = new EnumMap<>(Source.class);
@@ -104,7 +117,7 @@ final class GroupAccounts {
       if (isOfMachine(top, source)) {
         trees.put(source, walk(top, source, disks, listedBefore));
         if (source == Source.BLOCK && file.read(top, source.file)) {
-          // Newer kernels count only for disks that have had a limit.
+          // Newer kernels keep these counters only for disks that have had an I/O limit.
           seesDisk &= block(file.text(), disks, "Write") > 0;
         }
       }
@@ -126,7 +139,7 @@ final class GroupAccounts {
     now.totals.forEach((group, total) -> {
       Amounts earlier = before == null ? null : before.totals.get(group);
       if (earlier == null && before != null && before.truncated) {
-        // It may have been left out before, so its total is not known to be recent use.
+        // The previous scan may have skipped this cgroup, so its total may not be recent usage.
         return;
       }
       Amounts used = total.since(earlier == null ? Amounts.NONE : earlier);
@@ -135,7 +148,9 @@ final class GroupAccounts {
     });
   }
 
-  /** Whether this is the root of all groups, and not that of a container. */
+  /**
+   * Returns whether a directory is the machine's root cgroup rather than a container's.
+   */
   private static boolean isOfMachine(Path top, Source source) {
     return switch (source) {
       case UNIFIED ->
@@ -161,7 +176,7 @@ final class GroupAccounts {
         if (amounts != null) {
           totals.put(group, amounts);
         }
-        // One more than fits shows that some are left out.
+        // Request one more than the limit allows, to detect that some cgroups are skipped.
         for (String name : groupsIn(directory, room + 1, listedBefore)) {
           if (room == 0 || depth > DEEPEST) {
             truncated = true;
@@ -180,7 +195,9 @@ final class GroupAccounts {
     return new Tree(totals, truncated);
   }
 
-  /** Returns null for a name that this locale cannot encode. */
+  /**
+   * Returns the directory of a cgroup, or null if the current locale cannot encode its name.
+   */
   private static @Nullable Path resolve(Path top, String group) {
     try {
       return Path.of(top + group);
@@ -190,8 +207,7 @@ final class GroupAccounts {
   }
 
   /**
-   * Returns the cgroups in a directory. Its link count shows how many there are, so it is listed
-   * again only if that changed or if one is gone, which another may have replaced.
+   * Returns the child cgroups of a directory. The link count shows how many there are. The directory is listed again only if that count changed or a child is gone, because another cgroup may have replaced it.
    */
   private List<String> groupsIn(Path directory, int most, Map<Path, Children> listedBefore) {
     try {
@@ -261,7 +277,9 @@ final class GroupAccounts {
     };
   }
 
-  /** A sum of io.stat: {@code 259:0 rbytes=4096 wbytes=8192 rios=1 wios=2 dbytes=0 dios=0}. */
+  /**
+   * Sums one key of io.stat over the given disks. A line looks like {@code 259:0 rbytes=4096 wbytes=8192 rios=1 wios=2 dbytes=0 dios=0}.
+   */
   static long unified(String stat, Set<String> disks, String key) {
     long sum = 0;
     for (String line : stat.split("\n", -1)) {
@@ -275,7 +293,9 @@ final class GroupAccounts {
     return sum;
   }
 
-  /** A sum of blkio.throttle.io_service_bytes_recursive: {@code 259:0 Write 8192}. */
+  /**
+   * Sums one operation of blkio.throttle.io_service_bytes_recursive over the given disks. A line looks like {@code 259:0 Write 8192}.
+   */
   static long block(String stat, Set<String> disks, String operation) {
     long sum = 0;
     for (String line : stat.split("\n", -1)) {

@@ -6,8 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Reads small files of /proc and the control groups into one buffer, as hundreds of them are read
- * at a time. Use from one thread.
+ * Reads small /proc and cgroup files into one reused buffer, because each scan reads hundreds of them. Not thread-safe.
  */
 final class KernelFile {
 
@@ -15,9 +14,9 @@ final class KernelFile {
   private int length;
 
   /**
-   * Reads a file, at most 16 KiB of it.
+   * Reads up to 16 KiB of a file into the buffer.
    *
-   * @return whether it could be read; otherwise it is empty now
+   * @return whether the file could be read. If not, the buffer is empty
    */
   boolean read(Path folder, String name) {
     length = 0;
@@ -34,17 +33,23 @@ final class KernelFile {
     }
   }
 
-  /** What was read last. Accepts any bytes. */
+  /**
+   * Returns the last file read as text. Accepts any bytes.
+   */
   String text() {
     return text(0, length);
   }
 
-  /** A part of it. */
+  /**
+   * Returns a byte range of the last file read as text.
+   */
   String text(int from, int to) {
     return new String(buffer, from, to - from, StandardCharsets.UTF_8);
   }
 
-  /** The position of the first byte of this kind, or -1. */
+  /**
+   * Returns the index of the first occurrence of a character, or -1.
+   */
   int first(char wanted) {
     for (int i = 0; i < length; i++) {
       if (buffer[i] == wanted) {
@@ -54,7 +59,9 @@ final class KernelFile {
     return -1;
   }
 
-  /** The position of the last byte of this kind, or -1. */
+  /**
+   * Returns the index of the last occurrence of a character, or -1.
+   */
   int last(char wanted) {
     for (int i = length - 1; i >= 0; i--) {
       if (buffer[i] == wanted) {
@@ -65,7 +72,7 @@ final class KernelFile {
   }
 
   /**
-   * Reads numbers between white space into an array, from a position on; what is no number is -1.
+   * Parses whitespace-separated numbers into an array, starting at an offset. A field that is not a number becomes -1.
    */
   void numbers(int from, long[] into) {
     int at = from;
@@ -80,7 +87,9 @@ final class KernelFile {
     }
   }
 
-  /** The number behind a label at the begin of a line, or -1. */
+  /**
+   * Returns the number that follows a label at the start of a line, or -1.
+   */
   long after(String label) {
     int at = 0;
     while (at < length) {

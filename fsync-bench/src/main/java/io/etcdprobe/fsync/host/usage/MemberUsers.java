@@ -13,27 +13,33 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds to each finding the users of the disk that it is about. If the database and the WAL are on
- * different devices, each has its own {@link UsageReader}, so a writer on one is never blamed for
- * the other. One thread calls {@link #look} about once a second, another one {@link #complete}.
+ * Adds to each finding the processes that use the affected disk. If the database and the WAL are on different devices, each gets its own {@link UsageReader}, so a writer on one device is never blamed for the other. One thread calls {@link #look} about once a second, and another calls {@link #complete}.
  */
 public final class MemberUsers {
 
-  /** The source of evidence that the disk probe measured. */
+  /**
+   * The source name of evidence measured by the disk probe.
+   */
   private static final String PROBE = "etcd-probe";
 
   private final Supplier<UsageReader> readers;
 
-  /** Follows the WAL's device, the CPUs and the memory. */
+  /**
+   * Tracks the WAL's device, the CPUs and the memory.
+   */
   private final UsageReader main;
 
-  /** Null unless the database has been seen on a device of its own. */
+  /**
+   * Tracks the database's device. Null until the database is found on a different device than the WAL.
+   */
   private volatile @Nullable UsageReader database;
 
   private volatile boolean separate;
   private volatile boolean probesDatabase;
 
-  /** Reads this machine. */
+  /**
+   * Creates an instance that reads the local machine.
+   */
   public MemberUsers() {
     this(UsageReader::new);
   }
@@ -43,7 +49,9 @@ public final class MemberUsers {
     this.main = readers.get();
   }
 
-  /** Reads the disks' totals, and the processes and cgroups when that is due. */
+  /**
+   * Reads the disks' totals, and scans the processes and cgroups if a scan is due.
+   */
   public void look(HostReading host, long nanoTime) {
     MemberVolumes volumes = host.memberVolumes();
     Device data = volumes == null ? null : volumes.data().device();
@@ -59,10 +67,10 @@ public final class MemberUsers {
   }
 
   /**
-   * Adds the users of that time to the findings about this machine.
+   * Adds to each finding about this machine the processes that used its resources at that time.
    *
    * @param member the member on this machine
-   * @param nanoTime the report's time
+   * @param nanoTime the time of the report
    */
   public WatchReport complete(WatchReport report, String member, long nanoTime) {
     UsageReader second = database;

@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PodNames {
 
-  /** Limits the containers that are remembered. The one that was seen least recently goes first. */
+  /**
+   * Maximum number of remembered containers. The least recently seen one is dropped first.
+   */
   private static final int MOST = 2000;
 
   private static final Pattern LINK = Pattern.compile("([^_]+)_([^_]+)_(.+)-([0-9a-f]{64})\\.log");
@@ -30,8 +32,8 @@ final class PodNames {
   /**
    * The names of one container.
    *
-   * @param pod namespace/name
-   * @param podUid null if the link's target does not show it
+   * @param pod the pod as namespace/name
+   * @param podUid the pod's UID, or null if the link's target does not contain it
    */
   private record Names(String container, String pod, @Nullable String podUid) {}
 
@@ -39,13 +41,17 @@ final class PodNames {
   private final SequencedMap<String, Names> byContainerId = new LinkedHashMap<>();
 
   /**
-   * @param logs /var/log
+   * Creates an instance that reads the kubelet's log links.
+   *
+   * @param logs the log directory, normally /var/log
    */
   PodNames(Path logs) {
     links = logs.resolve("containers");
   }
 
-  /** Reads the links. This may wait for the disk, so it holds no lock meanwhile. */
+  /**
+   * Reads the links. Holds no lock while reading, because that may block on the disk.
+   */
   void refresh() {
     try (DirectoryStream<Path> directory = Files.newDirectoryStream(links)) {
       int listed = 0;
@@ -88,7 +94,9 @@ final class PodNames {
     }
   }
 
-  /** Returns the place with names instead of IDs, as far as they are known. */
+  /**
+   * Returns the location with container and pod IDs replaced by names, where the names are known.
+   */
   synchronized Place named(Place place) {
     Names names = place.container() == null ? null : byContainerId.get(place.container());
     if (names != null) {

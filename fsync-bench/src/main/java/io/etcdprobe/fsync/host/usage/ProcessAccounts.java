@@ -21,22 +21,27 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what the processes of this machine use (proc_pid_stat(5), proc_pid_io(5)). The kernel adds
- * the use of an ended child to its parent. What was seen of the child before is taken off again.
+ * Reads the resource usage of this machine's processes (proc_pid_stat(5), proc_pid_io(5)). The kernel adds an exited child's usage to its parent, so the usage already counted for the child is subtracted from the parent.
  *
- * <p>Memory and time are limited however many processes there are; see {@link #skipped}.
+ * <p>Memory and time are limited regardless of the number of processes. See {@link #skipped}.
  */
 final class ProcessAccounts {
 
-  /** USER_HZ, the same on every architecture of the JDK. */
+  /**
+   * Length of a clock tick (USER_HZ). It is the same on every architecture that the JDK supports.
+   */
   private static final long TICK_NANOS = 10_000_000;
 
   private static final long PAGE_BYTES = 4096;
 
-  /** PF_KTHREAD of the flags in stat. */
+  /**
+   * The PF_KTHREAD bit of the flags field in /proc/PID/stat.
+   */
   private static final long KERNEL_THREAD = 0x0020_0000;
 
-  /** Fields of stat that are used, counted from the one behind the name. */
+  /**
+   * Indexes of fields in /proc/PID/stat, counted from the first field after the process name.
+   */
   private static final int PARENT = 1;
 
   private static final int FLAGS = 6;
@@ -44,27 +49,39 @@ final class ProcessAccounts {
   private static final int START = 19;
   private static final int RESIDENT = 21;
 
-  /** A process that moves fewer bytes a second is not asked for its files. */
+  /**
+   * Minimum I/O rate, in bytes per second, at which a process's open files are examined.
+   */
   private static final double FILES_FROM = 50e3;
 
-  /** How often it is asked if it has none open: it may have each for a moment only. */
+  /**
+   * Number of attempts to find a process's open files, because it may keep each file open only briefly.
+   */
   private static final int LOOKS = 4;
 
-  /** Generations between a process and an ancestor that lives. */
+  /**
+   * Maximum number of generations to search for a living ancestor.
+   */
   private static final int DEEPEST = 20;
 
   /**
-   * Limits the processes of one reading, in the order of their PIDs. Each takes about 400 bytes.
+   * Maximum number of processes per scan, taken in PID order. Each needs about 400 bytes.
    */
   static final int MOST_PROCESSES = 10_000;
 
-  /** Limits the processes whose files and cgroup are read. Those with the most I/O come first. */
+  /**
+   * Maximum number of processes whose files and cgroup are read. The processes with the most I/O come first.
+   */
   private static final int MOST_EXAMINED = 500;
 
-  /** Limits the cgroup paths that are kept of all processes together, in characters. */
+  /**
+   * Maximum total length of the stored cgroup paths of all processes, in characters.
+   */
   private static final int MOST_GROUP_CHARS = 1 << 20;
 
-  /** The account of a shim whose pod is unknown. */
+  /**
+   * The account used for a container shim whose pod is unknown.
+   */
   private static final Account NOBODY = new Account("", "");
 
   private static final class Seen {
@@ -77,19 +94,27 @@ final class ProcessAccounts {
     private boolean refusesIo;
     private Amounts total = Amounts.NONE;
 
-    /** What it used since the last reading. */
+    /**
+     * The process's usage since the last scan.
+     */
     private Amounts grown = Amounts.NONE;
 
-    /** The most that its write calls can send to disks, in total and since the last reading. */
+    /**
+     * Maximum bytes that the process's write calls could have sent to disks in total. The next field is the increase since the last scan.
+     */
     private long byCalls;
 
     private long grownByCalls;
     private String group = "";
 
-    /** Of a container's shim, the cgroup of the pod; empty if unknown. */
+    /**
+     * For a container shim, the cgroup of its pod. Empty if unknown.
+     */
     private String pod = "";
 
-    /** Its files at the last reading; null if it was not asked for them then. */
+    /**
+     * The files open for writing at the last scan, or null if they were not examined then.
+     */
     private @Nullable Map<Integer, OpenFile> written;
 
     private @Nullable Map<Integer, OpenFile> read;
@@ -119,27 +144,33 @@ final class ProcessAccounts {
     this.proc = proc;
   }
 
-  /** Whether other processes than those of this container or user are visible. */
+  /**
+   * Returns whether processes outside this container or of other users are visible.
+   */
   boolean seesOthers() {
     return seesOthers;
   }
 
-  /** Whether it is visible what most others read and write. */
+  /**
+   * Returns whether the I/O counters of most processes are readable.
+   */
   boolean seesIo() {
     return readable > refused;
   }
 
-  /** Returns whether the last reading left out processes or their files because of a limit. */
+  /**
+   * Returns whether the last scan skipped processes or their files because of a limit.
+   */
   boolean skipped() {
     return skipped;
   }
 
   /**
-   * Reads all processes.
+   * Scans all processes.
    *
-   * @param open finds files on the disks under etcd's data; null if these are unknown
+   * @param open finds files on the disks that hold etcd's data, or null if those disks are unknown
    * @param only whether the machine has no other disks
-   * @return what was used since the last reading; in the first one, since the processes' start
+   * @return the usage since the last scan or, on the first scan, since each process started
    */
   List<Usage> read(long nanoTime, @Nullable OpenFiles open, boolean only) {
     if (open != null) {
@@ -148,7 +179,8 @@ final class ProcessAccounts {
     onlyDisk = only;
     readable = 0;
     refused = 0;
-    // The kernel's thread 2 starts all its others. It is hidden where other users' processes are.
+    // PID 2 is kthreadd, the parent of all kernel threads. It is hidden whenever other users'
+    // processes are hidden.
     seesOthers = file.read(proc.resolve("2"), "stat") && file.text().contains("(kthreadd)");
     long booted = nanoTime - uptimeNanos();
     Map<Integer, Seen> now = list(booted);
@@ -190,7 +222,7 @@ final class ProcessAccounts {
   /**
    * Reads the counters of all processes, up to the limit.
    *
-   * @param booted when the machine started, monotonic nanoseconds
+   * @param booted the machine's boot time on the monotonic clock, in nanoseconds
    */
   private Map<Integer, Seen> list(long booted) {
     boolean wasTruncated = truncated;
@@ -209,7 +241,7 @@ final class ProcessAccounts {
         Seen process = process(Integer.parseInt(name), directory);
         if (process != null) {
           Amounts total = total(directory, process);
-          // The total of a process that was left out before is not recent use.
+          // If the previous scan skipped this process, its total is not recent usage.
           boolean wasLeftOut =
               process.isNew && wasTruncated && booted + process.start * TICK_NANOS < readAt;
           process.grown = wasLeftOut ? Amounts.NONE : total.since(process.total);
@@ -223,7 +255,9 @@ final class ProcessAccounts {
     return now;
   }
 
-  /** The first number of /proc/uptime has hundredths of a second. */
+  /**
+   * Returns the machine's uptime from /proc/uptime, which has a resolution of 10ms, or 0 if unreadable.
+   */
   private long uptimeNanos() {
     String text = file.read(proc, "uptime") ? file.text() : "";
     try {
@@ -233,12 +267,14 @@ final class ProcessAccounts {
     }
   }
 
-  /** The process as it was known, or a new one; null if it has ended. */
+  /**
+   * Returns the existing or a new entry for a process, or null if the process has exited.
+   */
   private @Nullable Seen process(int pid, Path folder) {
     if (!file.read(folder, "stat")) {
       return null;
     }
-    // The name may hold any characters, also brackets and line ends.
+    // The name may contain any character, including parentheses and newlines.
     int from = file.first('(');
     int to = file.last(')');
     if (from < 0 || to < from) {
@@ -257,11 +293,11 @@ final class ProcessAccounts {
   private Amounts total(Path folder, Seen process) {
     long processor = 0;
     for (int i = 0; i < 4; i++) {
-      // Of itself, then of its ended children: in user mode and in the kernel each.
+      // The four fields are user and kernel time of the process, then of its exited children.
       processor += Math.max(0, stat[USER_TIME + i]) * TICK_NANOS;
     }
     long resident = Math.max(0, stat[RESIDENT]) * PAGE_BYTES;
-    // What threads of the kernel write, others have caused.
+    // Skip kernel threads, because they write on behalf of other processes.
     boolean io = !process.ofKernel && !process.refusesIo && file.read(folder, "io");
     process.refusesIo = !io;
     readable += io ? 1 : 0;
@@ -276,7 +312,9 @@ final class ProcessAccounts {
         resident);
   }
 
-  /** Takes the write calls from the file io. Each call can touch two more pages than it fills. */
+  /**
+   * Estimates the maximum bytes written from the write calls in /proc/PID/io. Each call can touch two more pages than it fills.
+   */
   private void countCalls(Seen process) {
     long bytes = file.after("wchar:");
     long calls = file.after("syscw:");
@@ -289,7 +327,9 @@ final class ProcessAccounts {
     process.byCalls = total;
   }
 
-  /** Gives each shim the cgroup of its pod, which is the parent of any child's cgroup. */
+  /**
+   * Assigns each shim its pod's cgroup, which is the parent of the cgroup of any of the shim's children.
+   */
   private void findPods(Map<Integer, Seen> now) {
     for (Seen child : now.values()) {
       Seen shim = now.get((int) child.parent);
@@ -298,14 +338,16 @@ final class ProcessAccounts {
         Place place = Place.of(group);
         if (place.container() != null && group.length() <= GroupAccounts.LONGEST_PATH) {
           String parent = group.substring(0, Math.max(0, group.lastIndexOf('/')));
-          // A container outside Kubernetes has a shim of its own.
+          // A container outside Kubernetes has no pod, so its shim gets the container's own cgroup.
           shim.pod = place.pod() == null ? group : parent;
         }
       }
     }
   }
 
-  /** Returns the container runtimes that wrote since the reading before the last one. */
+  /**
+   * Returns the container runtimes that wrote between the last two scans.
+   */
   List<RuntimeProcess> writingDaemons() {
     return living.values().stream()
         .filter(each -> RuntimeReader.DAEMONS.contains(each.name) && each.grown.writtenBytes() > 0)
@@ -313,7 +355,9 @@ final class ProcessAccounts {
         .toList();
   }
 
-  /** Returns the processes of the last reading that unmount containers, with their pods. */
+  /**
+   * Returns the processes from the last scan that can unmount containers, with their pods.
+   */
   List<RuntimeProcess> unmounters() {
     return living.values().stream()
         .filter(each -> RuntimeReader.UNMOUNTERS.contains(each.name))
@@ -321,7 +365,9 @@ final class ProcessAccounts {
         .toList();
   }
 
-  /** Takes off from parents what was already seen of children that have ended since. */
+  /**
+   * Subtracts the already counted usage of exited children from their parents.
+   */
   private static void forgetChildren(Map<Integer, Seen> before, Map<Integer, Seen> now) {
     before.forEach((pid, process) -> {
       Seen same = now.get(pid);
@@ -335,7 +381,9 @@ final class ProcessAccounts {
     });
   }
 
-  /** The nearest ancestor that lives. It has the use of all below it that have ended. */
+  /**
+   * Returns the PID of the nearest living ancestor, which inherits the usage of its exited descendants.
+   */
   private static int heir(Seen ended, Map<Integer, Seen> before, Map<Integer, Seen> now) {
     Seen ancestor = ended;
     for (int i = 0; i < DEEPEST; i++) {
@@ -361,12 +409,14 @@ final class ProcessAccounts {
     boolean large = isLarge(grown, seconds);
     boolean examine = large && ++examined <= MOST_EXAMINED;
     skipped |= large && !examine;
-    // What init has is that of the services that it reaped. Their cgroups have it too.
+    // Ignore init's I/O. It comes from the services that init reaped, and their cgroups already
+    // count it.
     boolean init = process.pid == 1 || process.name.equals("systemd");
     long written = init ? 0 : grown.writtenBytes();
     long read = init ? 0 : grown.readBytes();
     boolean unlocated = false;
-    // What was written long ago may have gone anywhere: it counts as usual.
+    // On the first scan, we cannot know which disk earlier I/O went to, so all of it counts as the
+    // baseline.
     if (hasRead) {
       OpenFiles asked = examine && written / seconds >= FILES_FROM ? open : null;
       written = written(process, written, asked);
@@ -379,12 +429,12 @@ final class ProcessAccounts {
       process.read = files;
     }
     if (examine) {
-      // A process is moved to its group after it has begun.
+      // Read the cgroup again, because a process is moved to its cgroup after it starts.
       updateGroup(process);
     }
     boolean shim = process.name.equals(RuntimeReader.SHIM);
     return new Usage(
-        // A shim does nothing itself, but it inherits the counters of its containers.
+        // A shim does no work itself, but it inherits the counters of its containers.
         shim ? new Account("", process.pod) : new Account(process.name, process.group),
         shim ? 0 : process.pid,
         from,
@@ -407,13 +457,13 @@ final class ProcessAccounts {
   }
 
   /**
-   * What certainly went to the disks under etcd's data.
+   * Returns how many of the written bytes certainly went to the disks that hold etcd's data.
    *
-   * @param open null if the process is not to be asked for its files
+   * @param open finds the process's open files, or null to skip that
    */
   private long written(Seen process, long bytes, @Nullable OpenFiles open) {
     Map<Integer, OpenFile> before = before(process, process.written);
-    // Positions of an earlier reading would count what was written since then.
+    // Drop the old file positions, or a later scan would count everything written since then.
     process.written = null;
     if (open == null) {
       return 0;
@@ -430,7 +480,9 @@ final class ProcessAccounts {
     return files == null ? 0 : OpenFiles.here(bytes, files, before);
   }
 
-  /** Files that are open for a moment only are not seen. */
+  /**
+   * Returns how many of the bytes belong to etcd's disks. Files that are open only briefly are missed, so a process without open files counts in full if the machine has no other disk.
+   */
   private long here(
       long bytes, @Nullable Map<Integer, OpenFile> files, @Nullable Map<Integer, OpenFile> before) {
     if (files == null) {
@@ -439,7 +491,9 @@ final class ProcessAccounts {
     return files.isEmpty() && onlyDisk ? bytes : OpenFiles.here(bytes, files, before);
   }
 
-  /** Its files at the last reading: none if it has begun since; null if unknown. */
+  /**
+   * Returns a process's files at the last scan. The result is empty if the process started since then, and null if unknown.
+   */
   private static @Nullable Map<Integer, OpenFile> before(
       Seen process, @Nullable Map<Integer, OpenFile> files) {
     return files == null && process.isNew ? Map.of() : files;
@@ -451,7 +505,9 @@ final class ProcessAccounts {
         || grown.memoryBytes() / seconds >= 200e3;
   }
 
-  /** The control group that shows best where a process runs; empty if unknown. */
+  /**
+   * Returns the cgroup that best identifies where a process runs, or an empty string if unknown.
+   */
   private String group(Path folder) {
     String unified = "";
     if (file.read(folder, "cgroup")) {

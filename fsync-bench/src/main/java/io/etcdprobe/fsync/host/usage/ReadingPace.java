@@ -4,44 +4,50 @@ import io.etcdprobe.core.attribution.host.Amounts;
 import java.time.Duration;
 
 /**
- * Decides when the accounts of all processes are read: rarely while nothing happens, each second
- * while something is wrong, and at once when the disks or the processors become busier. So the
- * begin of a job is known to the second, and costs little before it.
+ * Decides when to scan the usage of all processes. Scans are rare while the machine is quiet, run every second during a problem, and run immediately when the disks or CPUs get busier. This finds the start of a job to the second, at little cost before it.
  */
 final class ReadingPace {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** While nothing happens, reading takes at most this part of a processor, or is rare. */
+  /**
+   * While the machine is quiet, scans use at most 1/8000 of a CPU, but still run at least once a minute.
+   */
   private static final int CALM_PART = 8000;
 
   private static final long CALM_NANOS = 15 * SECOND;
   private static final long CALM_LONGEST_NANOS = 60 * SECOND;
 
-  /** Otherwise it takes at most a hundredth. */
+  /**
+   * During a problem or a rise in load, scans use at most 1/100 of a CPU, but still run at least every 5s.
+   */
   private static final int CLOSE_PART = 100;
 
   private static final long CLOSE_LONGEST_NANOS = 5 * SECOND;
 
-  /** A reading so long after the first one shows what is usual, however costly that one was. */
+  /**
+   * Delay of the scan that establishes the baseline. That scan runs no matter how expensive the first one was.
+   */
   private static final long BASELINE_NANOS = 5 * SECOND;
 
-  /** How long one reason lasts. */
+  /**
+   * How long frequent scans continue after a problem or a rise in load.
+   */
   private static final long CLOSE_NANOS = Duration.ofSeconds(10).toNanos();
 
   /**
-   * In this time a busier machine leads to one reading at least, which separates before and after.
+   * A rise in load triggers an immediate scan at most once in this period. That scan separates the usage before and after the rise.
    */
   private static final long NEWS_NANOS = Duration.ofSeconds(30).toNanos();
 
   /**
-   * Further readings because the machine is busier take at most as much again in the long run: a
-   * disk that is busier again and again is no news. Quiet minutes save this time for the next such
-   * moment, up to this much.
+   * Maximum saved CPU budget for the extra scans after a rise in load. The budget builds up in quiet minutes. It keeps the long-term cost of extra scans at or below that of regular scans, because repeated rises in load reveal nothing new.
    */
   private static final long MOST_SAVED_NANOS = 100_000_000;
 
-  /** The average follows what is usual within minutes. */
+  /**
+   * Weight of each sample in the moving average, which adapts to a new baseline within minutes.
+   */
   private static final double WEIGHT = 0.01;
 
   private long looks;
@@ -58,12 +64,11 @@ final class ReadingPace {
   private boolean hasRead;
 
   /**
-   * Whether to read now.
+   * Returns whether a scan is due.
    *
-   * @param wrong whether something is wrong that the accounts may explain
-   * @param perSecond what was used of the disks and the processors in the last second
-   * @param dirtied how fast the dirty pages grew in the last second, in bytes per second. A process
-   *     can write hundreds of megabytes and exit before the disk receives any of them
+   * @param wrong whether there is a problem that process usage may explain
+   * @param perSecond the disk and CPU usage in the last second
+   * @param dirtied how fast the dirty pages grew in the last second, in bytes per second. A process can write hundreds of megabytes and exit before the disk receives any of them
    */
   boolean due(long nanoTime, boolean wrong, Amounts perSecond, double dirtied) {
     saved = Math.min(MOST_SAVED_NANOS, saved + (looks == 0 ? 0 : (nanoTime - looked) / CALM_PART));
@@ -72,7 +77,8 @@ final class ReadingPace {
       wrongUntil = nanoTime + CLOSE_NANOS;
     }
     if (looks == 0) {
-      // What was used before a problem has to be known, even if it begins soon.
+      // Take a baseline early, because a problem may start soon and must be compared with earlier
+      // usage.
       baselineAt = nanoTime + BASELINE_NANOS;
       busyUntil = nanoTime + CLOSE_NANOS;
     }
@@ -94,7 +100,9 @@ final class ReadingPace {
         || nanoTime - last >= pause;
   }
 
-  /** Takes when a reading began, and how long it took. */
+  /**
+   * Records when a scan started and how long it took.
+   */
   void read(long nanoTime, long nanos) {
     hasRead = true;
     last = nanoTime;
@@ -102,7 +110,9 @@ final class ReadingPace {
     saved -= nanoTime - busyUntil < 0 && nanoTime - wrongUntil >= 0 ? nanos : 0;
   }
 
-  /** The use of one resource. Busy processors must not hide the begin of a job on the disks. */
+  /**
+   * Tracks the load on one resource. Each resource is tracked separately, so that busy CPUs do not hide the start of a disk job.
+   */
   private final class Load {
     private final double factor;
     private final double margin;
@@ -115,9 +125,11 @@ final class ReadingPace {
       this.margin = margin;
     }
 
-    /** Takes the use of a second, and returns whether to read at once. */
+    /**
+     * Records the usage of one second, and returns whether to scan immediately.
+     */
     boolean isNews(long nanoTime, double perSecond) {
-      // What is usual is unknown at first.
+      // The first samples have no baseline to compare with.
       boolean busier = looks > 1 && perSecond > factor * usual + margin;
       boolean first = false;
       if (busier && !busy) {
@@ -126,8 +138,8 @@ final class ReadingPace {
         news = first ? nanoTime : news;
       }
       busy = busier;
-      // In the first minutes it is the mean of all, or the usual load would look like news.
-      // The first look has no second before it, so the next one replaces it.
+      // Use the plain mean in the first minutes, or normal load would look like a rise. The first
+      // sample covers no time, so the second one replaces it.
       usual += Math.max(WEIGHT, 1.0 / Math.max(1, looks)) * (perSecond - usual);
       return first;
     }

@@ -20,17 +20,20 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the users of a member's machine, and adds them to findings. One thread calls {@link #look}
- * about once a second, another one {@link #complete}.
+ * Tracks which processes use the resources of a member's machine, and adds them to findings. One thread calls {@link #look} about once a second, and another calls {@link #complete}.
  */
 public final class UsageReader {
 
   private static final long SECTOR_BYTES = 512;
 
-  /** A slower flush is not worth reading the threads of the container runtime. */
+  /**
+   * Minimum flush rate at which the container runtime's threads are checked for an unmount.
+   */
   private static final long FLUSH_BYTES_PER_SECOND = 2_000_000;
 
-  /** Where a container has the host's control groups: its own are at the usual place. */
+  /**
+   * Where the host's cgroups are mounted in a container. The usual path shows only the container's own cgroups.
+   */
   private static final Path OF_HOST = Path.of("/host/sys/fs/cgroup");
 
   private final Path proc;
@@ -57,13 +60,17 @@ public final class UsageReader {
   private long totalAt;
   private long dirtyBefore;
 
-  /** Bytes since the machine's start; -1 before the first reading of these disks. */
+  /**
+   * Bytes discarded since boot, or -1 before these disks are first read.
+   */
   private long discarded = -1;
 
   private volatile Sight sight = Sight.NONE;
   private volatile boolean wrong;
 
-  /** Reads this machine. */
+  /**
+   * Creates a reader for the local machine.
+   */
   public UsageReader() {
     this(
         Path.of("/proc"),
@@ -74,7 +81,9 @@ public final class UsageReader {
   }
 
   /**
-   * @param cost this thread's time on a processor, nanoseconds
+   * Creates a reader for the given directories.
+   *
+   * @param cost returns the current thread's CPU time in nanoseconds
    */
   UsageReader(Path proc, Path sys, Path cgroups, Path logs, LongSupplier cost) {
     this.cost = cost;
@@ -87,15 +96,17 @@ public final class UsageReader {
   }
 
   /**
-   * Reads the disks' totals, and when it is time the accounts of all processes and groups.
+   * Reads the disks' totals, and scans all processes and cgroups if a scan is due.
    *
-   * @param host the machine's state, read just now
+   * @param host the current state of the machine
    */
   public void look(HostReading host, long nanoTime) {
     look(host, host.device(), nanoTime);
   }
 
-  /** The same for the disks under another device of the machine; null if it is unknown. */
+  /**
+   * Reads the totals and scans as needed for the disks under the given device, which is null if unknown.
+   */
   void look(HostReading host, HostReading.@Nullable Device followed, long nanoTime) {
     follow(followed == null ? "" : followed.name());
     long discardedBefore = discarded;
@@ -135,14 +146,16 @@ public final class UsageReader {
       sight =
           all ? Sight.ALL : processes.seesOthers() || groups.seesDisk() ? Sight.PART : Sight.NONE;
     }
-    // An unmount matters only while the disk is mostly busy with pages that were already dirty.
+    // An unmount matters only while the disk is mostly flushing pages that were already dirty.
     if (perSecond.writtenBytes() >= FLUSH_BYTES_PER_SECOND
         && -dirtied >= once(perSecond).writtenBytes() / 2.0) {
       runtime.unmounting(processes.unmounters(), nanoTime).forEach(ofProcesses::saw);
     }
   }
 
-  /** A volume may be replaced by another one. */
+  /**
+   * Switches to another device if the volume was replaced.
+   */
   private void follow(String name) {
     if (name.equals(device)) {
       return;
@@ -169,7 +182,9 @@ public final class UsageReader {
     numbers = found;
   }
 
-  /** The machine's disks, without devices that lie on others or in memory. */
+  /**
+   * Returns the machine's physical disks, excluding stacked and in-memory devices.
+   */
   private Set<String> physical() {
     Path blocks = sys.resolve("class/block");
     String[] names = blocks.toFile().list();
@@ -183,7 +198,7 @@ public final class UsageReader {
   }
 
   /**
-   * What the disks and the processors have done since the machine's start. Sets {@link #discarded}.
+   * Returns the total disk and CPU usage since boot. Also sets {@link #discarded}.
    */
   private Amounts total(HostReading host) {
     long written = 0;
@@ -202,7 +217,9 @@ public final class UsageReader {
     return new Amounts(written, read, busy == null ? 0 : busy, 0);
   }
 
-  /** A process's account has each write once; those of groups have all copies, as the disks do. */
+  /**
+   * Removes the RAID copies from the written bytes. Process counters include each write once, while cgroup and disk counters include all copies.
+   */
   private Amounts once(Amounts ofDisks) {
     return copies == 1
         ? ofDisks
@@ -210,7 +227,9 @@ public final class UsageReader {
             ofDisks.writtenBytes() / copies, ofDisks.readBytes(), ofDisks.processorNanos(), 0);
   }
 
-  /** What the kernel has yet to write to all disks (proc_meminfo(5)). */
+  /**
+   * Returns the bytes that the kernel still has to write to any disk (proc_meminfo(5)).
+   */
   private long dirtyBytes() {
     boolean read = file.read(proc, "meminfo");
     long dirty = read ? file.after("Dirty:") : -1;
@@ -219,10 +238,10 @@ public final class UsageReader {
   }
 
   /**
-   * Adds to the findings about this machine its users of that time.
+   * Adds to each finding about this machine the processes that used its resources at that time.
    *
    * @param member the member on this machine
-   * @param nanoTime the report's time
+   * @param nanoTime the time of the report
    */
   public WatchReport complete(WatchReport report, String member, long nanoTime) {
     WatchReport completed = findings.complete(report, member, sight, nanoTime);

@@ -1,10 +1,9 @@
 /**
- * Reads who uses the disk, the processors and the memory of this machine, from /proc and the
- * control groups. It writes nothing and starts no program.
+ * Finds which processes use this machine's disk, CPUs and memory, from /proc and the cgroups. This package writes nothing and starts no programs.
  *
  * {@snippet :
  * UsageReader users = new UsageReader();
- * users.look(host, System.nanoTime(), false);
+ * users.look(host, System.nanoTime());
  * WatchReport completed = users.complete(report, "m1", System.nanoTime());
  * }
  */

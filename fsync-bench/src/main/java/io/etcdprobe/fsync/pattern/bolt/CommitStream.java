@@ -16,38 +16,40 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * A database file written like bbolt's. Each commit writes the pages that etcd's key space would
- * change.
+ * Writes a database file as bbolt does. Each commit writes the pages that would change in etcd's key space.
  *
- * <p>A proposal adds one element to the last leaf of the key bucket, as the keys are revisions and
- * only grow. A commit writes the last leaf anew, and as many new leaves as the elements fill to 90
- * % (etcd: batch_tx.go, FillPercent). It also writes the branch pages above and the root page with
- * the bucket headers. On a quiet cluster that is two to six pages, as measured on small clusters,
- * and more with the load.
+ * <p>A proposal adds one element to the last leaf of the key bucket, because the keys are revisions and only increase. A commit rewrites the last leaf and adds as many new leaves as needed, each filled to 90% (etcd: batch_tx.go, FillPercent). It also writes the branch pages above them and the root page with the bucket headers. That is two to six pages on a quiet cluster, as measured on small clusters, and more under load.
  *
- * <p>Use from one thread at a time.
+ * <p>Not thread-safe.
  */
 public final class CommitStream implements Backend {
 
-  /** etcd's pause between two commits, 100 ms (backend.go defaultBatchInterval). */
+  /**
+   * etcd's interval between commits, 100ms (backend.go defaultBatchInterval).
+   */
   public static final long INTERVAL_NANOS = 100_000_000L;
 
-  /** bbolt: db.go DefaultAllocSize. */
+  /**
+   * Step by which the file grows (bbolt: db.go DefaultAllocSize).
+   */
   static final long GROWTH_BYTES = 16L << 20;
 
   /**
-   * A leaf element's own header, the revision as its key, and the fields of mvccpb.KeyValue other
-   * than key and value.
+   * Overhead per leaf element: its header, the revision used as its key, and the fields of mvccpb.KeyValue other than key and value.
    */
   private static final int ELEMENT_OVERHEAD_BYTES = 16 + 17 + 30;
 
   private static final int PAGE_HEADER_BYTES = 16;
   private static final double FILL = 0.9;
 
-  /** Size of a child in a branch page: an element of 16 bytes and a revision of 17. */
+  /**
+   * Size of a child entry in a branch page: a 16-byte element plus a 17-byte revision.
+   */
   private static final int CHILD_BYTES = 16 + 17;
 
-  /** Largest file. etcd compacts old revisions, so its file stops growing as well. */
+  /**
+   * Maximum file size. etcd's file also stops growing, because etcd compacts old revisions.
+   */
   static final long LARGEST_FILE_BYTES = 256L << 20;
 
   private final int pageBytes;
@@ -64,10 +66,9 @@ public final class CommitStream implements Backend {
   private long writtenBytes;
 
   /**
-   * Creates the file as bbolt does: two meta pages, a free list and a leaf. Its pages have the size
-   * of the system's memory pages (bbolt: db.go, defaultPageSize): 4 KiB, on some ARM systems 64.
+   * Creates the file as bbolt does, with two meta pages, a free list and a leaf. The page size is the system's memory page size (bbolt: db.go, defaultPageSize), which is 4 KiB, or 64 KiB on some ARM systems.
    *
-   * @param payloadBytes payload of one proposal
+   * @param payloadBytes the payload size of one proposal
    */
   public CommitStream(WorkDirectory directory, int payloadBytes, SplittableRandom random)
       throws PosixException {
@@ -94,9 +95,9 @@ public final class CommitStream implements Backend {
   }
 
   /**
-   * Commits proposals like bbolt's Tx.Commit: pages, fdatasync, meta page, fdatasync.
+   * Commits proposals like bbolt's Tx.Commit. Writes the dirty pages and then the meta page, with an fdatasync after each of the two steps.
    *
-   * @param proposals how many since the last commit, 1 or more
+   * @param proposals the number of proposals since the last commit, 1 or more
    */
   @Override
   public void commit(long proposals) throws PosixException {
@@ -114,8 +115,7 @@ public final class CommitStream implements Backend {
   }
 
   /**
-   * Returns the dirty page runs in the order of the file. Each holds the first page in the high
-   * bits and the length in the low 16 bits.
+   * Returns the ranges of dirty pages in file order. Each value holds the first page number in its high bits and the page count in its low 16 bits.
    */
   private long[] dirtyRuns(long proposals) {
     int perLeaf = Math.max(2, (int) ((pageBytes * FILL - PAGE_HEADER_BYTES) / elementBytes));

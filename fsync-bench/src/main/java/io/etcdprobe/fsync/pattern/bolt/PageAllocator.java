@@ -9,12 +9,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Allocates pages as bbolt does: from free pages if enough of them are adjacent, else at the end of
- * the file.
+ * Allocates pages as bbolt does. Reuses free pages if enough of them are adjacent, and otherwise extends the file.
  *
- * <p>etcd keeps a read transaction open, which still reads a page after a commit has replaced it.
- * So the page becomes free two commits later (bbolt: db.go beginRWTx, freelist release). bbolt
- * takes a free page in a practically random order (a Go map's), and so does this class.
+ * <p>etcd keeps a read transaction open, which can still read a page after a commit has replaced it. A replaced page therefore becomes free two commits later (bbolt: db.go beginRWTx, freelist release). Free pages are picked at random, because bbolt picks them in the effectively random order of a Go map.
  */
 final class PageAllocator {
 
@@ -27,14 +24,18 @@ final class PageAllocator {
   private record Run(long first, int count) {}
 
   /**
-   * @param end the first page number that was never used
+   * Creates an allocator with no free pages.
+   *
+   * @param end the first page number that has never been used
    */
   PageAllocator(long end, SplittableRandom random) {
     this.end = end;
     this.random = random;
   }
 
-  /** Returns the first of {@code count} adjacent pages. */
+  /**
+   * Allocates {@code count} adjacent pages and returns the number of the first one.
+   */
   long allocate(int count) {
     List<Long> fitting = free.getOrDefault(count, List.of());
     if (fitting.isEmpty()) {
@@ -65,7 +66,9 @@ final class PageAllocator {
     }
   }
 
-  /** The first page number that was never used. The file must reach up to it. */
+  /**
+   * Returns the first page number that has never been used. The file must extend up to that page.
+   */
   long end() {
     return end;
   }

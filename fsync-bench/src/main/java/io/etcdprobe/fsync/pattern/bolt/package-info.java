@@ -1,13 +1,7 @@
 /**
- * The writes of etcd's backend, bbolt. It shares the disk with the WAL, and on many file systems
- * the journal too.
+ * Reproduces the writes of bbolt, etcd's backend. bbolt shares the disk with the WAL, and on many file systems also the journal.
  *
- * <p>Every 100 ms {@link io.etcdprobe.fsync.pattern.bolt.CommitStream} commits the proposals since
- * the last commit. It writes changed pages to free places ({@link
- * io.etcdprobe.fsync.pattern.bolt.PageAllocator}, copy on write), one pwrite(2) for each run of
- * pages, and calls fdatasync(2). Then it writes one of the two meta pages in turn and calls
- * fdatasync(2) again (bbolt: tx.go Commit). The file grows by ftruncate(2) and fsync(2) in steps of
- * 16 MiB (bbolt: db.go AllocSize).
+ * <p>Every 100ms, {@link io.etcdprobe.fsync.pattern.bolt.CommitStream} commits the proposals received since the last commit. It writes changed pages to free locations ({@link io.etcdprobe.fsync.pattern.bolt.PageAllocator}, copy on write), with one pwrite(2) per range of pages, and calls fdatasync(2). Then it writes one of the two alternating meta pages and calls fdatasync(2) again (bbolt: tx.go Commit). The file grows in 16 MiB steps, using ftruncate(2) and fsync(2) (bbolt: db.go AllocSize).
  */
 @NullMarked
 package io.etcdprobe.fsync.pattern.bolt;

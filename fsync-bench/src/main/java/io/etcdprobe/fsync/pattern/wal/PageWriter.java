@@ -5,17 +5,18 @@ import io.etcdprobe.fsync.posix.PosixFile;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Buffers records and writes them with etcd's boundaries (pkg/ioutil/pagewriter.go). It writes
- * nothing until 128 KiB are gathered or {@link #flush} is called. With more data, it writes up to
- * the next 4 KiB boundary of the file, then the whole pages that remain, straight from the source.
- * So small batches leave as one unaligned write(2).
+ * Buffers records and splits writes at the same boundaries as etcd (pkg/ioutil/pagewriter.go). Writes nothing until more than 128 KiB is pending or {@link #flush} is called. Above 128 KiB, it writes up to the file's next 4 KiB boundary, then writes the remaining whole pages directly from the source. A small batch therefore becomes one unaligned write(2).
  */
 final class PageWriter {
 
-  /** etcd: encoder.go walPageBytes. */
+  /**
+   * The page size that large writes are aligned to (etcd: encoder.go walPageBytes).
+   */
   static final int PAGE_BYTES = 8 * 512;
 
-  /** etcd: pagewriter.go defaultBufferBytes. */
+  /**
+   * Number of bytes that can be buffered before a write is forced (etcd: pagewriter.go defaultBufferBytes).
+   */
   static final int WATERMARK_BYTES = 128 * 1024;
 
   private final PosixFile file;
@@ -25,8 +26,10 @@ final class PageWriter {
   private long written;
 
   /**
-   * @param position offset in the file at which writing begins
-   * @param buffer memory for {@link #WATERMARK_BYTES} and a page
+   * Creates a writer with an empty buffer.
+   *
+   * @param position the file offset at which writing starts
+   * @param buffer memory for {@link #WATERMARK_BYTES} plus one page
    */
   PageWriter(PosixFile file, long position, MemorySegment buffer) {
     if (buffer.byteSize() < WATERMARK_BYTES + PAGE_BYTES) {
@@ -37,7 +40,9 @@ final class PageWriter {
     this.pageOffset = (int) (position % PAGE_BYTES);
   }
 
-  /** Takes {@code length} bytes. Writes only if the buffer would exceed the watermark. */
+  /**
+   * Appends {@code length} bytes. Writes to the file only if the buffer would exceed the watermark.
+   */
   void append(MemorySegment source, long from, int length) throws PosixException {
     long offset = from;
     int left = length;
@@ -80,12 +85,16 @@ final class PageWriter {
     buffered = 0;
   }
 
-  /** Bytes handed to the kernel so far. */
+  /**
+   * Returns the number of bytes passed to the kernel so far.
+   */
   long written() {
     return written;
   }
 
-  /** Bytes that wait for {@link #flush}. */
+  /**
+   * Returns the number of bytes waiting for {@link #flush}.
+   */
   int buffered() {
     return buffered;
   }

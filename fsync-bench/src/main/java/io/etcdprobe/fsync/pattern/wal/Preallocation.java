@@ -5,24 +5,30 @@ import io.etcdprobe.fsync.posix.Errno;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.PosixFile;
 
-/** How a segment is allocated (client/pkg/fileutil/preallocate_unix.go). */
+/**
+ * The method used to preallocate a WAL segment (client/pkg/fileutil/preallocate_unix.go).
+ */
 public enum Preallocation implements Keyed {
-  /** By fallocate mode 0, which reserves the blocks. */
+  /**
+   * Uses fallocate mode 0, which reserves the blocks.
+   */
   FALLOCATE,
 
   /**
-   * By ftruncate, if the file system has no fallocate. This makes a hole, whose blocks are
-   * allocated when they are written.
+   * Uses ftruncate because the file system lacks fallocate. This creates a sparse file whose blocks are allocated when they are written.
    */
   FTRUNCATE;
 
-  /** Allocates the file as etcd does, and returns the method. */
+  /**
+   * Preallocates the file as etcd does, and returns the method that was used.
+   */
   public static Preallocation extend(PosixFile file, long bytes) throws PosixException {
     try {
       file.fallocate(bytes);
       return FALLOCATE;
     } catch (PosixException failed) {
-      // etcd falls back on ENOTSUP and also on EINTR, as a signal may interrupt the call in Linux.
+      // etcd falls back to ftruncate on ENOTSUP, and also on EINTR because a signal can interrupt
+      // fallocate on Linux.
       if (failed.errno() != Errno.EOPNOTSUPP && failed.errno() != Errno.EINTR) {
         throw failed;
       }

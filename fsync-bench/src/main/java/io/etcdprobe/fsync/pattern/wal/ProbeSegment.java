@@ -11,33 +11,31 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * One small segment for about one record a second over years. It is allocated in full. Then it is
- * written by the same calls and with the same unaligned records as a log, one write(2) and one
- * fdatasync(2) each.
+ * A small WAL segment for the disk probe, which writes about one record per second for years. The segment is fully preallocated. It is written with the same system calls and unaligned records as a real WAL, with one write(2) and one fdatasync(2) per record.
  *
- * <p>It cannot be read back as a log. A record begins {@link #STEP_BYTES} after the beginning of
- * the one before, and overwrites its tail. So one sync in four enters a new block into the file
- * system's journal, as in a member whose requests are of 1 KiB. If records of 2,300 bytes were put
- * end to end, 56 % of the syncs would do so, and ext4 would write more of its journal than of data.
- * Shorter records do lie end to end.
+ * <p>The segment cannot be read back as a WAL. Each record starts {@link #STEP_BYTES} after the start of the previous one and overwrites its tail. As a result, one sync in four adds a new block to the file system's journal, as in a member with 1 KiB requests. With 2,300-byte records placed end to end, 56% of the syncs would do that, and ext4 would write more journal than data. Records shorter than the step are placed end to end.
  *
  * {@snippet :
  * segment.prepare();
  * segment.write();
  * segment.sync();
  * if (segment.full()) {
- *   segment = ProbeSegment.create(directory, bytes, 2300);  // then discard the old one
+ *   segment = ProbeSegment.create(directory, name, bytes, 2300);  // then discard the old one
  * }
  * }
  *
- * <p>Use from one thread. Preparing, writing and syncing allocate nothing.
+ * <p>Not thread-safe. Preparing, writing and syncing do not allocate.
  */
 public final class ProbeSegment implements RecordFile, AutoCloseable {
 
-  /** The largest distance from the beginning of a record to that of the next, bytes. */
+  /**
+   * Maximum distance between the starts of two consecutive records, in bytes.
+   */
   public static final int STEP_BYTES = 1024;
 
-  /** About what etcd's framing adds to a record's data, including its state record. */
+  /**
+   * Approximate number of bytes that etcd's framing adds to a record's data, including its state record.
+   */
   public static final int FRAME_BYTES = 64;
 
   private static final long TERM = 2;
@@ -69,17 +67,19 @@ public final class ProbeSegment implements RecordFile, AutoCloseable {
     return PageWriter.WATERMARK_BYTES + PageWriter.PAGE_BYTES;
   }
 
-  /** The name of the segment with this number. */
+  /**
+   * Returns the file name of the segment with the given sequence number.
+   */
   public static String nameOf(long sequence) {
     return Wal.nameOf(sequence, 0);
   }
 
   /**
-   * Makes a segment and makes it durable. The name must not exist.
+   * Creates a segment and makes it durable. The file must not exist yet.
    *
-   * @param name see {@link #nameOf}
-   * @param bytes its size
-   * @param size of the data in a record, bytes
+   * @param name the file name, see {@link #nameOf}
+   * @param bytes the size of the segment
+   * @param size the size of the data in one record, in bytes
    */
   public static ProbeSegment create(WorkDirectory directory, String name, long bytes, int size)
       throws PosixException {
@@ -96,7 +96,9 @@ public final class ProbeSegment implements RecordFile, AutoCloseable {
     }
   }
 
-  /** Makes a segment in memory, whose syncs cost nothing, to warm up the compiler. */
+  /**
+   * Creates an in-memory segment, whose syncs cost nothing, to warm up the JIT compiler.
+   */
   public static ProbeSegment inMemory(long bytes, int size) throws PosixException {
     return new ProbeSegment(PosixFile.inMemory("etcd-probe"), bytes, size);
   }
@@ -125,7 +127,9 @@ public final class ProbeSegment implements RecordFile, AutoCloseable {
     file.fdatasync();
   }
 
-  /** Continues at the beginning. */
+  /**
+   * Moves the write position back to the start of the segment.
+   */
   public void rewind() {
     position = 0;
     begun = 0;
@@ -136,22 +140,30 @@ public final class ProbeSegment implements RecordFile, AutoCloseable {
     return position + STEP_BYTES + RecordEncoder.roomFor(size) + RecordEncoder.roomFor(0) > bytes;
   }
 
-  /** Whether the file no longer has a name. */
+  /**
+   * Returns whether the file has been deleted.
+   */
   public boolean removed() throws PosixException {
     return file.status().links() == 0;
   }
 
-  /** The name under which it was made. */
+  /**
+   * Returns the name that the file was created with.
+   */
   public String name() {
     return file.name();
   }
 
-  /** Bytes handed to the kernel so far. */
+  /**
+   * Returns the number of bytes passed to the kernel so far.
+   */
   public long writtenBytes() {
     return out.written();
   }
 
-  /** Closes the segment. The directory removes the file. */
+  /**
+   * Closes the segment. The work directory is responsible for removing the file.
+   */
   @Override
   public void close() {
     file.close();

@@ -11,12 +11,9 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
 /**
- * Encodes WAL records byte for byte as etcd does (encoder.go; walpb/record.proto,
- * raftpb/raft.proto).
+ * Encodes WAL records byte for byte as etcd does (encoder.go, walpb/record.proto, raftpb/raft.proto).
  *
- * <p>The checksum of a record also covers the data of all records before it, over all segments. A
- * {@code CRC} record at the head of each segment continues the chain. Allocates nothing after
- * construction.
+ * <p>A record's checksum also covers the data of all earlier records, across all segments. A {@code CRC} record at the start of each segment continues the chain. The encoder does not allocate after construction.
  */
 final class RecordEncoder {
 
@@ -36,8 +33,10 @@ final class RecordEncoder {
   private final MemorySegment frame;
 
   /**
+   * Creates an encoder that works in the given buffers.
+   *
    * @param scratch memory for the largest record's data
-   * @param frame memory for the largest record with its frame
+   * @param frame memory for the largest record including its frame
    */
   RecordEncoder(MemorySegment scratch, MemorySegment frame) {
     this.scratch = scratch;
@@ -45,24 +44,32 @@ final class RecordEncoder {
     this.frame = frame;
   }
 
-  /** The most room that a record with this much entry data takes, including frame and padding. */
+  /**
+   * Returns the maximum size of a record with the given amount of entry data, including frame and padding.
+   */
   static int roomFor(int entryDataBytes) {
     return entryDataBytes + 2 * HEADER_ROOM;
   }
 
-  /** Begins a segment's checksum chain where the chain of the last segment ended. */
+  /**
+   * Writes the CRC record that continues the checksum chain from the previous segment.
+   */
   void crc(PageWriter out) throws PosixException {
     record(CRC, -1, out);
   }
 
-  /** Names the member and its cluster. */
+  /**
+   * Writes the metadata record with the member ID and the cluster ID.
+   */
   void metadata(PageWriter out, long node, long cluster) throws PosixException {
     int end = field(0, 0x08, node);
     end = field(end, 0x10, cluster);
     record(METADATA, end, out);
   }
 
-  /** Marks the (empty) snapshot from which a new log starts. */
+  /**
+   * Writes the empty snapshot record that starts a new log.
+   */
   void emptySnapshot(PageWriter out) throws PosixException {
     int end = field(0, 0x08, 0);
     end = field(end, 0x10, 0);
@@ -77,7 +84,9 @@ final class RecordEncoder {
     record(STATE, end, out);
   }
 
-  /** Writes the entry without data with which a new leader begins its term. */
+  /**
+   * Writes the empty entry that a new leader appends at the start of its term.
+   */
   void emptyEntry(PageWriter out, long term, long index) throws PosixException {
     int end = field(0, 0x08, 0);
     end = field(end, 0x10, term);
@@ -98,8 +107,7 @@ final class RecordEncoder {
   }
 
   /**
-   * Frames the first {@code length} bytes of the scratch memory. Length -1 makes a record without
-   * data.
+   * Writes the first {@code length} bytes of the scratch memory as a framed record. A length of -1 writes a record without data.
    */
   private void record(int type, int length, PageWriter out) throws PosixException {
     if (length > 0) {
@@ -122,8 +130,8 @@ final class RecordEncoder {
       end = put(frame, end, 0);
     }
     frame.set(WORD, 0, padding == 0 ? message : message | (0x80L | padding) << 56);
-    // etcd hands over the length word and the message in two pieces. The difference shows only
-    // beyond the watermark.
+    // Like etcd, append the length word and the message separately. This matters only when the
+    // buffer exceeds the watermark.
     out.append(frame, 0, 8);
     out.append(frame, 8, end - 8);
   }

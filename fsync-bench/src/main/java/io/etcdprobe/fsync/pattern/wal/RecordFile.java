@@ -3,17 +3,17 @@ package io.etcdprobe.fsync.pattern.wal;
 import io.etcdprobe.fsync.posix.PosixException;
 
 /**
- * A file that takes one durable record at a time: {@link #prepare}, {@link #write}, {@link #sync}.
- * Tests use a scripted one instead of a disk. Use from one thread. The three calls allocate
- * nothing.
+ * A file that receives one durable record at a time. Call {@link #prepare}, {@link #write} and {@link #sync} in that order. These calls do not allocate. Tests use a fake instead of a disk. Not thread-safe.
  */
 public interface RecordFile {
 
-  /** Lays out the next record and seeks its place. The file must not be {@link #full}. */
+  /**
+   * Encodes the next record and seeks to its position. The file must not be {@link #full}.
+   */
   void prepare() throws PosixException;
 
   /**
-   * Hands the record to the kernel.
+   * Passes the record to the kernel.
    *
    * @throws PosixException if write(2) failed
    */
@@ -22,8 +22,7 @@ public interface RecordFile {
   /**
    * Makes the record durable.
    *
-   * @throws PosixException if fdatasync(2) failed; it is then unknown which parts of the file are
-   *     on the disk
+   * @throws PosixException if fdatasync(2) failed. It is then unknown which parts of the file are on the disk
    */
   void sync() throws PosixException;
 

@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Allocates WAL segments one ahead while appends go on (file_pipeline.go). As in etcd, it allocates
- * the next 64 MB as soon as the last were taken. So this load meets the first writes of each
- * segment.
+ * Preallocates the next WAL segment in the background (file_pipeline.go). Like etcd, it allocates the next 64 MB as soon as the previous segment is taken, so this load coincides with the first writes to each segment.
  */
 final class SegmentPipeline implements AutoCloseable {
 
-  /** A segment that has no final name yet, or the failure to make one. */
+  /**
+   * A preallocated segment under its temporary name, or the error that prevented creating it.
+   */
   private record Offer(
       @Nullable PosixFile file, Preallocation preallocation, @Nullable PosixException failure) {}
 
@@ -36,9 +36,9 @@ final class SegmentPipeline implements AutoCloseable {
   }
 
   /**
-   * Returns the next segment, allocated, under its temporary name. Waits until it is ready.
+   * Waits for the next preallocated segment and returns it under its temporary name.
    *
-   * @throws PosixException if it could not be allocated
+   * @throws PosixException if the segment could not be allocated
    */
   PosixFile take() throws PosixException, InterruptedException {
     Offer offer = offers.take();
@@ -68,8 +68,8 @@ final class SegmentPipeline implements AutoCloseable {
   private Offer next(int count) {
     PosixFile file = null;
     try {
-      // Two names in turn, so that the new file does not take the name of one that is still being
-      // renamed.
+      // Alternate between two names, so that the new file does not collide with one that is still
+      // being renamed.
       file = directory.create((count % 2) + ".tmp", Set.of());
       return new Offer(file, Preallocation.extend(file, segmentBytes), null);
     } catch (PosixException failed) {

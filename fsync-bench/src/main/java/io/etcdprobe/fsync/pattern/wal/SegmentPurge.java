@@ -7,14 +7,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Removes old segments on a thread of its own, as etcd does (fileutil/purge.go). Removing 64 MB is
- * a load on the file system's journal too. etcd checks every 30 s and keeps five ({@code
- * --max-wals}). This class keeps five too, but checks after each cut, so that a fast disk does not
- * fill up in between.
+ * Removes old segments on a separate thread, as etcd does (fileutil/purge.go), because deleting 64 MB also loads the file system's journal. etcd checks every 30s and keeps five segments ({@code --max-wals}). This class also keeps five, but checks after each cut so that a fast disk does not fill up between checks.
  */
 final class SegmentPurge implements AutoCloseable {
 
-  /** etcd: embed/config.go DefaultMaxWALs. */
+  /**
+   * Number of segments to keep (etcd: embed/config.go DefaultMaxWALs).
+   */
   static final int KEEP = 5;
 
   private final WorkDirectory directory;
@@ -29,7 +28,9 @@ final class SegmentPurge implements AutoCloseable {
     purger.start();
   }
 
-  /** Notes that a segment is finished. */
+  /**
+   * Signals that a segment is finished, which triggers a purge.
+   */
   void finished(long sequence) {
     finished.add(sequence);
   }
@@ -53,7 +54,7 @@ final class SegmentPurge implements AutoCloseable {
         directory.unlink(surplus);
       }
     } catch (IOException ignored) {
-      // The appends will meet the same fault and report it. Segments that stay are removed with the
+      // The appends will hit the same error and report it. Leftover segments are removed with the
       // directory.
     }
   }

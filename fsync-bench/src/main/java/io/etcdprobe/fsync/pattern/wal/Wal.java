@@ -9,8 +9,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * A write-ahead log. Append entries, then {@link #write} and {@link #sync} the batch, or {@link
- * #cut} if the segment is full.
+ * Writes a write-ahead log as etcd does. Append entries, then {@link #write} and {@link #sync} the batch, or call {@link #cut} if the segment is full.
  *
  * {@snippet :
  * wal.append(payload, 0, 2300);
@@ -23,11 +22,13 @@ import java.util.Set;
  * wal.committed();
  * }
  *
- * <p>Use from one thread. Appending, writing and syncing allocate nothing; a cut does.
+ * <p>Not thread-safe. Appending, writing and syncing do not allocate, but a cut does.
  */
 public final class Wal implements AutoCloseable {
 
-  /** etcd: wal.go SegmentSizeBytes. Not a power of two. */
+  /**
+   * etcd's segment size (wal.go SegmentSizeBytes). It is 64 MB, not 64 MiB.
+   */
   public static final long SEGMENT_BYTES = 64L * 1000 * 1000;
 
   private static final long TERM = 2;
@@ -52,8 +53,8 @@ public final class Wal implements AutoCloseable {
   /**
    * Creates the log with its first segment.
    *
-   * @param largestEntry largest entry data that will be appended, bytes
-   * @param segmentBytes size of a segment, {@link #SEGMENT_BYTES} in etcd
+   * @param largestEntry the maximum size of an entry's data, in bytes
+   * @param segmentBytes the segment size, which is {@link #SEGMENT_BYTES} in etcd
    */
   public Wal(WorkDirectory directory, int largestEntry, long segmentBytes) throws PosixException {
     this.directory = directory;
@@ -77,25 +78,30 @@ public final class Wal implements AutoCloseable {
     purge.start();
   }
 
-  /** How the first segment was allocated. */
+  /**
+   * Returns the method that was used to preallocate the first segment.
+   */
   public Preallocation preallocation() {
     return preallocation;
   }
 
-  /** Puts one entry into the batch. As in etcd, this writes if the batch exceeds 128 KiB. */
+  /**
+   * Adds one entry to the batch. As in etcd, this writes to the file if the batch exceeds 128 KiB.
+   */
   public void append(MemorySegment data, long from, int length) throws PosixException {
     encoder.entry(out, 0, TERM, ++index, data, from, length);
   }
 
   /**
-   * Whether the batch ends the segment. Like etcd, it looks at the file's position, which does not
-   * count buffered bytes.
+   * Returns whether the segment is full. Like etcd, this checks the file position, which excludes buffered bytes.
    */
   public boolean full() {
     return segmentStart + out.written() >= segmentBytes;
   }
 
-  /** Hands the batch to the kernel. */
+  /**
+   * Passes the batch to the kernel.
+   */
   public void write() throws PosixException {
     out.flush();
   }
@@ -106,19 +112,16 @@ public final class Wal implements AutoCloseable {
   }
 
   /**
-   * Notes that the batch is committed. This record is written with the next batch, without a sync
-   * of its own.
+   * Appends the state record that marks the batch as committed. The record is written with the next batch and gets no separate sync.
    */
   public void committed() throws PosixException {
     encoder.state(out, TERM, NODE, index);
   }
 
   /**
-   * Moves on in the segment, as if the bytes between had been written, so that it ends after this
-   * many more. Does nothing if fewer are left. Call it between two batches; it does not use the
-   * disk.
+   * Skips ahead in the segment so that it is full after the given number of bytes. Does nothing if fewer bytes remain. Call this between batches. It causes no disk I/O.
    *
-   * @param bytes 0 or more
+   * @param bytes the bytes left to write before the segment is full, 0 or more
    */
   public void endSegmentAfter(long bytes) throws PosixException {
     long offset = segmentBytes - bytes;
@@ -154,7 +157,7 @@ public final class Wal implements AutoCloseable {
     directory.rename(next.name(), name);
     directory.fsync();
 
-    // etcd opens the segment again by its new name, to hold the lock of that name.
+    // etcd reopens the segment under its new name so that it holds the lock for that name.
     next.close();
     segment = directory.open(name, Set.of());
     segment.seek(out.written());
@@ -164,12 +167,16 @@ public final class Wal implements AutoCloseable {
     purge.finished(sequence);
   }
 
-  /** Bytes written so far, including frames. */
+  /**
+   * Returns the number of bytes written so far, including frames.
+   */
   public long writtenBytes() {
     return writtenBefore + out.written();
   }
 
-  /** Stops the threads and closes the segment. The directory removes the files. */
+  /**
+   * Stops the threads and closes the segment. The work directory is responsible for removing the files.
+   */
   @Override
   public void close() {
     pipeline.close();
@@ -182,7 +189,9 @@ public final class Wal implements AutoCloseable {
     return nameOf(sequence, index + 1);
   }
 
-  /** etcd: util.go walName. */
+  /**
+   * Returns the file name of a segment (etcd: util.go walName).
+   */
   static String nameOf(long sequence, long firstIndex) {
     return String.format(Locale.ROOT, "%016x-%016x.wal", sequence, firstIndex);
   }

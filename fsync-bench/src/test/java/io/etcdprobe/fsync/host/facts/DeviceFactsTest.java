@@ -77,7 +77,7 @@ class DeviceFactsTest {
   }
 
   @Test
-  void shouldDescribeAVirtualDisk() {
+  void describesVirtualDisk() {
     assertThat(of("254:0", "/dev/vda"))
         .isEqualTo(
             RecordBuilder.of(BlockDevice.class)
@@ -93,7 +93,7 @@ class DeviceFactsTest {
   }
 
   @Test
-  void shouldDescribeTheDiskOfAPartition() {
+  void describesDiskThatHoldsPartition() {
     assertThat(of("259:2", "/dev/nvme0n1p2"))
         .isEqualTo(
             RecordBuilder.of(BlockDevice.class)
@@ -111,24 +111,24 @@ class DeviceFactsTest {
   }
 
   @Test
-  void shouldNameWhatAMappedDeviceStandsOn() {
+  void listsBackingDevicesOfMappedDevice() {
     assertThat(of("253:0", "/dev/mapper/vg-data").backing()).containsExactly("sda3", "sdb1");
   }
 
   @Test
-  void shouldNameALoopDevicesFile() {
+  void reportsBackingFileOfLoopDevice() {
     assertThat(of("7:0", "/dev/loop0").backing()).containsExactly("/var/lib/images/etcd.img");
   }
 
   @Test
-  void shouldFindTheDeviceOfAFileSystemThatNumbersItself() {
+  void findsDeviceByMountSourceWhenDeviceNumberIsVirtual() {
     assertThat(of("0:39", "/dev/nvme0n1p2").partition()).isEqualTo("nvme0n1p2");
     assertThat(of("0:40", "/dev/mapper/vg-data").name()).isEqualTo("dm-0");
     assertThat(of("0:41", "/dev/cciss/c0d0").name()).isEqualTo("cciss!c0d0");
   }
 
   @Test
-  void shouldFindNoneWhereThereIsNone() {
+  void returnsNullWhenMountHasNoBlockDevice() {
     assertThat(find("0:27", "tmpfs")).isNull();
     assertThat(find("0:46", "10.0.0.1:/export")).isNull();
     assertThat(find("0:50", "")).isNull();
@@ -140,7 +140,7 @@ class DeviceFactsTest {
   }
 
   @Test
-  void shouldSayNullForWhatIsMissingOrGarbage() throws Exception {
+  void returnsNullForMissingOrMalformedAttributes() throws Exception {
     String vda = "devices/pci0/virtio1/block/vda/";
     Files.write(sys.resolve(vda + "queue/rotational"), new byte[] {(byte) 0xff, 0, (byte) 0xfe, 1});
     file(vda + "queue/fua", "2\n");
@@ -155,7 +155,7 @@ class DeviceFactsTest {
   }
 
   @Test
-  void shouldTellTheSchedulerInForce() {
+  void parsesActiveIoScheduler() {
     assertThat(DeviceFacts.scheduler("none")).isEqualTo("none");
     assertThat(DeviceFacts.scheduler("[none] bfq")).isEqualTo("none");
     assertThat(DeviceFacts.scheduler("bfq [mq-deadline")).isEqualTo("bfq [mq-deadline");

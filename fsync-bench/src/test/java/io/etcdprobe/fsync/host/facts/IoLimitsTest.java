@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class IoLimitsTest {
 
   @Test
-  void findsALimitThatSystemdSetOnARecordedNode(@TempDir Path root) throws IOException {
+  void findsSystemdIoLimitInRecordedCgroupFiles(@TempDir Path root) throws IOException {
     try (Cgroup2Recording node = new Cgroup2Recording(root)) {
       node.skipTo("io-limit", 8);
 
@@ -21,7 +21,7 @@ class IoLimitsTest {
       assertThat(IoLimits.own(node.proc, node.sys.resolve("fs/cgroup"), Cgroup2Recording.DISK))
           .isNull();
 
-      // The view of a process in that unit.
+      // Simulate a process that runs inside that systemd unit.
       Files.writeString(node.proc.resolve("self/cgroup"), "0::/system.slice/limited.service\n");
       assertThat(IoLimits.own(node.proc, node.hostCgroups, Cgroup2Recording.DISK))
           .isEqualTo("1000000 bytes");

@@ -42,7 +42,7 @@ class MountTest {
     "/var/lib/docker/overlay2/1/merged/d, overlay, /var/lib/docker/overlay2/1/merged, overlay,"
         + " 0:45",
   })
-  void shouldFindTheDeepestMount(
+  void findsDeepestMountOfPath(
       String path, String type, String mountPoint, String source, String number) {
     Mount mount = of(path);
 
@@ -53,23 +53,23 @@ class MountTest {
   }
 
   @Test
-  void shouldPreferTheLastOfTwoAtOnePoint() {
+  void prefersLastOfTwoMountsAtSameMountPoint() {
     assertThat(of("/dev/shm").source()).isEqualTo("second");
   }
 
   @Test
-  void shouldMergeOptionsOnce() {
+  void mergesOptionsWithoutDuplicates() {
     assertThat(of("/var/lib/etcd").options())
         .containsExactly("rw", "noatime", "attr2", "inode64", "logbufs=8", "noquota");
   }
 
   @Test
-  void shouldReadEscapedMountPoints() {
+  void parsesEscapedMountPoints() {
     assertThat(of("/mnt/with space\\and\ttab/below").options()).containsExactly("rw", "relatime");
   }
 
   @Test
-  void shouldTakeAnEmptySource() {
+  void acceptsEmptyMountSource() {
     assertThat(of("/mnt/empty-source").source()).isEmpty();
   }
 
@@ -83,23 +83,23 @@ class MountTest {
         "27 1 ../..:0 / / rw - ext4 /dev/vda rw",
         "27 1 254:0 / /bad\\000point rw - ext4 /dev/vda rw",
       })
-  void shouldSkipALineThatIsNotOne(String line) {
+  void skipsMalformedLine(String line) {
     assertThat(Mount.parse(line)).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource({"a\\040b, a b", "a\\04, a\\04", "\\, \\", "a\\999, a\\999", "\\134040, \\040"})
-  void shouldUnescapeOctalOnly(String escaped, String text) {
+  void unescapesOnlyValidOctalSequences(String escaped, String text) {
     assertThat(Mount.unescape(escaped)).isEqualTo(text);
   }
 
   @Test
-  void shouldUnescapeBytesNotCharacters() {
+  void decodesOctalEscapesAsUtf8Bytes() {
     assertThat(Mount.unescape("\\303\\244")).isEqualTo("ä");
   }
 
   @Property
-  void shouldSurviveAnyText(@ForAll String garbage) {
+  void doesNotThrowOnArbitraryText(@ForAll String garbage) {
     assertThatCode(
             () -> {
               Mount.of(Path.of("/a"), garbage);
@@ -109,7 +109,7 @@ class MountTest {
   }
 
   @Property
-  void shouldSurviveTruncation(@ForAll @IntRange(max = 1500) int length) {
+  void doesNotThrowOnTruncatedMountinfo(@ForAll @IntRange(max = 1500) int length) {
     String text = mountinfo();
     String cut = text.substring(0, Math.min(length, text.length()));
 

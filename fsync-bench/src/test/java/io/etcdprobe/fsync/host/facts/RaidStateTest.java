@@ -19,9 +19,11 @@ class RaidStateTest {
     Files.writeString(file, text + "\n");
   }
 
-  /** A logical volume on an array, which Debian checks on the first Sunday of a month. */
+  /**
+   * Simulates a logical volume on a RAID array during a check. Debian runs one on the first Sunday of each month.
+   */
   @Test
-  void shouldTellThatAnArrayUnderTheDeviceIsChecked() throws Exception {
+  void reportsRunningCheckOfUnderlyingRaidArray() throws Exception {
     write("md0/md/sync_action", "check");
     write("md0/md/degraded", "0");
     Path slaves = Files.createDirectories(devices.resolve("dm-0/slaves"));
@@ -35,7 +37,7 @@ class RaidStateTest {
   }
 
   @Test
-  void shouldTellThatADiskIsMissing() throws Exception {
+  void reportsMissingRaidDisk() throws Exception {
     write("md0/md/sync_action", "idle");
     write("md0/md/degraded", "1");
     write("md1/md/sync_action", "idle");

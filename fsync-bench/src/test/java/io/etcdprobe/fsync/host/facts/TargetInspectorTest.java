@@ -69,7 +69,7 @@ class TargetInspectorTest {
     "btrfs, copy-on-write, false",
     "zfs, copy-on-write, false",
   })
-  void shouldWarnOfFileSystems(String type, String code, boolean judged) {
+  void warnsAboutUnsuitableFileSystems(String type, String code, boolean judged) {
     assertThat(inspector.warnings(target(type)))
         .singleElement()
         .satisfies(warning -> {
@@ -81,13 +81,13 @@ class TargetInspectorTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ext4", "xfs"})
-  void shouldNotWarnOfALocalDisk(String type) {
+  void doesNotWarnAboutLocalDisk(String type) {
     assertThat(codes(target(type, List.of("rw"), 500, device("nvme0n1", false)))).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"nobarrier", "barrier=0", "fsync_mode=nobarrier"})
-  void shouldWarnOfMountsWithoutBarriers(String option) {
+  void warnsAboutMountsWithoutBarriers(String option) {
     assertThat(inspector.warnings(target("ext4", List.of("rw", option), 500, null)))
         .singleElement()
         .satisfies(warning -> {
@@ -98,13 +98,13 @@ class TargetInspectorTest {
   }
 
   @Test
-  void shouldTellThatADiskIsNearlyFull() {
+  void reportsNearlyFullDisk() {
     assertThat(codes(target("ext4", List.of(), 99, null))).containsExactly("nearly-full");
     assertThat(codes(target("ext4", List.of(), 100, null))).isEmpty();
   }
 
   @Test
-  void shouldTellThatAVolumeIsTooSmallForEtcd() {
+  void reportsVolumeTooSmallForEtcd() {
     TargetFacts small =
         RecordBuilder.from(target("xfs", List.of(), 1, null))
             .with("totalBytes", 383_000_000)
@@ -115,7 +115,7 @@ class TargetInspectorTest {
   }
 
   @Test
-  void shouldSeeFastCommitsAndTheLimitsOfOtherGroups(@TempDir Path root) throws Exception {
+  void detectsFastCommitsAndIoLimitsOfOtherCgroups(@TempDir Path root) throws Exception {
     Path commits = root.resolve("proc/fs/ext4/vda1/fc_info");
     Path dev = root.resolve("sys/class/block/vda/dev");
     Path group = root.resolve("sys/fs/cgroup/system.slice/backup.service/io.max");
@@ -143,7 +143,7 @@ class TargetInspectorTest {
   }
 
   @Test
-  void shouldSeeTheLimitsOfTheFirstControlGroups(@TempDir Path groups) throws Exception {
+  void detectsCgroupV1IoLimits(@TempDir Path groups) throws Exception {
     Path group = Files.createDirectories(groups.resolve("blkio/batch"));
     Files.writeString(group.resolve("blkio.throttle.write_bps_device"), "7:1 1000000\n");
     Files.writeString(groups.resolve("blkio/blkio.throttle.write_bps_device"), "7:2 1000000\n");
@@ -152,9 +152,11 @@ class TargetInspectorTest {
     assertThat(IoLimits.of(groups, "7:2")).as("everybody's").isEmpty();
   }
 
-  /** Where a group's own mount begins at the group, as in a container. */
+  /**
+   * The last case simulates a container, where the cgroup mount starts at the process's own cgroup.
+   */
   @Test
-  void shouldNameTheLimitOfItsOwnControlGroup(@TempDir Path root) throws Exception {
+  void reportsIoLimitOfOwnCgroup(@TempDir Path root) throws Exception {
     Path proc = Files.createDirectories(root.resolve("proc/self")).resolveSibling("");
     Path groups = Files.createDirectories(root.resolve("sys/fs/cgroup/pods/a"));
     Path vda = Files.createDirectories(root.resolve("sys/class/block/vda"));
@@ -189,7 +191,7 @@ class TargetInspectorTest {
   }
 
   @Test
-  void shouldTellWhatTheDeviceIs() {
+  void reportsLoopRotationalAndMemoryDevices() {
     assertThat(codes(target("ext4", List.of(), 500, device("loop0", false, "/a.img"))))
         .containsExactly("loop");
     assertThat(codes(target("ext4", List.of(), 500, device("sda", true))))
@@ -200,9 +202,11 @@ class TargetInspectorTest {
         .containsExactly("memory-device");
   }
 
-  /** VMware, Hyper-V and QEMU call their disks sda, and spinning. */
+  /**
+   * VMware, Hyper-V and QEMU name their disks sda and report them as rotational.
+   */
   @Test
-  void shouldNotBelieveThatAVirtualDiskSpins() {
+  void ignoresRotationalFlagOfVirtualDisk() {
     assertThat(codes(on("vmware", "sda", "write back"))).isEmpty();
     assertThat(codes(on("container (docker) on kvm", "sda", "write back"))).isEmpty();
     assertThat(codes(on("container (docker)", "sda", "write back"))).containsExactly("rotational");
@@ -212,7 +216,7 @@ class TargetInspectorTest {
   }
 
   @Test
-  void shouldNotBelieveAnFdatasyncThatIsTooFast() {
+  void warnsWhenFdatasyncIsTooFastToBeDurable() {
     assertThat(inspector.notDurable(target("ext4"), 14_999))
         .hasValueSatisfying(warning -> {
           assertThat(warning.code()).isEqualTo("not-durable");
@@ -231,9 +235,11 @@ class TargetInspectorTest {
         "/d", "ext4", "/", "/dev/x", List.of("rw"), 1000 * GB, 500 * GB, block, machine);
   }
 
-  /** A drive with power-loss protection has no volatile cache, but a hypervisor may say so too. */
+  /**
+   * A drive with power-loss protection reports no volatile cache, but a hypervisor may report that too.
+   */
   @Test
-  void shouldBelieveAQuickDriveWithoutAVolatileCache() {
+  void trustsFastDriveWithoutVolatileCache() {
     assertThat(inspector.notDurable(on("none", "nvme0n1", "write through"), 9_000)).isEmpty();
     assertThat(inspector.notDurable(on("none", "nvme0n1", "write back"), 9_000)).isPresent();
     assertThat(inspector.notDurable(on("none", "sda", "write through"), 9_000)).isPresent();
@@ -241,7 +247,7 @@ class TargetInspectorTest {
   }
 
   @Test
-  void shouldTakeTheFactsOfADirectory(@TempDir Path root) throws Exception {
+  void collectsMountAndSizeOfDirectory(@TempDir Path root) throws Exception {
     Path directory = root.toRealPath();
     Path proc = Files.createDirectories(root.resolve("proc/self")).resolveSibling("");
     Files.writeString(
@@ -263,7 +269,7 @@ class TargetInspectorTest {
   }
 
   @Test
-  void shouldReadMountsAmongBytesThatAreNoText(@TempDir Path root) throws Exception {
+  void parsesMountinfoThatContainsInvalidUtf8(@TempDir Path root) throws Exception {
     Path directory = root.toRealPath();
     Path proc = Files.createDirectories(root.resolve("proc/self")).resolveSibling("");
     Files.write(
@@ -278,16 +284,18 @@ class TargetInspectorTest {
   }
 
   @Test
-  void shouldAskTheFileSystemWhereTheKernelDoesNotListMounts(@TempDir Path root) throws Exception {
+  void inspectsDirectoryWhenMountinfoIsMissing(@TempDir Path root) throws Exception {
     TargetFacts facts = new TargetInspector(root, root).inspect(root.toRealPath());
 
     assertThat(facts.fileSystem()).isNotEmpty();
     assertThat(facts.device()).isNull();
   }
 
-  /** As ext4 is after an error of its disk, with errors=remount-ro. */
+  /**
+   * ext4 with errors=remount-ro becomes read-only after a disk error.
+   */
   @Test
-  void shouldKnowThatTheKernelMadeAFileSystemReadOnly() {
+  void detectsFileSystemMadeReadOnlyByKernel() {
     assertThat(readOnlyAfterError("rw,relatime", "ro,errors=remount-ro")).isTrue();
     assertThat(readOnlyAfterError("rw,relatime", "rw,errors=remount-ro,emergency_ro")).isTrue();
     assertThat(readOnlyAfterError("ro,relatime", "ro")).as("mounted so").isFalse();
@@ -302,7 +310,7 @@ class TargetInspectorTest {
   }
 
   @Test
-  void shouldInspectThisHost() throws Exception {
+  void inspectsRootDirectoryOfCurrentHost() throws Exception {
     TargetFacts facts = inspector.inspect(Path.of("/"));
 
     assertThat(facts.mountPoint()).isEqualTo("/");

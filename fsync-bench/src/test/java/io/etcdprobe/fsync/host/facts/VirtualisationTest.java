@@ -30,12 +30,12 @@ class VirtualisationTest {
   }
 
   @Test
-  void shouldNotKnowWhereNothingIsTold() {
+  void returnsNullWhenNoInformationIsAvailable() {
     assertThat(detect()).isNull();
   }
 
   @Test
-  void shouldTellABareMachineByItsProcessor() throws Exception {
+  void detectsBareMetalFromCpuFlags() throws Exception {
     file("proc/cpuinfo", BARE);
 
     assertThat(detect()).isEqualTo("none");
@@ -51,7 +51,7 @@ class VirtualisationTest {
     "Amazon EC2, m7i.large, kvm (Amazon EC2)",
     "Google, Google Compute Engine, kvm (Google Compute Engine)",
   })
-  void shouldNameAHypervisorByTheMachine(String vendor, String product, String name)
+  void identifiesHypervisorByDmiVendorAndProduct(String vendor, String product, String name)
       throws Exception {
     file("proc/cpuinfo", GUEST);
     file("sys/class/dmi/id/sys_vendor", vendor);
@@ -61,7 +61,7 @@ class VirtualisationTest {
   }
 
   @Test
-  void shouldNotTakeABareMetalInstanceForAGuest() throws Exception {
+  void doesNotMistakeBareMetalInstanceForVirtualMachine() throws Exception {
     file("proc/cpuinfo", BARE);
     file("sys/class/dmi/id/sys_vendor", "Amazon EC2");
     file("sys/class/dmi/id/product_name", "m7i.metal-24xl");
@@ -70,14 +70,14 @@ class VirtualisationTest {
   }
 
   @Test
-  void shouldTellXen() throws Exception {
+  void detectsXen() throws Exception {
     file("sys/hypervisor/type", "xen\n");
 
     assertThat(detect()).isEqualTo("xen");
   }
 
   @Test
-  void shouldTellFirecrackerByItsTables() throws Exception {
+  void detectsFirecrackerFromAcpiTables() throws Exception {
     file("proc/cpuinfo", GUEST);
     file("sys/firmware/acpi/tables/DSDT", "DSDT\u00ff\u0001\u0000\u0000\u0002wFIRECKFCVMDSDT");
 
@@ -90,7 +90,7 @@ class VirtualisationTest {
     "hyperv_clocksource_tsc_page acpi_pm, hyper-v",
     "tsc, hypervisor",
   })
-  void shouldNameAHypervisorByItsClock(String clocks, String name) throws Exception {
+  void identifiesHypervisorByClockSource(String clocks, String name) throws Exception {
     file("proc/cpuinfo", GUEST);
     file("sys/devices/system/clocksource/clocksource0/available_clocksource", clocks);
 
@@ -98,14 +98,14 @@ class VirtualisationTest {
   }
 
   @Test
-  void shouldSayMerelyHypervisorWhenItHidesItsName() throws Exception {
+  void reportsGenericHypervisorWhenNameIsUnknown() throws Exception {
     file("proc/cpuinfo", GUEST);
 
     assertThat(detect()).isEqualTo("hypervisor");
   }
 
   @Test
-  void shouldTellAContainerAndWhatItRunsOn() throws Exception {
+  void detectsContainerAndUnderlyingMachine() throws Exception {
     file(".dockerenv", "");
     assertThat(detect()).isEqualTo("container (docker)");
 

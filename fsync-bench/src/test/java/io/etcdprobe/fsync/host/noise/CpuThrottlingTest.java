@@ -32,7 +32,7 @@ class CpuThrottlingTest {
   }
 
   @Test
-  void readsTheCgroupOfARecordedPod() throws Exception {
+  void readsThrottledTimeOfRecordedPod() throws Exception {
     try (Cgroup2Recording node = new Cgroup2Recording(root)) {
       CpuThrottling throttling = new CpuThrottling(node.proc, node.sys.resolve("fs/cgroup"));
       assertThat(throttling.nanos()).isZero();
@@ -44,34 +44,34 @@ class CpuThrottlingTest {
   }
 
   @Test
-  void shouldReadItsOwnGroupOfVersionTwo() throws Exception {
+  void readsThrottledTimeFromCgroupV2() throws Exception {
     write("system.slice/probe.service/cpu.stat", SECOND);
 
     assertThat(throttle("0::/system.slice/probe.service\n").nanos()).isEqualTo(1_500_000);
   }
 
   @Test
-  void shouldReadTheMountsRootInAContainer() throws Exception {
+  void fallsBackToCgroupMountRootInContainer() throws Exception {
     write("cpu.stat", SECOND);
 
     assertThat(throttle("0::/../outer/path\n").nanos()).isEqualTo(1_500_000);
   }
 
   @Test
-  void shouldReadItsOwnGroupOfVersionOne() throws Exception {
+  void readsThrottledTimeFromCgroupV1() throws Exception {
     write("cpu/kubepods/x/cpu.stat", FIRST);
 
     assertThat(throttle("5:memory:/y\n4:cpu,cpuacct:/kubepods/x\n").nanos()).isEqualTo(2_500_000);
   }
 
   @Test
-  void shouldNotKnowWhereThereIsNoGroup() throws Exception {
+  void returnsMinusOneWithoutCgroup() throws Exception {
     assertThat(new CpuThrottling(root.resolve("no"), root).nanos()).isEqualTo(-1);
     assertThat(throttle("0::/a\nnonsense\n").nanos()).isEqualTo(-1);
   }
 
   @Property(tries = 500)
-  void shouldNotStumbleOverNonsense(@ForAll String text) {
+  void toleratesMalformedInput(@ForAll String text) {
     assertThat(CpuThrottling.parse("throttled_usec x" + text)).isEqualTo(-1);
     CpuThrottling.parse(text);
   }

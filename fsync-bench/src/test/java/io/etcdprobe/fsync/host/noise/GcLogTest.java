@@ -13,13 +13,14 @@ class GcLogTest {
   private final PauseLog collections = new PauseLog(64);
 
   @Test
-  void shouldPlaceACollectionWhereItHappened() {
+  void recordsCollectionAtTheTimeItHappened() {
     try (GcLog log = new GcLog(collections)) {
       log.begin();
       long before = System.nanoTime();
       System.gc();
       long after = System.nanoTime();
-      // An earlier collection may be reported first, so wait for one during the call.
+      // An earlier collection may be reported first, so wait for one that overlaps the System.gc()
+      // call.
       long edge = TimeUnit.MILLISECONDS.toNanos(4);
       await("the collection is reported at the time of the call")
           .until(() -> collections.covered(before - edge, after + edge) > 0);
@@ -31,12 +32,12 @@ class GcLogTest {
   }
 
   @Test
-  void shouldCountFromTheBeginningOnly() {
+  void countsOnlyCollectionsSinceBegin() {
     try (GcLog log = new GcLog(collections)) {
       System.gc();
       log.begin();
 
-      // Garbage of other tests may be collected meanwhile, but only a few times.
+      // Garbage from other tests may trigger a few collections in the meantime.
       assertThat(log.count()).isLessThan(100);
       long counted = log.count();
       System.gc();
@@ -45,7 +46,7 @@ class GcLogTest {
   }
 
   @Test
-  void shouldLeaveOutCyclesThatRunBesideTheProgram() {
+  void ignoresConcurrentGcCycles() {
     assertThat(GcLog.isPause("ZGC Major Cycles")).isFalse();
     assertThat(GcLog.isPause("Shenandoah Cycles")).isFalse();
     assertThat(GcLog.isPause("ZGC Major Pauses")).isTrue();

@@ -10,13 +10,15 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The kernel's files as real machines have them, and as no machine should have them. */
+/**
+ * Tests parsing of kernel files, with both realistic and malformed content.
+ */
 class HostFilesTest {
 
   @TempDir Path proc;
 
   @Test
-  void shouldReadStealFromTheFirstLineOfStat() {
+  void parsesStealTimeFromFirstLineOfStat() {
     CpuTimes before = CpuTimes.parse("cpu  92389 0 14187 905181 1894 0 499 43 10 0\ncpu0 1 2 3\n");
     CpuTimes after = CpuTimes.parse("cpu  92439 0 14187 905231 1894 0 499 143 99 0\n");
 
@@ -27,7 +29,7 @@ class HostFilesTest {
   }
 
   @Test
-  void shouldReadTheTotalsOfPressure() {
+  void parsesPressureTotals() {
     PressureTotals before =
         PressureTotals.parse(
             "some avg10=0.14 avg60=0.03 avg300=0.16 total=2439863\n"
@@ -40,7 +42,7 @@ class HostFilesTest {
   }
 
   @Test
-  void shouldReadADevicesStatWithAndWithoutFlushes() {
+  void parsesDeviceStatWithAndWithoutFlushCounters() {
     DeviceStat before =
         DeviceStat.parse(
             "  152772    30163  8902378    96872   279078    52819  6026192    30887        0   "
@@ -60,8 +62,8 @@ class HostFilesTest {
   }
 
   @Property(tries = 1000)
-  void shouldAnswerNonsenseWithNothing(@ForAll String text) {
-    // None of them may throw. Any result is accepted.
+  void toleratesMalformedInput(@ForAll String text) {
+    // The parsers must not throw. Any result is acceptable.
     CpuTimes.parse(text);
     CpuTimes.parse("cpu " + text);
     PressureTotals.parse("some total=" + text);

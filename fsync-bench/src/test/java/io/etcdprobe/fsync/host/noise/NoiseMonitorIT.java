@@ -9,13 +9,15 @@ import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 
-/** The monitor on the real machine, in real time. */
+/**
+ * Runs the monitor on the real machine with the real clock.
+ */
 class NoiseMonitorIT {
 
   private static final long MILLI = 1_000_000;
 
   @Test
-  void shouldAccountForThePeriodOnARealMachine() {
+  void collectsHostMetricsOnRealMachine() {
     SlowestOperations slowest = new SlowestOperations();
     TargetFacts target = RecordBuilder.of(TargetFacts.class).with("device", null).build();
     try (NoiseMonitor monitor = NoiseMonitor.start(target, Long.MAX_VALUE)) {

@@ -50,7 +50,7 @@ class NoiseMonitorTest {
   }
 
   @Test
-  void shouldSayNullForWhatAHostDoesNotOffer() {
+  void returnsNullForUnavailableMetrics() {
     try (NoiseMonitor monitor = NoiseMonitor.start(target("vda"), Long.MAX_VALUE, proc, sys)) {
       monitor.beginMeasuring();
       HostNoise noise = monitor.finish(0, -1, new SlowestOperations(), MILLI);
@@ -66,7 +66,7 @@ class NoiseMonitorTest {
   }
 
   @Test
-  void shouldAccountForWhatWasWrittenSinceTheBeginning() throws Exception {
+  void reportsDeviceWritesSinceStart() throws Exception {
     String zeros = "0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0";
     write(proc, "sys/kernel/osrelease", "6.18.44-test\n");
     write(sys, "class/block/vda/stat", zeros);
@@ -85,7 +85,7 @@ class NoiseMonitorTest {
   }
 
   @Test
-  void shouldNameWhoElseWroteToTheDiskAndNotItself() throws Exception {
+  void listsOtherWritersButNotItself() throws Exception {
     write(sys, "class/block/vda/stat", "0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0");
     Files.createSymbolicLink(
         Files.createDirectories(sys.resolve("dev/block")).resolve("254:0"),
@@ -106,13 +106,17 @@ class NoiseMonitorTest {
     }
   }
 
-  /** The sampler waits before each turn, and reads the processes in its first one. */
+  /**
+   * Returns whether the first process scan is done. The sampler waits before each iteration and scans in the first one.
+   */
   private static boolean hasReadTheProcesses() {
     return Arrays.stream(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, 0))
         .anyMatch(one -> one.getThreadName().equals("host-sampler") && one.getWaitedCount() > 2);
   }
 
-  /** A new process with a file on vda. It appears at once, as the sampler may be reading. */
+  /**
+   * Creates a fake process with an open file on vda. The directory is moved into place atomically because the sampler may be reading.
+   */
   private void writer(int pid, String command, long bytes) throws IOException {
     Path process = root.resolve("new");
     write(process, "comm", command + "\n");
@@ -124,7 +128,7 @@ class NoiseMonitorTest {
   }
 
   @Test
-  void shouldSeeThatAHostStealsAProcessor() throws Exception {
+  void detectsCpuStealTime() throws Exception {
     write(proc, "stat", "cpu  0 0 0 100 0 0 0 0\ncpu0 0 0 0 100 0 0 0 0\n");
     write(proc, "later", "cpu  0 0 0 110 0 0 0 90\ncpu0 0 0 0 110 0 0 0 90\n");
     PauseLog steal = new PauseLog(16);
@@ -148,9 +152,11 @@ class NoiseMonitorTest {
     }
   }
 
-  /** As in a container with a CPU limit, which has used it up. */
+  /**
+   * Simulates a container that has used up its CPU limit.
+   */
   @Test
-  void shouldBlameItselfWhileItsControlGroupHasNoProcessorTimeLeft() throws Exception {
+  void attributesStallToProbeWhileItsCgroupIsThrottled() throws Exception {
     write(proc, "self/cgroup", "0::/pod\n");
     write(sys, "fs/cgroup/pod/cpu.stat", "nr_throttled 0\nthrottled_usec 0\n");
     try (NoiseMonitor monitor = NoiseMonitor.start(target(null), Long.MAX_VALUE, proc, sys)) {
@@ -169,10 +175,11 @@ class NoiseMonitorTest {
   }
 
   @Test
-  void shouldExamineTheOutliersOnly() {
+  void examinesOnlyOutliers() {
     SlowestOperations slowest = new SlowestOperations();
     try (NoiseMonitor monitor = NoiseMonitor.start(target(null), Long.MAX_VALUE, proc, sys)) {
-      // Long before the monitor's time, so that no pause during this test can meet them.
+      // Use a time long before the monitor started, so that no pause during this test overlaps the
+      // operations.
       long then = System.nanoTime() - TimeUnit.HOURS.toNanos(1);
       slowest.offer(then, 5 * MILLI);
       slowest.offer(then, 10 * MILLI);
@@ -184,7 +191,7 @@ class NoiseMonitorTest {
   }
 
   @Test
-  void shouldForgetHowLateItWasBeforeTheMeasuredTime() {
+  void discardsWakeUpDelaysOnReset() {
     PauseLog hiccups = new PauseLog(16);
     HiccupMeter meter = new HiccupMeter(hiccups);
     meter.start();
@@ -197,7 +204,7 @@ class NoiseMonitorTest {
   }
 
   @Test
-  void shouldMeasureHowLateTheSleeperWokeUp() {
+  void measuresWakeUpDelay() {
     HiccupMeter meter = new HiccupMeter(new PauseLog(16));
     meter.start();
     long from = System.nanoTime();
@@ -209,7 +216,7 @@ class NoiseMonitorTest {
   }
 
   @Test
-  void shouldLeaveNoThreadBehind() {
+  void stopsItsThreadsOnClose() {
     NoiseMonitor monitor = NoiseMonitor.start(target(null), Long.MAX_VALUE, proc, sys);
     monitor.close();
     monitor.close();

@@ -17,14 +17,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Processes of a made-up /proc write to disks of a made-up /sys, a look each second. */
+/**
+ * Tests with fake processes in /proc that write to fake disks in /sys. The processes are scanned once per simulated second.
+ */
 class OtherWritersTest {
 
   private static final long SECOND = 1_000_000_000;
   private static final int OURSELVES = 4711;
 
   /**
-   * Mounts: two partitions of the measured disk, another disk, memory, btrfs, a container's root.
+   * Mount IDs for the table below: two partitions of the measured disk, another disk, tmpfs, btrfs, a container's root and others.
    */
   private static final int ROOT = 30;
 
@@ -90,7 +92,9 @@ class OtherWritersTest {
     Files.writeString(path, text);
   }
 
-  /** A process whose threads wrote so much, with its ended children's bytes beside. */
+  /**
+   * Creates a fake process with the bytes written by its own threads and by its exited children.
+   */
   private void process(int pid, String command, long own, long ofChildren) throws IOException {
     write(pid + "/comm", command + "\n");
     write(pid + "/mountinfo", MOUNTS);
@@ -134,7 +138,7 @@ class OtherWritersTest {
   }
 
   @Test
-  void shouldNameWhoWritesToTheDiskAndNobodyWhoWritesToAnother() throws Exception {
+  void listsOnlyProcessesThatWriteToMeasuredDisk() throws Exception {
     process(10, "backup", 1000, 0);
     file(10, 3, DATA, "/data/backup", 1000);
     process(11, "innocent", 1000, 0);
@@ -154,7 +158,7 @@ class OtherWritersTest {
   }
 
   @Test
-  void shouldNameAProcessThatHasEndedAndNotItsShell() throws Exception {
+  void attributesWritesToExitedProcessInsteadOfItsShell() throws Exception {
     process(20, "bash", 100, 0);
     file(20, 1, DATA, "/data/log", 100);
     begin();
@@ -166,13 +170,14 @@ class OtherWritersTest {
     read();
 
     assertThat(named()).startsWith("backup 50000");
-    // A shell can have written no more than its own threads did.
+    // The shell is charged at most what its own threads wrote.
     assertThat(named()).hasSizeLessThan(3).noneMatch(name -> name.matches("bash \\d{4,}"));
   }
 
   @Test
-  void shouldGoByTheFilesThatAreWrittenIfSomeAreOnAnotherDisk() throws Exception {
-    // A log on the measured disk, the bulk elsewhere; and the other way round.
+  void usesFilePositionsWhenProcessWritesToSeveralDisks() throws Exception {
+    // The archiver logs to the measured disk and writes its data elsewhere. The restore does the
+    // opposite.
     process(30, "archiver", 1, 0);
     file(30, 1, ROOT, "/var/log/archiver", 10);
     file(30, 3, OTHER, "/backup/archive", 0);
@@ -193,12 +198,12 @@ class OtherWritersTest {
       read();
     }
 
-    // What the first look at a file's position does not tell is not guessed.
+    // The first scan has no earlier file positions to compare with, so its bytes are not counted.
     assertThat(named()).containsExactly("restore 1000000", "archiver 20");
   }
 
   @Test
-  void shouldFindTheDiskUnderBtrfsAContainersLayerAndARawDevice() throws Exception {
+  void findsDiskUnderBtrfsOverlayAndRawDevice() throws Exception {
     begin();
     process(40, "subvolume", 4000, 0);
     file(40, 3, BTRFS, "/b/x", 4000);
@@ -215,7 +220,7 @@ class OtherWritersTest {
   }
 
   @Test
-  void shouldFindTheDiskUnderALoopDeviceAndAVolumeBelowDev() throws Exception {
+  void findsDiskUnderLoopDeviceAndVolumeMountedBelowDev() throws Exception {
     begin();
     process(44, "image", 4000, 0);
     file(44, 3, LOOP, "/image/x", 4000);
@@ -229,7 +234,7 @@ class OtherWritersTest {
   }
 
   @Test
-  void shouldNotNameWhoWritesToAPoolOfOtherDisks() throws Exception {
+  void ignoresProcessThatWritesToZfsPoolOnOtherDisks() throws Exception {
     begin();
     process(47, "database", 9000, 0);
     file(47, 3, ROOT, "/var/log/database", 0);
@@ -239,7 +244,9 @@ class OtherWritersTest {
     assertThat(named()).isEmpty();
   }
 
-  /** Beside the measured disk, the process has one more mount. */
+  /**
+   * The process has one mount on the measured disk, plus the mount given in each row.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -256,7 +263,7 @@ class OtherWritersTest {
           32 30 0:32 / /var/lib/lxcfs rw - fuse.lxcfs lxcfs rw                | true
           32 30 254:16 / /backup                                              | false
           """)
-  void shouldKnowWhetherAProcessCanWriteToAnotherDisk(String mount, boolean reachesNoOther)
+  void detectsWhetherProcessCanWriteToAnotherDisk(String mount, boolean reachesNoOther)
       throws Exception {
     write("48/mountinfo", "30 1 254:1 / / rw - ext4 /dev/vda1 rw\n" + mount + "\n");
 
@@ -269,9 +276,11 @@ class OtherWritersTest {
         "40 30 0:%1$d / / rw - overlay overlay rw,upperdir=/data/%1$d/diff\n".formatted(pid));
   }
 
-  /** A node with hundreds of containers has thousands of mounts. */
+  /**
+   * The mounts are cached because a node with hundreds of containers has thousands of them.
+   */
   @Test
-  void shouldReadItsOwnMountsOnceForAllContainers() throws Exception {
+  void readsOwnMountsOnceForAllContainers() throws Exception {
     container(70);
     container(71);
     container(72);
@@ -283,7 +292,7 @@ class OtherWritersTest {
   }
 
   @Test
-  void shouldSayDuringWhichStallsItWroteAndNoMoreThanTheDiskGot() throws Exception {
+  void countsOverlappingStallsAndCapsBytesAtDiskTotal() throws Exception {
     begin();
     read();
     process(50, "backup", 9000, 0);
@@ -300,7 +309,7 @@ class OtherWritersTest {
   }
 
   @Test
-  void shouldNameTheFiveThatWroteMost() throws Exception {
+  void listsFiveLargestWriters() throws Exception {
     begin();
     for (int pid = 1; pid <= 8; pid++) {
       process(pid, "writer" + pid, pid * 1000L, 0);
@@ -314,7 +323,7 @@ class OtherWritersTest {
   }
 
   @Test
-  void shouldNameNobodyWhoIsIdleOrHasNoCounter() throws Exception {
+  void ignoresIdleProcessesAndProcessesWithoutCounters() throws Exception {
     process(11, "idle", 7, 0);
     file(11, 3, DATA, "/data/idle", 7);
     begin();
@@ -325,7 +334,7 @@ class OtherWritersTest {
   }
 
   @Test
-  void shouldNameNobodyWhereThereIsNoProc() {
+  void listsNoWritersWithoutProc() {
     writers = new OtherWriters(root.resolve("nowhere"), OURSELVES, open);
     begin();
     read();
@@ -334,7 +343,7 @@ class OtherWritersTest {
   }
 
   @Test
-  void shouldSurviveWhatIsMalformedOrGone() throws Exception {
+  void toleratesMalformedOrMissingFiles() throws Exception {
     begin();
     write("60/io", "binary \u0000\u0001 garbage");
     write("61/io", "write_bytes: 5\n");

@@ -24,10 +24,9 @@ class PauseWatchTest {
   }
 
   @Test
-  void shouldCountCollectionsAndNoteThem() {
+  void countsGarbageCollectionsAndAttributesStallToThem() {
     try (PauseWatch watch = PauseWatch.start()) {
-      // The JVM's first notice of a collection loads classes, and may come too late on a busy
-      // machine.
+      // The JVM's first GC notification loads classes, so it may arrive too late on a busy machine.
       long first = System.nanoTime();
       System.gc();
       long firstEnd = System.nanoTime();
@@ -42,13 +41,13 @@ class PauseWatchTest {
       long end = System.nanoTime();
 
       assertThat(watch.collections()).isGreaterThan(before);
-      // A full collection takes nearly all of that time, and it is ours.
+      // The full collection takes almost the whole interval, so this process is the origin.
       assertThat(watch.originOf(start, end)).isEqualTo(StallOrigin.PROBE);
     }
   }
 
   @Test
-  void shouldBlameTheHostForAProcessorThatWasStolen() throws Exception {
+  void attributesStallToHostWhenCpuIsStolen() throws Exception {
     Files.writeString(root.resolve("stat"), "cpu  0 0 0 100 0 0 0 0\ncpu0 0 0 0 100 0 0 0 0\n");
     PauseWatch watch = new PauseWatch(root, root);
     watch.mark();
@@ -61,7 +60,7 @@ class PauseWatchTest {
   }
 
   @Test
-  void shouldBlameItselfForAShareOfProcessorsThatWasUsedUp() throws Exception {
+  void attributesStallToProbeWhenCpuQuotaIsUsedUp() throws Exception {
     Files.createDirectories(root.resolve("self"));
     Files.writeString(root.resolve("self/cgroup"), "0::/\n");
     Files.writeString(root.resolve("cpu.stat"), "throttled_usec 1000\n");
@@ -75,10 +74,12 @@ class PauseWatchTest {
     watch.close();
   }
 
-  /** The wait may have been before the measurement, so that time does not count. */
+  /**
+   * The thread may have waited before the measurement started, so the time before the start is subtracted.
+   */
   @ParameterizedTest
   @CsvSource({"0,5000,HOST", "0,30,DISK", "100,100,DISK"})
-  void shouldBlameTheHostIfTheThreadWaitedForAProcessorDuringMostOfAStall(
+  void attributesStallToHostWhenThreadMostlyWaitedForCpu(
       long millisBefore, long millisWaited, StallOrigin origin) throws Exception {
     Path schedstat = Files.createDirectory(root.resolve("thread-self")).resolve("schedstat");
     Files.writeString(schedstat, "700 0 3\n");
@@ -94,7 +95,7 @@ class PauseWatchTest {
   }
 
   @Test
-  void shouldBlameTheDiskWhileEverythingElseRan() throws Exception {
+  void attributesStallToDiskWhenNothingElsePaused() throws Exception {
     Files.createDirectories(root.resolve("self"));
     Files.writeString(root.resolve("self/cgroup"), "0::/\n");
     Files.writeString(root.resolve("cpu.stat"), "throttled_usec 1000\n");
@@ -109,7 +110,7 @@ class PauseWatchTest {
   }
 
   @Test
-  void shouldBeAwakeSoonAfterWhatIsMeasuredHasBegun() {
+  void wakesUpSoonAfterMeasurementStarts() {
     assertThat(PauseWatch.sleepNanos(900 * MILLI)).isEqualTo(100 * MILLI);
     assertThat(PauseWatch.sleepNanos(60 * MILLI)).isEqualTo(85 * MILLI);
     assertThat(PauseWatch.sleepNanos(0)).isEqualTo(25 * MILLI);
@@ -117,8 +118,9 @@ class PauseWatchTest {
   }
 
   @Test
-  void shouldSeeMostOfAPauseThatMadeWhatWasMeasuredLate() {
-    // Whenever the thread last went to sleep, it is awake within 25 ms of a beginning at 0.
+  void detectsMostOfPauseThatDelaysMeasurement() {
+    // The measurement starts at time 0. The thread must wake within 25ms of that, no matter when it
+    // went to sleep.
     for (long slept = -100 * MILLI; slept < 0; slept += MILLI) {
       long woke = slept;
       while (woke < 0) {
@@ -129,7 +131,7 @@ class PauseWatchTest {
   }
 
   @Test
-  void shouldForgetDelaysBeyondTheWindow() {
+  void ignoresPausesThatEndedBeforeTheWindow() {
     PauseLog pauses = new PauseLog(4);
     pauses.add(100, 150);
     pauses.add(200, 220);
@@ -140,7 +142,7 @@ class PauseWatchTest {
   }
 
   @Test
-  void shouldKnowHowLateItsSleeperWasAndLeaveNoThreadBehind() {
+  void reportsLongestDelayAndCanBeClosedTwice() {
     PauseWatch watch = PauseWatch.start();
     assertThat(watch.longestDelayNanos()).isNotNegative();
     watch.close();

@@ -9,7 +9,9 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** The parsers of what /proc and /sys say about noise. */
+/**
+ * Tests the parsers for CPU, device, pressure and I/O counters in /proc and /sys.
+ */
 class ProcTextTest {
 
   private static final String STAT =
@@ -41,24 +43,24 @@ class ProcTextTest {
   }
 
   @Test
-  void shouldTellStealOfAllAndOfTheWorst() {
+  void computesOverallAndWorstCpuStealRatio() {
     assertThat(cpu(STAT_LATER).stealRatioSince(cpu(STAT))).isEqualTo(0.4);
     assertThat(cpu(STAT_LATER).worstStealRatioSince(cpu(STAT))).isEqualTo(0.8);
   }
 
   @Test
-  void shouldTellNoStealOfNoTimeOrOfCountersThatWentBack() {
+  void returnsZeroStealWhenCountersAreUnchangedOrDecrease() {
     assertThat(cpu(STAT).stealRatioSince(cpu(STAT))).isZero();
     assertThat(cpu(STAT).worstStealRatioSince(cpu(STAT_LATER))).isZero();
   }
 
   @Test
-  void shouldNotTakeAKernelWithoutStealForOneWithNone() {
+  void returnsNullWhenKernelHasNoStealField() {
     assertThat(CpuTimes.parse("cpu  100 0 50 800 10 0 5\n")).isNull();
   }
 
   @Test
-  void shouldAccountForTheDevice() {
+  void computesDeviceActivityBetweenTwoReadings() {
     DeviceActivity activity =
         device(DEVICE_LATER).since(device(DEVICE), "vda", 1_000_000_000, 80_000);
 
@@ -69,7 +71,7 @@ class ProcTextTest {
   }
 
   @Test
-  void shouldNotKnowFlushesBeforeKernel55() {
+  void returnsNullFlushCountersBeforeKernel55() {
     DeviceStat old = device("1 2 3 4 5 6 7 8 9 10 11");
     DeviceActivity activity = old.since(old, "sda", 1, 4096);
 
@@ -79,7 +81,7 @@ class ProcTextTest {
   }
 
   @Test
-  void shouldTellPressure() {
+  void computesPressureRatios() {
     PressureTotals before =
         Objects.requireNonNull(
             PressureTotals.parse(
@@ -102,13 +104,13 @@ class ProcTextTest {
   }
 
   @Test
-  void shouldReadPressureWithoutAFullLine() {
+  void parsesPressureWithoutFullLine() {
     assertThat(PressureTotals.parse("some avg10=0.00 avg60=0.00 avg300=0.00 total=7\n"))
         .isEqualTo(new PressureTotals(7, 0));
   }
 
   @Test
-  void shouldReadWriteBytes() {
+  void parsesWriteBytes() {
     assertThat(OtherWriters.parse("rchar: 1\nwchar: 2\nread_bytes: 3\nwrite_bytes: 4096\n"))
         .isEqualTo(4096);
     assertThat(OtherWriters.parse("cancelled_write_bytes: 5\n")).isEqualTo(-1);
@@ -116,14 +118,14 @@ class ProcTextTest {
   }
 
   @Property
-  void shouldSurviveAnyTruncation(@ForAll int seed) {
+  void doesNotThrowOnTruncatedInput(@ForAll int seed) {
     for (String text : new String[] {STAT, DEVICE, "some total=12", "write_bytes: 4096"}) {
       survives(text.substring(0, Math.floorMod(seed, text.length())));
     }
   }
 
   @Property
-  void shouldSurviveAnything(@ForAll String garbage) {
+  void doesNotThrowOnArbitraryText(@ForAll String garbage) {
     survives(garbage);
     survives("cpu " + garbage);
     survives("some avg10=0 total=" + garbage);

@@ -23,7 +23,7 @@ class SlowestOperationsTest {
   }
 
   @Property(tries = 100)
-  void shouldKeepTheSlowest(
+  void keepsSlowestOperations(
       @ForAll @Size(max = 1000) List<@LongRange(min = 0, max = 2000) Long> lengths) {
     SlowestOperations slowest = new SlowestOperations();
     lengths.forEach(nanos -> slowest.offer(-nanos, nanos));
@@ -37,7 +37,7 @@ class SlowestOperationsTest {
   }
 
   @Property(tries = 50)
-  void shouldKeepEachWithItsStart(@ForAll @Size(max = 600) List<@LongRange(min = 0) Long> lengths) {
+  void keepsStartTimeOfEachOperation(@ForAll @Size(max = 600) List<@LongRange(min = 0) Long> lengths) {
     SlowestOperations slowest = new SlowestOperations();
     lengths.forEach(nanos -> slowest.offer(nanos ^ 0x5555, nanos));
 
@@ -45,7 +45,7 @@ class SlowestOperationsTest {
   }
 
   @Test
-  void shouldAllocateNothing() {
+  void allocatesNoMemory() {
     SlowestOperations slowest = new SlowestOperations();
     offerMany(slowest);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -26,33 +26,33 @@ class StallAttributionTest {
   }
 
   @Test
-  void shouldBlameTheDiskWhenNothingElsePaused() {
+  void blamesDiskWhenNothingElsePaused() {
     assertThat(origin()).isEqualTo(StallOrigin.DISK);
   }
 
   @Test
-  void shouldBlameTheDiskWhenHalfIsNotExceeded() {
+  void blamesDiskWhenPausesCoverExactlyHalfOfStall() {
     hiccups.add(START, START + LENGTH / 2);
 
     assertThat(origin()).isEqualTo(StallOrigin.DISK);
   }
 
   @Test
-  void shouldBlameTheHostForMoreThanHalf() {
+  void blamesHostWhenPausesCoverMoreThanHalfOfStall() {
     hiccups.add(START - 500, START + LENGTH / 2 + 1);
 
     assertThat(origin()).isEqualTo(StallOrigin.HOST);
   }
 
   @Test
-  void shouldBlameTheHostForSteal() {
+  void blamesHostForStealTime() {
     steal.add(START, START + 2 * LENGTH);
 
     assertThat(origin()).isEqualTo(StallOrigin.HOST);
   }
 
   @Test
-  void shouldBlameTheProbeForACollectionThoughItMadeTheSleeperLateToo() {
+  void blamesProbeForGarbageCollectionThatAlsoDelayedWakeUp() {
     collections.add(START, START + 600);
     hiccups.add(START, START + 600);
 
@@ -60,7 +60,7 @@ class StallAttributionTest {
   }
 
   @Test
-  void shouldNotCountAMomentTwice() {
+  void countsOverlappingPausesOnlyOnce() {
     collections.add(START, START + 300);
     collections.add(START + 100, START + 400);
     collections.add(START, START + 400);
@@ -70,7 +70,7 @@ class StallAttributionTest {
   }
 
   @Test
-  void shouldAddUpPausesOneAfterAnother() {
+  void addsUpSeparatePauses() {
     hiccups.add(START + 700, START + 1_000);
     hiccups.add(START, START + 300);
 
@@ -78,7 +78,7 @@ class StallAttributionTest {
   }
 
   @Test
-  void shouldForgetTheOldestWhenFull() {
+  void dropsOldestPauseWhenLogIsFull() {
     hiccups.add(START, START + LENGTH);
     for (int i = 0; i < 8; i++) {
       hiccups.add(10_000 + i, 10_001 + i);
@@ -88,14 +88,14 @@ class StallAttributionTest {
   }
 
   @Property
-  void shouldBlameTheDiskForAnOperationOfNoLength(@ForAll long moment) {
+  void blamesDiskForZeroLengthOperation(@ForAll long moment) {
     collections.add(moment - 10, moment + 10);
 
     assertThat(attribution.originOf(moment, moment)).isEqualTo(StallOrigin.DISK);
   }
 
   @Property
-  void shouldCoverWhatAMomentByMomentCountCovers(
+  void coverageMatchesBruteForceCount(
       @ForAll long seed, @ForAll @IntRange(max = 8) int pauses) {
     PauseLog log = new PauseLog(8);
     boolean[] paused = new boolean[100];
@@ -117,7 +117,7 @@ class StallAttributionTest {
   }
 
   @Property
-  void shouldNeverCoverLessForAnotherOrALongerPause(
+  void coverageNeverDecreasesWithAdditionalOrLongerPause(
       @ForAll long seed,
       @ForAll @IntRange(min = -50, max = 150) int from,
       @ForAll @IntRange(max = 60) int length,
@@ -133,7 +133,7 @@ class StallAttributionTest {
   }
 
   @Property
-  void shouldNotDependOnTheOriginOfTheClock(
+  void attributionDoesNotDependOnClockOrigin(
       @ForAll long seed, @ForAll @LongRange(min = Long.MIN_VALUE) long origin) {
     StallAttribution here =
         new StallAttribution(random(seed, 0), random(seed + 1, 0), random(seed + 2, 0));
@@ -145,7 +145,7 @@ class StallAttributionTest {
   }
 
   @Property
-  void shouldNotDependOnTheOriginOfTheClockAtItsEdge(
+  void coverageIsCorrectWhenClockOverflows(
       @ForAll long seed, @ForAll @IntRange(min = -300, max = 300) int beyond) {
     long origin = Long.MAX_VALUE + beyond;
 

@@ -15,12 +15,13 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Replays into a directory the files that a pod saw on a node with cgroup v2. The README of
- * examples/cgroup2 describes the node.
+ * Replays the files that a pod saw on a cgroup v2 node into a directory. The README in examples/cgroup2 describes the node.
  */
 public final class Cgroup2Recording implements AutoCloseable {
 
-  /** The number of the node's only disk. */
+  /**
+   * The device number of the node's only disk.
+   */
   public static final String DISK = "254:0";
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -45,7 +46,7 @@ public final class Cgroup2Recording implements AutoCloseable {
       snapshots = new String(lines.readAllBytes(), StandardCharsets.UTF_8).lines().iterator();
       events = new String(times.readAllBytes(), StandardCharsets.UTF_8);
     }
-    // The recording has only files, so the directory and the link of the disk are added.
+    // The recording contains only files, so create the disk's directory and link here.
     Path disk = sys.resolve("class/block/vda");
     Files.createDirectories(disk.resolve("device"));
     Files.createSymbolicLink(Files.createDirectories(sys.resolve("dev/block")).resolve(DISK), disk);
@@ -61,7 +62,9 @@ public final class Cgroup2Recording implements AutoCloseable {
     return nanos(Files.readString(proc.resolve("uptime")));
   }
 
-  /** Returns the time of an event of events.txt, in nanoseconds since the node's boot. */
+  /**
+   * Returns the time of an event in events.txt, in nanoseconds since the node booted.
+   */
   long timeOf(String event) {
     return nanos(
         events.lines().filter(line -> line.endsWith(" " + event)).findFirst().orElseThrow());
@@ -89,7 +92,7 @@ public final class Cgroup2Recording implements AutoCloseable {
       String name = change.getKey();
       Path file = root.resolve(name.substring(1));
       if (change.getValue().isNull()) {
-        // Each cgroup has the first file, and each process the second.
+        // If cgroup.controllers or /proc/PID/stat is gone, the whole cgroup or process is gone.
         boolean exited = name.endsWith("/cgroup.controllers") || name.matches("/proc/\\d+/stat");
         remove(exited ? file.resolveSibling("") : file);
       } else if (name.contains("/fd/") || name.startsWith("/var/log/containers/")) {
@@ -97,7 +100,8 @@ public final class Cgroup2Recording implements AutoCloseable {
         Files.deleteIfExists(file);
         Files.createSymbolicLink(file, Path.of(change.getValue().asText()));
       } else {
-        // ext4 flushes a file that is truncated and rewritten, which would make this slow.
+        // Delete the file first. ext4 flushes a file that is truncated and rewritten, which is
+        // slow.
         Files.deleteIfExists(file);
         RecordedMachine.write(file, change.getValue().asText());
       }
@@ -105,7 +109,9 @@ public final class Cgroup2Recording implements AutoCloseable {
     return true;
   }
 
-  /** Removes the links of open files, about which JUnit would warn. */
+  /**
+   * Removes the symbolic links for open files, because JUnit would warn about them.
+   */
   @Override
   public void close() throws IOException {
     remove(proc);

@@ -36,7 +36,9 @@ class Cgroup2Test {
   private static final long MIB = 1 << 20;
   private static final Set<String> DISKS = Set.of(Cgroup2Recording.DISK);
 
-  /** The disk takes 15 MB/s. At half of that, the test reports a stall. */
+  /**
+   * The test reports a stall above this rate, which is half of the disk's 15 MB/s limit.
+   */
   private static final double BUSY_BYTES_PER_SECOND = 7.5e6;
 
   private static final HostReading HOST =
@@ -90,9 +92,11 @@ class Cgroup2Test {
         .isCloseTo(160 * MIB, withinPercentage(5));
   }
 
-  /** The path of a pod's own cgroup has only its UID, and /var/log/pods is not mounted. */
+  /**
+   * A pod's own cgroup path contains only its UID, and /var/log/pods is not mounted.
+   */
   @Test
-  void namesAPodByItsUid() throws IOException {
+  void resolvesPodNameFromUid() throws IOException {
     GroupAccounts groups = new GroupAccounts(node.hostCgroups);
     PodNames pods = new PodNames(node.logs);
     pods.refresh();
@@ -106,12 +110,11 @@ class Cgroup2Test {
   }
 
   /**
-   * The recording has no latencies, so this reports a stall whenever the disk is busy. In a pod,
-   * /proc/PID/cgroup has paths such as /../../kubepods-burstable-podUID.slice/ID.scope.
+   * The recording has no latencies, so the test reports a stall whenever the disk is busy. Inside a pod, /proc/PID/cgroup has paths such as /../../kubepods-burstable-podUID.slice/ID.scope.
    */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void namesEachDisturbance(boolean hostPid) throws IOException {
+  void identifiesSourceOfEachDiskLoadInRecording(boolean hostPid) throws IOException {
     Path proc = hostPid ? node.proc : Files.createDirectory(root.resolve("own-proc"));
     if (!hostPid) {
       for (String name : List.of("uptime", "meminfo", "self")) {
@@ -137,7 +140,7 @@ class Cgroup2Test {
         start = null;
       }
       for (Finding finding : reader.complete(report(now, findings), "m1", now).findings()) {
-        // The recording lacks the open files of processes that only read, so it cannot place reads.
+        // Ignore reads, because the recording lacks the open files of processes that only read.
         finding.contributors().stream()
             .filter(each -> each.use() != Contributor.Use.DISK_READS)
             .forEach(each -> names.add(name(each)));
@@ -153,7 +156,7 @@ class Cgroup2Test {
             "DISK_WRITES jobs/bystander-node-1",
             (hostPid ? "IMAGE_PULL" : "DISK_WRITES") + " containerd.service",
             "DISK_WRITES jobs/overwriter-node-1",
-            // The pages of a unit that was already gone.
+            // These dirty pages belong to a unit that had already exited.
             "DISK_WRITES system.slice");
   }
 

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The limits for processes, open files, mounts and cgroups. */
+/**
+ * Tests the limits on processes, open files, mounts and cgroups.
+ */
 class CrowdedNodeTest {
 
   private static final long SECOND = 1_000_000_000L;
@@ -43,7 +45,9 @@ class CrowdedNodeTest {
     }
   }
 
-  /** Lets more PIDs lead to one process. */
+  /**
+   * Simulates many processes by linking additional PIDs to one process directory.
+   */
   private void copy(int pid, int copies) throws IOException {
     for (int i = 0; i < copies; i++) {
       Files.createSymbolicLink(machine.proc.resolve("" + (100_000 + i)), Path.of("" + pid));
@@ -51,7 +55,7 @@ class CrowdedNodeTest {
   }
 
   @Test
-  void limitsTheFilesOfOneReading() throws IOException {
+  void limitsNumberOfFilesPerScan() throws IOException {
     writer(20, 1000);
     int kept = 0;
     for (int i = 0; i < 20; i++) {
@@ -101,7 +105,7 @@ class CrowdedNodeTest {
   }
 
   @Test
-  void limitsProcessesAndDoesNotCountTheHistoryOfOneThatWasLeftOut() throws IOException {
+  void limitsProcessesAndIgnoresOldUsageOfPreviouslySkippedOnes() throws IOException {
     machine.process(20, "old", 1, 0, 5000);
     copy(20, ProcessAccounts.MOST_PROCESSES + 50);
     ProcessAccounts accounts = new ProcessAccounts(machine.proc);
@@ -118,9 +122,9 @@ class CrowdedNodeTest {
   }
 
   @Test
-  void readsOtherSlicesBesideACrowdedOne() throws IOException {
+  void readsAllSlicesEvenIfSomeHaveTooManyCgroups() throws IOException {
     RecordedMachine.write(machine.groups.resolve("cgroup.controllers"), "io\n");
-    // Whatever the order of the directories is, a crowded one comes first.
+    // With a crowded slice on each side, one of them is listed before b.slice in either sort order.
     List<String> slices = List.of("a.slice", "b.slice", "c.slice");
     for (String slice : List.of("a.slice", "c.slice")) {
       for (int i = 0; i <= GroupAccounts.MOST; i++) {

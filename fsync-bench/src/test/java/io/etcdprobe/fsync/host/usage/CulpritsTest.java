@@ -27,13 +27,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What disturbs members, played second by second on a recorded machine. Each play has a member that
- * writes 1 MB/s. Its finding begins at second 130. A rate is an estimate if the job began between
- * two readings.
+ * Simulates workloads that disturb a member, second by second, on a fake machine. In each scenario the member writes 1 MB/s and its finding starts at second 130. A reported rate is an estimate if the job started between two scans.
  *
- * <p>Two plays follow public reports, with rates of our own: <a
- * href="https://github.com/openshift/machine-config-operator/issues/1897">the pull by podman</a>
- * and <a href="https://github.com/etcd-io/etcd/issues/2929">the two runs of dd</a>.
+ * <p>Two scenarios are based on public reports, with rates that we chose: <a href="https://github.com/openshift/machine-config-operator/issues/1897">the pull by podman</a> and <a href="https://github.com/etcd-io/etcd/issues/2929">the two runs of dd</a>.
  */
 class CulpritsTest {
 
@@ -239,14 +235,14 @@ class CulpritsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("disks")
-  void shouldNameWhoDisturbsTheDisk(
+  void identifiesSourceOfDiskLoad(
       String play, Cause cause, String sentence, List<RecordedJob> jobs) throws IOException {
     assertThat(sentence(cause, jobs)).startsWith(sentence).doesNotContain("innocent", "logrotate");
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("others")
-  void shouldNameWhoTakesProcessorsOrMemory(
+  void identifiesProcessThatUsesCpuOrMemory(
       String play, Cause cause, String sentence, List<RecordedJob> jobs) throws IOException {
     Evidence memory = new Evidence("memory_pressure_ratio", 0.3, "/proc/pressure/memory");
 
@@ -294,7 +290,9 @@ class CulpritsTest {
     return text.replaceFirst("^slow\\. ", "");
   }
 
-  /** What the disk and the processors do for a job in a second. */
+  /**
+   * Returns the disk and CPU activity that a job causes in the given second.
+   */
   private static Amounts atDevice(RecordedJob job, int second) {
     Amounts now = job.at(second);
     return new Amounts(

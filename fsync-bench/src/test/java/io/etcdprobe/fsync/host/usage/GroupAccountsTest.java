@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GroupAccountsTest {
 
   @Test
-  void findsACgroupThatReplacedAnotherBetweenTwoReadings(@TempDir Path root) throws IOException {
+  void findsCgroupThatReplacedAnotherBetweenScans(@TempDir Path root) throws IOException {
     RecordedMachine machine = new RecordedMachine(root);
     Path slice = machine.groups.resolve("system.slice");
     RecordedMachine.write(machine.groups.resolve("cgroup.controllers"), "io\n");

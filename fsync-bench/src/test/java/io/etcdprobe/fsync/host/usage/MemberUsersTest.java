@@ -21,7 +21,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member with its WAL on vda and its database on vdb. */
+/**
+ * Tests a member whose WAL is on vda and whose database is on vdb.
+ */
 class MemberUsersTest {
 
   private static final long SECOND = 1_000_000_000L;
@@ -44,7 +46,7 @@ class MemberUsersTest {
   }
 
   @Test
-  void namesTheWriterOnTheDiskThatEachFindingIsAbout() throws IOException {
+  void attributesEachFindingToWriterOnAffectedDisk() throws IOException {
     RecordedMachine machine = new RecordedMachine(root);
     MemberUsers users = new MemberUsers(machine::reader);
     for (int second = 1; second <= 70; second++) {

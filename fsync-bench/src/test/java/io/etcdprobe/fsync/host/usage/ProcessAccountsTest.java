@@ -13,12 +13,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A process that has a log on the disk of etcd's data, and its data on another one. */
+/**
+ * Tests a process that logs to etcd's disk and writes its data to another disk.
+ */
 class ProcessAccountsTest {
 
   private static final long MINUTE = 60_000_000_000L;
 
-  /** How far the position in the log moves in a minute: 40 kB a second. */
+  /**
+   * Growth of the log's file position per minute, at 40 kB/s.
+   */
   private static final long LOG = 2_400_000;
 
   private static final long DATA = 900_000_000;
@@ -27,13 +31,13 @@ class ProcessAccountsTest {
   Path root;
 
   /**
-   * It writes its data at noon and an hour later.
+   * The process writes its data twice, an hour apart.
    *
-   * @param logged what it writes to the log in a minute; the position moves also if it only reads
+   * @param logged the bytes written to the log per minute. The file position also moves if the process only reads
    */
   @ParameterizedTest
   @ValueSource(longs = {LOG, 0})
-  void shouldNotCountADistantWriteForWhatTheLogGrewInAnHour(long logged) throws IOException {
+  void doesNotUseStaleLogPositionToAttributeWritesToEtcdDisk(long logged) throws IOException {
     RecordedMachine machine = new RecordedMachine(root);
     Disks disks = new Disks(machine.proc, machine.sys);
     OpenFiles open = new OpenFiles(machine.proc, disks, Set.of("vda"));

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How often the accounts of all processes are read. */
+/**
+ * Tests how often the usage of all processes is scanned.
+ */
 class ReadingPaceTest {
 
   private static final long SECOND = 1_000_000_000L;
@@ -16,7 +18,9 @@ class ReadingPaceTest {
   private final ReadingPace pace = new ReadingPace();
   private int readings;
 
-  /** Looks once a second at a disk with these megabytes a second. */
+  /**
+   * Simulates a disk whose load cycles through the given rates in MB/s, and returns the number of scans.
+   */
   private int readings(int from, int until, int... megabytes) {
     int before = readings;
     for (int second = from; second < until; second++) {
@@ -30,21 +34,21 @@ class ReadingPaceTest {
   }
 
   @Test
-  void shouldReadRarelyWhileTheLoadIsAsAlways() {
+  void scansRarelyUnderNormalLoad() {
     readings(0, 15, 5, 7);
 
     assertThat(readings(15, 195, 5, 7)).isBetween(4, 5);
   }
 
   @Test
-  void shouldReadEachSecondWhenTheDiskGetsBusier() {
+  void scansEverySecondWhenDiskGetsBusier() {
     readings(0, 120, 5);
 
     assertThat(readings(120, 130, 40)).isBetween(9, 10);
   }
 
   @Test
-  void shouldSpendLittleOnADiskThatIsBusierAgainAndAgain() {
+  void limitsScanCostWhenDiskLoadRisesRepeatedly() {
     for (int second = 0; second < 3600; second++) {
       long bytes = second % 40 < 5 ? 60_000_000 : 0;
       if (pace.due(second * SECOND, false, new Amounts(bytes, 0, SECOND / 2, 0), 0)) {
@@ -56,9 +60,11 @@ class ReadingPaceTest {
     assertThat(readings * READING).isLessThan(3600 * SECOND / 3900);
   }
 
-  /** Neither the usual writes nor the processors use up the reading that is made at once. */
+  /**
+   * Neither steady writes nor a rise in CPU load may prevent the immediate scan when a disk job starts.
+   */
   @Test
-  void shouldReadAtTheBeginOfAJobOnTheDiskOfABusyMachine() {
+  void scansImmediatelyWhenDiskJobStartsOnBusyMachine() {
     ReadingPace costly = new ReadingPace();
     List<Integer> read = new ArrayList<>();
     for (int second = 0; second < 14; second++) {

@@ -41,9 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real jobs, each beside a small steady writer on a volume of its own. All are played at the same
- * time, so each has the others as innocent neighbours. A finding begins four seconds after the
- * jobs.
+ * Runs real jobs, each on its own volume alongside a small steady writer. All scenarios run at the same time, so each has the others as unrelated neighbors. A finding starts 4s after the jobs.
  */
 class RealCulpritsIT {
 
@@ -53,8 +51,7 @@ class RealCulpritsIT {
   private static final Path GROUPS = Path.of("/sys/fs/cgroup/blkio");
 
   /**
-   * The begin of each job. A pause starts no process, and fails when the test has ended. "blocks
-   * NAME SIZE" has dd under that name write five blocks a second: it pads each line to a block.
+   * Shell functions for every job. "pause" starts no process and fails once the test has ended. "blocks NAME SIZE" runs dd under that name and writes five blocks per second by padding each input line to a block.
    */
   private static final String PRELUDE =
       """
@@ -64,7 +61,9 @@ class RealCulpritsIT {
       blocks() { ticks | $(named dd $1) of=$V/$1.data bs=$2 conv=sync oflag=dsync; }
       """;
 
-  /** What runs in the calm time, and what begins after it. */
+  /**
+   * The scenarios. Each has one script for the initial quiet period and one that starts after it.
+   */
   private enum Play {
     NIGHTLY_BACKUP(Cause.DISK_SLOW, "", "blocks nightly-backup 512K"),
     IMAGE_PULL(
@@ -88,7 +87,7 @@ class RealCulpritsIT {
         Cause.CPU_STARVED,
         "",
         "for i in $(seq $(nproc)); do while ((SECONDS < 9)); do :; done & done; wait"),
-    // tail keeps what may be the last line.
+    // Uses more and more memory, because tail buffers its input as a possible last line.
     FEEDER(Cause.CPU_STARVED, "", "while head -c 8M /dev/zero; pause 0.5; do :; done | tail -n 1");
 
     private final Cause cause;
@@ -128,7 +127,7 @@ class RealCulpritsIT {
         Require.that(volume != null, "root, loop devices and mkfs.ext4");
         volumes.put(play, volume);
         Path path = Objects.requireNonNull(volume).path();
-        // The kernel names a process as the link by which it was started.
+        // The kernel names a process after the link that was used to start it.
         Files.createSymbolicLink(directory.resolve(play.job()), Path.of("/bin/bash"));
         plays.add(() -> play(play, path));
       }
@@ -140,7 +139,7 @@ class RealCulpritsIT {
       for (LoopVolume volume : volumes.values()) {
         volume.close();
       }
-      // JUnit warns of each link that it deletes.
+      // Delete the links here, because JUnit warns about each link that it deletes.
       try (Stream<Path> files = Files.walk(directory)) {
         for (Path link : files.filter(Files::isSymbolicLink).toList()) {
           Files.delete(link);
@@ -186,10 +185,12 @@ class RealCulpritsIT {
     }
   }
 
-  /** Reads the machine each second. After the calm time, a line lets the job begin. */
+  /**
+   * Samples the machine every second. After the quiet period, sends the job a newline to start it.
+   */
   private static Finding watch(Play play, Path volume, Process job) throws Exception {
-    // Other processes on the machine may take more memory. So that play sees only the processes of
-    // all plays.
+    // Other processes on the machine may use more memory, so the memory scenario sees only this
+    // test's processes.
     boolean memory = play == Play.FEEDER;
     Path own = Files.createDirectories(directory.resolve("proc"));
     UsageReader reader =
@@ -260,7 +261,7 @@ class RealCulpritsIT {
   }
 
   @Test
-  void shouldNameABackupInItsUnit() {
+  void identifiesBackupProcessAndItsUnit() {
     Finding found = found(Play.NIGHTLY_BACKUP);
 
     assertThat(names(found)).containsExactly("nightly-backup");
@@ -274,7 +275,7 @@ class RealCulpritsIT {
   }
 
   @Test
-  void shouldNameWhoPullsAnImageOfManySmallFiles() {
+  void identifiesImagePullOfManySmallFiles() {
     Finding found = found(Play.IMAGE_PULL);
 
     assertThat(found.text()).contains("image-pull");
@@ -282,21 +283,21 @@ class RealCulpritsIT {
   }
 
   @Test
-  void shouldNameWhoWroteWhatTheKernelFlushesLater() {
+  void identifiesWriterWhoseDataIsFlushedLater() {
     Finding found = found(Play.LOG_SHIPPER);
 
     assertThat(names(found)).as(found.text()).containsExactly("log-shipper");
   }
 
   @Test
-  void shouldNameAShortJobOfEachFewSeconds() {
+  void identifiesShortJobThatRunsEveryFewSeconds() {
     Finding found = found(Play.SHORT_JOB);
 
     assertThat(found.text()).contains("short-job");
   }
 
   @Test
-  void shouldNotNameWhoWritesToAnotherDisk() {
+  void ignoresProcessThatWritesToAnotherDisk() {
     Finding found = found(Play.INNOCENT);
 
     assertThat(found.contributors()).isEmpty();
@@ -307,35 +308,35 @@ class RealCulpritsIT {
   }
 
   @Test
-  void shouldTellTheNewJobFromTheOldOne() {
+  void identifiesNewJobAndIgnoresLongRunningOne() {
     Finding found = found(Play.NEWCOMER);
 
     assertThat(names(found)).containsExactly("newcomer");
   }
 
   @Test
-  void shouldNameNobodyForADeletedFile() {
+  void blamesNoProcessForDeletedFile() {
     Finding found = found(Play.DELETION);
 
     assertThat(found.contributors()).isEmpty();
   }
 
   @Test
-  void shouldNameWhoBurnsTheProcessors() {
+  void identifiesProcessThatSaturatesCpus() {
     Finding found = found(Play.BURNER);
 
     assertThat(names(found)).contains("burner");
   }
 
   @Test
-  void shouldNameWhoTakesTheMemory() {
+  void identifiesProcessThatConsumesMemory() {
     Finding found = found(Play.FEEDER);
 
     assertThat(names(found).getFirst()).isEqualTo("tail");
   }
 
   @Test
-  void shouldReportTheDiscardsOfFstrim() {
+  void reportsDiscardsCausedByFstrim() {
     Finding found = found(Play.TRIM);
 
     assertThat(found.text())

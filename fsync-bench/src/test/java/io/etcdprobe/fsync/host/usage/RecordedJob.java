@@ -2,7 +2,9 @@ package io.etcdprobe.fsync.host.usage;
 
 import io.etcdprobe.core.attribution.host.Amounts;
 
-/** A process of a {@link RecordedMachine} that uses the same amount in each of some seconds. */
+/**
+ * Simulates a process on a {@link RecordedMachine} that uses a fixed amount of resources in each second that it is active.
+ */
 final class RecordedJob {
 
   final String name;
@@ -24,7 +26,9 @@ final class RecordedJob {
   }
 
   /**
-   * @param group its control group, without the slash at the begin
+   * Creates a job that uses no resources yet.
+   *
+   * @param group the job's cgroup, without the leading slash
    */
   static RecordedJob of(String name, String group) {
     return new RecordedJob(name, group);
@@ -49,7 +53,9 @@ final class RecordedJob {
     return second >= from && second < to ? discarded : 0;
   }
 
-  /** It can write to both disks, and its file is closed at each reading. */
+  /**
+   * Makes the job's file appear closed at every scan. The job has access to both disks.
+   */
   RecordedJob closingFiles() {
     closesFiles = true;
     return this;
@@ -65,40 +71,52 @@ final class RecordedJob {
     return this;
   }
 
-  /** The file that it has open; none if empty. Those below /backup are on another disk. */
+  /**
+   * Sets the job's open file, or none if the path is empty. Files below /backup are on another disk.
+   */
   RecordedJob in(String path) {
     file = path;
     return this;
   }
 
-  /** It works from the first of these seconds to the one before the last. */
+  /**
+   * Makes the job active from second {@code first} (inclusive) to second {@code last} (exclusive).
+   */
   RecordedJob during(int first, int last) {
     from = first;
     to = last;
     return this;
   }
 
-  /** It works for so many seconds of each period only. */
+  /**
+   * Makes the job active only for the first {@code busy} seconds of each period.
+   */
   RecordedJob every(int seconds, int busy) {
     period = seconds;
     active = busy;
     return this;
   }
 
-  /** The kernel writes its pages to the disk so many seconds later. */
+  /**
+   * Delays the kernel's writeback of the job's pages by the given number of seconds.
+   */
   RecordedJob flushedAfter(int seconds) {
     delay = seconds;
     return this;
   }
 
-  /** Its file is deleted in this second, before the kernel writes it to the disk. */
+  /**
+   * Deletes the job's file in the given second, before the kernel writes it to disk.
+   */
   RecordedJob deletedAt(int second) {
     delay = 1000;
     deleted = second;
     return this;
   }
 
-  /** What the kernel has yet to write for it after a second. */
+  /**
+   * Returns the job's bytes that are still waiting for writeback at the end of the given second.
+   */
   long dirtyBytes(int second) {
     long bytes = 0;
     for (int i = second - delay + 1; i <= second; i++) {
@@ -111,7 +129,9 @@ final class RecordedJob {
     return second >= from;
   }
 
-  /** What it uses in a second. */
+  /**
+   * Returns the job's resource usage in the given second.
+   */
   Amounts at(int second) {
     return second >= from && second < to && (second - from) % period < active ? each : Amounts.NONE;
   }

@@ -10,7 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Text trees of /proc, /sys, the control groups and /var/log, with the disks vda and vdb. */
+/**
+ * Builds fake directory trees for /proc, /sys, the cgroups and /var/log, with two disks named vda and vdb.
+ */
 final class RecordedMachine {
 
   static final String CONTAINER =
@@ -77,12 +79,16 @@ final class RecordedMachine {
     Files.writeString(file, text);
   }
 
-  /** A process that has written so much since its start, 1000 s after that of the machine. */
+  /**
+   * Creates or updates a process with the given total written bytes and CPU ticks. It started 1000s after boot.
+   */
   void process(int pid, String name, int parent, long written, long ticks) throws IOException {
     process(pid, name, parent, 0, new Amounts(written, 0, 10_000_000 * ticks, 1 << 20));
   }
 
-  /** The same with all that it has used. */
+  /**
+   * Creates or updates a process with the given total resource usage.
+   */
   void process(int pid, String name, int parent, Amounts used) throws IOException {
     process(pid, name, parent, 0, used);
   }
@@ -110,7 +116,9 @@ final class RecordedMachine {
     }
   }
 
-  /** Adds to a process's counters the bytes and the number of its write calls. */
+  /**
+   * Adds the byte count and the number of write calls to a process's I/O counters.
+   */
   void calls(int pid, long bytes, long calls) throws IOException {
     Path io = proc.resolve(pid + "/io");
     write(io, "wchar: %d\nsyscw: %d\n".formatted(bytes, calls) + Files.readString(io));
@@ -120,17 +128,23 @@ final class RecordedMachine {
     write(proc.resolve(pid + "/cgroup"), lines);
   }
 
-  /** A file that a process has open for writing. */
+  /**
+   * Gives a process a file that is open for writing.
+   */
   void writes(int pid, String path) throws IOException {
     writes(pid, 3, path, 0);
   }
 
-  /** The same with its descriptor, and where the next write goes. */
+  /**
+   * Gives a process a file that is open for writing, with the given descriptor and file position.
+   */
   void writes(int pid, int descriptor, String path, long position) throws IOException {
     opens(pid, descriptor, path, position, "0100001");
   }
 
-  /** The same for reading. */
+  /**
+   * Gives a process a file that is open for reading.
+   */
   void reads(int pid, String path) throws IOException {
     opens(pid, 3, path, 0, "0100000");
   }
@@ -155,12 +169,16 @@ final class RecordedMachine {
     }
   }
 
-  /** A second in which the disk vda and the processors did so much more. */
+  /**
+   * Simulates one second in which vda writes the given bytes and the CPUs are busy for the given time.
+   */
   HostReading second(long bytes, long processorNanos) throws IOException {
     return second(new Amounts(bytes, 0, processorNanos, 0));
   }
 
-  /** The same with what the disk read. */
+  /**
+   * Simulates one second with the given disk writes, disk reads and CPU time.
+   */
   HostReading second(Amounts used) throws IOException {
     written += used.writtenBytes();
     read += used.readBytes();
@@ -178,7 +196,9 @@ final class RecordedMachine {
         new Device(device, 1, written, 1, null, null, 1));
   }
 
-  /** What the kernel has yet to write to both disks. */
+  /**
+   * Sets the number of dirty bytes that the kernel still has to write to either disk.
+   */
   void dirty(long bytes) throws IOException {
     write(
         proc.resolve("meminfo"),
@@ -186,7 +206,9 @@ final class RecordedMachine {
             .formatted(bytes / 1024));
   }
 
-  /** The disk vda discards so much in the next second. */
+  /**
+   * Makes vda discard the given number of bytes in the next second.
+   */
   void discards(long bytes) {
     discarded += bytes;
   }

@@ -25,13 +25,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reads trees as kernels, systemd and container runtimes have them, while a job writes. */
+/**
+ * Tests with fake files laid out like those of real kernels, systemd and container runtimes, while a job writes.
+ */
 class UsageReaderTest {
 
   private static final long SECOND = 1_000_000_000L;
   private static final Instant START = Instant.parse("2026-12-21T02:00:00Z");
 
-  /** When the job begins, and when the member has its first stall. */
+  /**
+   * The second in which the job starts. The next constant is the second of the member's first stall.
+   */
   private static final int BEGIN = 60;
 
   private static final int STALL = 64;
@@ -42,7 +46,9 @@ class UsageReaderTest {
   @TempDir Path root;
   private RecordedMachine machine;
 
-  /** What changes in the trees with each second. */
+  /**
+   * Updates the fake files for each simulated second.
+   */
   private interface Job {
     void after(int seconds) throws IOException;
   }
@@ -54,7 +60,9 @@ class UsageReaderTest {
     machine.writes(10, "/var/lib/etcd/wal");
   }
 
-  /** Plays a minute of peace and ten seconds of the job, and returns what is added to a finding. */
+  /**
+   * Simulates a quiet minute followed by 10s of the job, and returns the text that is added to a finding.
+   */
   private String play(Cause cause, Job job) throws IOException {
     return play(cause, machine.reader(), job);
   }
@@ -98,7 +106,7 @@ class UsageReaderTest {
   }
 
   @Test
-  void saysThatAProcessWithTooManyFilesWasNotExamined() throws IOException {
+  void reportsThatProcessWithTooManyFilesWasNotExamined() throws IOException {
     String found =
         play(
             Cause.DISK_SLOW,
@@ -114,7 +122,9 @@ class UsageReaderTest {
         .contains(" UTC. Some processes or cgroups were not examined");
   }
 
-  /** A process that writes in each second of the job, by the kernel's counter and by its calls. */
+  /**
+   * Simulates a process that writes at a fixed rate, with separate values for the kernel's counter and its write calls.
+   */
   private void writer(int pid, String name, int seconds, long counted, long bytes, long calls)
       throws IOException {
     machine.dirty(0);
@@ -123,10 +133,12 @@ class UsageReaderTest {
     machine.writes(pid, "/var/" + name);
   }
 
-  /** Linux counts a folio of 2 MB for each 4 KiB that these databases overwrite. */
+  /**
+   * Linux counts a whole 2 MB folio for each 4 KiB that these databases overwrite.
+   */
   @ParameterizedTest
   @ValueSource(ints = {1, 12})
-  void namesTheBackupBesideDatabasesWithInflatedCounters(int databases) throws IOException {
+  void identifiesBackupDespiteDatabasesWithInflatedCounters(int databases) throws IOException {
     String found =
         play(
             Cause.DISK_SLOW,
@@ -142,19 +154,19 @@ class UsageReaderTest {
   }
 
   @Test
-  void namesAWriterThatUsesMappedMemoryOrAsynchronousIo() throws IOException {
+  void identifiesWriterThatUsesMappedMemoryOrAsynchronousIo() throws IOException {
     assertThat(play(Cause.DISK_SLOW, seconds -> writer(20, "qemu", seconds, BYTES, 800, 100)))
         .startsWith("Meanwhile qemu wrote 30 MB/s");
   }
 
   @Test
-  void namesNobodyByACounterFarAboveWhatTheDiskReceived() throws IOException {
+  void ignoresWriteCounterFarAboveWhatDiskReceived() throws IOException {
     assertThat(play(Cause.DISK_SLOW, seconds -> writer(20, "db", seconds, 10 * BYTES, 4096, 150)))
         .isEqualTo("Disk use rose, but no process accounts for it");
   }
 
   @Test
-  void shouldNameAProcessWithItsUnit() throws IOException {
+  void identifiesProcessAndItsUnit() throws IOException {
     String found =
         play(
             Cause.DISK_SLOW,
@@ -172,9 +184,11 @@ class UsageReaderTest {
                 + " total, from 02:01:00 to 02:01:10 UTC");
   }
 
-  /** systemd and container runtimes move a process to its group after they have started it. */
+  /**
+   * systemd and container runtimes move a process to its cgroup after starting it.
+   */
   @Test
-  void shouldNameTheUnitOfAProcessThatWasReadBeforeItWasMovedThere() throws IOException {
+  void reportsCurrentUnitOfProcessThatMovedAfterFirstScan() throws IOException {
     String found =
         play(
             Cause.DISK_SLOW,
@@ -192,9 +206,11 @@ class UsageReaderTest {
         .doesNotContain("containerd");
   }
 
-  /** Both disks together receive twice what the processes write. */
+  /**
+   * The two disks together receive twice as many bytes as the processes write.
+   */
   @Test
-  void shouldCountAWriteToAMirrorOnce() throws IOException {
+  void countsWriteToMirrorOnlyOnce() throws IOException {
     machine.mirror();
     String found =
         play(
@@ -209,7 +225,7 @@ class UsageReaderTest {
   }
 
   @Test
-  void shouldNotNameWhoWritesToAnotherDisk() throws IOException {
+  void ignoresProcessThatWritesToAnotherDisk() throws IOException {
     String found =
         play(
             Cause.DISK_SLOW,
@@ -222,7 +238,7 @@ class UsageReaderTest {
   }
 
   @Test
-  void shouldNotNameTheShellForItsEndedChild() throws IOException {
+  void doesNotBlameShellForWritesOfExitedChild() throws IOException {
     machine.process(30, "bash", 1, 0, 0);
     machine.writes(30, "/var/log/x");
     String found =
@@ -242,7 +258,7 @@ class UsageReaderTest {
   }
 
   @Test
-  void shouldNameWhoTookTheProcessors() throws IOException {
+  void identifiesProcessThatUsesCpus() throws IOException {
     String found =
         play(
             Cause.CPU_STARVED,
@@ -257,14 +273,16 @@ class UsageReaderTest {
                 + " 02:01:10 UTC");
   }
 
-  /** Without the right to read /proc/PID/io, as in a pod with the host's control groups. */
+  /**
+   * Hides the processes, as in a pod that sees the host's cgroups but cannot read /proc/PID/io.
+   */
   private void hideProcesses() throws IOException {
     machine.remove(machine.proc.resolve("2"));
     machine.remove(machine.proc.resolve("10"));
   }
 
   @Test
-  void shouldNameAPodByTheGroupsOfVersion2() throws IOException {
+  void identifiesPodFromCgroupV2Counters() throws IOException {
     hideProcesses();
     String pods = "kubepods.slice/kubepods-burstable.slice/";
     Path pod =
@@ -293,9 +311,11 @@ class UsageReaderTest {
                 + " 100% of the total, from 02:01:00 to 02:01:10 UTC");
   }
 
-  /** Version 2 may be mounted beside, for systemd alone. */
+  /**
+   * On a cgroup v1 host, v2 may also be mounted, but only for systemd's own use.
+   */
   @Test
-  void shouldNameAUnitByTheGroupsOfVersion1() throws IOException {
+  void identifiesUnitFromCgroupV1Counters() throws IOException {
     hideProcesses();
     Path unified = machine.groups.resolve("unified");
     RecordedMachine.write(unified.resolve("cgroup.controllers"), "");
@@ -317,9 +337,11 @@ class UsageReaderTest {
                 + " 02:01:00 to 02:01:10 UTC");
   }
 
-  /** systemd gives units an account of disks only if one asks for it. */
+  /**
+   * systemd enables I/O accounting for units only on request.
+   */
   @Test
-  void shouldNameTheSliceIfItsUnitsHaveNoAccounts() throws IOException {
+  void reportsSliceWhenItsUnitsHaveNoIoAccounting() throws IOException {
     hideProcesses();
     RecordedMachine.write(machine.groups.resolve("cgroup.controllers"), "cpu io memory\n");
     Path slice = machine.groups.resolve("system.slice");
@@ -336,7 +358,7 @@ class UsageReaderTest {
   }
 
   @Test
-  void shouldSayThatItSeesNobodyInAContainerOfItsOwn() throws IOException {
+  void reportsLimitedVisibilityInIsolatedContainer() throws IOException {
     hideProcesses();
     RecordedMachine.write(machine.groups.resolve("cgroup.controllers"), "cpu io memory\n");
     RecordedMachine.write(machine.groups.resolve("cgroup.type"), "domain\n");
@@ -347,7 +369,7 @@ class UsageReaderTest {
   }
 
   @Test
-  void shouldBearMalformedFiles() throws IOException {
+  void toleratesMalformedFiles() throws IOException {
     RecordedMachine.write(machine.groups.resolve("cgroup.controllers"), "");
     RecordedMachine.write(machine.groups.resolve("a.service/io.stat"), "254:0 wbytes=x\n\n254:0");
     RecordedMachine.write(machine.proc.resolve("40/stat"), "40 (");
@@ -360,11 +382,11 @@ class UsageReaderTest {
   }
 
   /**
-   * With hidepid=1 the folders of other users' processes cannot be read, with 2 they are missing.
+   * The /proc directories of other users' processes are unreadable with hidepid=1, and missing with hidepid=2.
    */
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void shouldSayThatHidepidHidesProcesses(int hidepid) throws IOException {
+  void reportsLimitedVisibilityWithHidepid(int hidepid) throws IOException {
     hideProcesses();
     machine.process(50, "etcd-probe", 1, 0, 0);
     if (hidepid == 1) {
@@ -375,7 +397,9 @@ class UsageReaderTest {
     assertThat(play(Cause.DISK_SLOW, seconds -> {})).isEqualTo(NOT_ALL);
   }
 
-  /** Root opens a file of any mode, so the file io is missing here: to open it fails as well. */
+  /**
+   * Simulates a job whose /proc/PID/io is unreadable. The file is deleted instead, because root can open a file of any mode.
+   */
   private void jobOfAnotherUser(int seconds) throws IOException {
     machine.process(20, "backup", 1, seconds * BYTES, seconds * 190L);
     Files.delete(machine.proc.resolve("20/io"));
@@ -383,18 +407,18 @@ class UsageReaderTest {
   }
 
   @Test
-  void shouldSayThatItMayNotReadWhatOthersWrite() throws IOException {
+  void reportsLimitedVisibilityWhenIoCountersAreUnreadable() throws IOException {
     assertThat(play(Cause.DISK_SLOW, this::jobOfAnotherUser)).isEqualTo(NOT_ALL);
   }
 
   @Test
-  void shouldNameWhoTookTheProcessorsThoughItsWritesAreUnreadable() throws IOException {
+  void identifiesCpuConsumerWhoseIoCountersAreUnreadable() throws IOException {
     assertThat(play(Cause.CPU_STARVED, this::jobOfAnotherUser))
         .startsWith("Meanwhile backup used 1.9 CPUs");
   }
 
   @Test
-  void shouldNotRelyOnGroupsOfVersion1ThatDoNotCountTheDisk() throws IOException {
+  void reportsLimitedVisibilityWhenCgroupV1HasNoDiskCounters() throws IOException {
     Path blkio = machine.groups.resolve("blkio");
     RecordedMachine.write(blkio.resolve("release_agent"), "");
     for (Path group : List.of(blkio, blkio.resolve("backup.service"))) {
@@ -405,9 +429,11 @@ class UsageReaderTest {
     assertThat(play(Cause.DISK_SLOW, this::jobOfAnotherUser)).isEqualTo(NOT_ALL);
   }
 
-  /** The reader asks for its cost between the totals and the accounts. Then the job writes. */
+  /**
+   * The reader calls the cost supplier between reading the totals and scanning the processes. The job writes at that moment.
+   */
   @Test
-  void shouldNameWhoWroteWhileTheAccountsWereRead() throws IOException {
+  void identifiesProcessThatWroteDuringScan() throws IOException {
     machine.dirty(0);
     AtomicInteger second = new AtomicInteger();
     LongSupplier cost =
@@ -430,9 +456,11 @@ class UsageReaderTest {
         .startsWith("Meanwhile shipper wrote");
   }
 
-  /** A container's main process has exited before any reading saw it. */
+  /**
+   * The container's main process exited before any scan saw it.
+   */
   @Test
-  void namesThePodAndNotTheShimThatReapedItsProcess() throws IOException {
+  void blamesPodInsteadOfShimThatReapedItsProcess() throws IOException {
     String found =
         play(
             Cause.DISK_SLOW,
@@ -452,7 +480,7 @@ class UsageReaderTest {
   }
 
   @Test
-  void namesAPodDeletionWhileItsShimWaitsInAnUnmount() throws IOException {
+  void reportsPodDeletionWhileShimIsBlockedInUnmount() throws IOException {
     String umount = System.getProperty("os.arch").equals("amd64") ? "166" : "39";
     String found =
         play(
@@ -476,7 +504,7 @@ class UsageReaderTest {
         + " containerd put",
     "/var/log/pods/default_web_1/nginx/0.log, containerd wrote"
   })
-  void tellsAnImagePullFromContainerLogs(String file, String name) throws IOException {
+  void distinguishesImagePullFromContainerLogs(String file, String name) throws IOException {
     String found =
         play(
             Cause.DISK_SLOW,

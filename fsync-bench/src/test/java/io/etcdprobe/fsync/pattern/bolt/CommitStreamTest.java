@@ -17,7 +17,7 @@ class CommitStreamTest {
 
   @ParameterizedTest
   @CsvSource({"512,1,4096", "512,15,4096", "2300,2,4096", "100,10,4096", "2300,15,65536"})
-  void shouldDirtyTwoToSixPagesAndAMetaPageOnAQuietCluster(
+  void writesOnlyAFewPagesPerCommitOnQuietCluster(
       int payload, int proposals, int pageBytes) throws Exception {
     try (Workspace workspace = Workspace.open(directory);
         CommitStream stream =
@@ -35,7 +35,7 @@ class CommitStreamTest {
   }
 
   @Test
-  void shouldGrowTheFileInStepsOfSixteenMebibytes() throws Exception {
+  void growsFileInStepsOf16Mib() throws Exception {
     try (Workspace workspace = Workspace.open(directory);
         CommitStream stream =
             new CommitStream(workspace.root(), 2300, new SplittableRandom(1), 4096)) {
@@ -47,7 +47,7 @@ class CommitStreamTest {
   }
 
   @Test
-  void shouldNotGrowForEver() throws Exception {
+  void limitsFileSize() throws Exception {
     try (Workspace workspace = Workspace.open(directory);
         CommitStream stream =
             new CommitStream(workspace.root(), 1_000_000, new SplittableRandom(1))) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PageWriterTest {
 
   @Property(tries = 60)
-  void shouldWriteExactlyWhatItWasGivenInOrder(
+  void writesAllAppendedBytesInOrder(
       @ForAll @Size(min = 1, max = 12) List<@IntRange(min = 0, max = 300_000) Integer> lengths,
       @ForAll @IntRange(min = 0, max = 9000) int position)
       throws IOException {
@@ -54,7 +54,7 @@ class PageWriterTest {
   }
 
   @Test
-  void shouldHoldBackABatchUntilItIsFlushed(@TempDir Path directory) throws IOException {
+  void buffersDataUntilWatermarkIsExceeded(@TempDir Path directory) throws IOException {
     try (Arena memory = Arena.ofConfined();
         PosixDirectory open = PosixDirectory.open(directory);
         PosixFile file = open.create("out", Set.of())) {
@@ -71,7 +71,7 @@ class PageWriterTest {
   }
 
   @Test
-  void shouldEndOnAPageOfTheFileWhenItHasToWriteEarly(@TempDir Path directory) throws IOException {
+  void alignsEarlyWriteToPageBoundary(@TempDir Path directory) throws IOException {
     try (Arena memory = Arena.ofConfined();
         PosixDirectory open = PosixDirectory.open(directory);
         PosixFile file = open.create("out", Set.of())) {
@@ -81,7 +81,8 @@ class PageWriterTest {
       writer.append(source, 0, 1000);
       writer.append(source, 0, 199_000);
 
-      // The segment began at 100, so its page ends 100 bytes earlier in the written bytes.
+      // The writer started at offset 100, so add 100 to the written bytes to get the offset in the
+      // segment.
       assertThat((Files.size(directory.resolve("out")) + 100) % PageWriter.PAGE_BYTES).isZero();
       assertThat(writer.buffered()).isLessThan(PageWriter.PAGE_BYTES);
     }

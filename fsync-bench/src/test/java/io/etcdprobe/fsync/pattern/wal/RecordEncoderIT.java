@@ -25,7 +25,7 @@ class RecordEncoderIT {
 
   @Test
   @Timeout(60)
-  void shouldWriteEveryRecordOfARealEtcdsLogByteForByte() throws Exception {
+  void reproducesRealEtcdWalByteForByte() throws Exception {
     EtcdBuild build = EtcdBuild.onPath();
     build.require();
     Random random = new Random(1);
@@ -53,7 +53,9 @@ class RecordEncoderIT {
     assertThat(at).isEqualTo(ours.length);
   }
 
-  /** The records of the first segment. */
+  /**
+   * Returns the records of the first segment.
+   */
   private static List<WalReader.Record> records(Path wal) throws IOException {
     try (Stream<Path> segments = Files.list(wal)) {
       Path first =

@@ -16,7 +16,9 @@ import java.util.zip.CRC32C;
 final class WalReader {
 
   record Record(int type, byte[] data, byte[] framed) {
-    /** The protobuf varint field of this number in the data. */
+    /**
+     * Returns the protobuf varint field with the given number from the record's data, or 0 if it is missing.
+     */
     long field(int number) {
       ByteBuffer buffer = ByteBuffer.wrap(data);
       while (buffer.hasRemaining()) {
@@ -34,7 +36,9 @@ final class WalReader {
       return 0;
     }
 
-    /** The bytes of the length-delimited field of this number; empty if it is missing. */
+    /**
+     * Returns the length-delimited field with the given number, or an empty array if it is missing.
+     */
     byte[] bytes(int number) {
       ByteBuffer buffer = ByteBuffer.wrap(data);
       while (buffer.hasRemaining()) {
@@ -60,7 +64,9 @@ final class WalReader {
     return records;
   }
 
-  /** Continues in the next segment. */
+  /**
+   * Reads one more segment, continuing the checksum chain.
+   */
   WalReader read(Path segment) throws IOException {
     ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(segment)).order(ByteOrder.LITTLE_ENDIAN);
     while (file.remaining() >= 8) {

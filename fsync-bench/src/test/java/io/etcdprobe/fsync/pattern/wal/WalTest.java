@@ -21,7 +21,7 @@ class WalTest {
 
   @Test
   @Timeout(60)
-  void shouldCutSegmentsAsEtcdDoesAndCarryTheChecksumOn() throws Exception {
+  void cutsSegmentsLikeEtcdAndContinuesChecksumChain() throws Exception {
     try (Workspace workspace = Workspace.open(directory);
         Arena memory = Arena.ofConfined();
         Wal wal = new Wal(workspace.wal(), 100_000, Wal.SEGMENT_BYTES)) {
@@ -50,7 +50,7 @@ class WalTest {
               "0000000000000000-0000000000000000.wal",
               "0000000000000001-" + String.format("%016x", firstCut + 1) + ".wal",
               "0000000000000002-" + String.format("%016x", entries + 1) + ".wal");
-      // The limit is checked after the batch was taken, so a finished segment is a little longer
+      // The size is checked after a batch is appended, so a finished segment is slightly larger
       // than the limit.
       assertThat(Files.size(segments.get(0)))
           .isBetween(Wal.SEGMENT_BYTES, Wal.SEGMENT_BYTES + 2 * 100_100);
@@ -67,7 +67,7 @@ class WalTest {
 
   @Test
   @Timeout(60)
-  void shouldKeepFiveSegmentsAndRemoveTheOthers() throws Exception {
+  void keepsFiveSegmentsAndRemovesOlderOnes() throws Exception {
     try (Workspace workspace = Workspace.open(directory);
         Arena memory = Arena.ofConfined();
         Wal wal = new Wal(workspace.wal(), 1000, Wal.SEGMENT_BYTES)) {
@@ -84,7 +84,7 @@ class WalTest {
   }
 
   @Test
-  void shouldMoveOnSoThatTheSegmentEndsSoon() throws Exception {
+  void skipsAheadSoThatSegmentFillsAfterGivenBytes() throws Exception {
     try (Workspace workspace = Workspace.open(directory);
         Arena memory = Arena.ofConfined();
         Wal wal = new Wal(workspace.wal(), 1000, Wal.SEGMENT_BYTES)) {
@@ -112,7 +112,7 @@ class WalTest {
   }
 
   @Test
-  void shouldAllocateASegmentBeforeItIsNeeded() throws Exception {
+  void preallocatesNextSegment() throws Exception {
     try (Workspace workspace = Workspace.open(directory);
         Wal wal = new Wal(workspace.wal(), 1000, Wal.SEGMENT_BYTES)) {
       Path next = directory.resolve(workspace.name()).resolve("wal/0.tmp");

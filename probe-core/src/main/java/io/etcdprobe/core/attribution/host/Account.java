@@ -1,10 +1,9 @@
 package io.etcdprobe.core.attribution.host;
 
 /**
- * Those whose use is counted together: the processes of one name in one control group. So a job
- * that starts a process each few seconds has one account.
+ * The unit for counting resource usage, which is all processes with the same name in one cgroup. A job that starts a new process every few seconds therefore has a single account.
  *
- * @param process the processes' name, as the kernel has it; empty if the whole group is counted
- * @param group path of the control group; empty if unknown
+ * @param process the process name as the kernel reports it, or empty if the whole cgroup is counted
+ * @param group the cgroup path, or empty if unknown
  */
 public record Account(String process, String group) {}

@@ -1,19 +1,23 @@
 package io.etcdprobe.core.attribution.host;
 
 /**
- * What was used in some time, or since some time.
+ * Resource usage, either for an interval or as a running total.
  *
- * @param writtenBytes written to the disks under etcd's data
- * @param readBytes read from them
- * @param processorNanos time on a processor
- * @param memoryBytes growth of memory; negative if it shrank
+ * @param writtenBytes bytes written to the disks that hold etcd's data
+ * @param readBytes bytes read from those disks
+ * @param processorNanos CPU time, in nanoseconds
+ * @param memoryBytes memory growth in bytes, negative if memory use shrank
  */
 public record Amounts(long writtenBytes, long readBytes, long processorNanos, long memoryBytes) {
 
-  /** Nothing. */
+  /**
+   * Zero usage of every resource.
+   */
   public static final Amounts NONE = new Amounts(0, 0, 0, 0);
 
-  /** Both together. */
+  /**
+   * Returns the sum of these amounts and the other amounts.
+   */
   public Amounts plus(Amounts other) {
     return new Amounts(
         writtenBytes + other.writtenBytes,
@@ -22,12 +26,16 @@ public record Amounts(long writtenBytes, long readBytes, long processorNanos, lo
         memoryBytes + other.memoryBytes);
   }
 
-  /** The same to be taken off. */
+  /**
+   * Returns these amounts with the opposite sign, for subtraction.
+   */
   public Amounts negated() {
     return new Amounts(-writtenBytes, -readBytes, -processorNanos, -memoryBytes);
   }
 
-  /** What came after an earlier total. A total that fell began anew. */
+  /**
+   * Returns the increase since an earlier total. A disk or CPU counter that decreased was reset, and counts as zero.
+   */
   public Amounts since(Amounts earlier) {
     return new Amounts(
         Math.max(0, writtenBytes - earlier.writtenBytes),
@@ -36,7 +44,9 @@ public record Amounts(long writtenBytes, long readBytes, long processorNanos, lo
         memoryBytes - earlier.memoryBytes);
   }
 
-  /** The amount of one resource: bytes, or nanoseconds of processor time. */
+  /**
+   * Returns the amount of one resource, in bytes or in nanoseconds of CPU time.
+   */
   double of(Resource resource) {
     return switch (resource) {
       case DISK -> (double) writtenBytes + readBytes;

@@ -4,41 +4,56 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The accounts that used more of a resource during a stall than in the calm times before it.
+ * The accounts that used more of a resource during a stall than in the stall-free periods before it.
  *
  * @param state the kind of result
- * @param users those that used more, the largest increase first, at most {@link #MOST}; in {@link
- *     State#AS_BEFORE} the account that always uses most of it, if there is one
+ * @param users the accounts whose usage rose, largest increase first, at most {@link #MOST}. For {@link State#AS_BEFORE}, the account that constantly uses most of the resource, if there is one
  */
 record Attribution(State state, List<User> users) {
-  /** More than three culprits are none. */
+  /**
+   * The maximum number of accounts to name, because a longer list identifies no clear cause.
+   */
   static final int MOST = 3;
 
-  /** The kind of result. */
+  /**
+   * The possible outcomes of an attribution.
+   */
   enum State {
-    /** Some accounts used more than before. */
+    /**
+     * Some accounts used more of the resource than before the stall.
+     */
     MORE,
-    /** The same, but their disk is only inferred; see {@link UnlocatedWrites}. */
+    /**
+     * Some accounts wrote more than before, but the disk that they wrote to is only inferred. See {@link UnlocatedWrites}.
+     */
     INFERRED,
-    /** The resource was not used more than before. */
+    /**
+     * Usage of the resource did not rise during the stall.
+     */
     AS_BEFORE,
-    /** It was used more than before, but the stall had begun long before that. */
+    /**
+     * Usage rose, but the stall started long before the increase.
+     */
     STALLED_FIRST,
-    /** It was used more than before, and no account shows by whom. */
+    /**
+     * Usage rose, but no account explains the increase.
+     */
     UNACCOUNTED,
-    /** Too little is known. */
+    /**
+     * There is not enough data for a conclusion.
+     */
     UNKNOWN
   }
 
   /**
-   * An account's part in a stall.
+   * One account's contribution to a stall.
    *
-   * @param pid one of its processes; 0 if unknown
-   * @param perSecond its rate while it was active: bytes or CPU nanoseconds per second
-   * @param share its share of all use in the same time, 0 to 1; null if the total is unknown
-   * @param reads whether most of it was reads from the disk
-   * @param sinceNanos when it began, monotonic; null if that was before the first reading
-   * @param untilNanos when it was last active during the stall, monotonic
+   * @param pid the ID of one of its processes, or 0 if unknown
+   * @param perSecond its rate while it was active, in bytes or CPU nanoseconds per second
+   * @param share its share of the total usage in the same period, 0 to 1, or null if the total is unknown
+   * @param reads whether most of its disk I/O was reads
+   * @param sinceNanos the monotonic time when it became active, or null if that was before the first reading
+   * @param untilNanos the monotonic time when it was last active during the stall
    * @param increase how much more it used during the stall than usual
    */
   record User(
@@ -55,12 +70,16 @@ record Attribution(State state, List<User> users) {
     users = List.copyOf(users);
   }
 
-  /** Returns a result without users. */
+  /**
+   * Returns a result that names no accounts.
+   */
   static Attribution of(State state) {
     return new Attribution(state, List.of());
   }
 
-  /** Returns whether the users explain the stall. */
+  /**
+   * Returns whether this result names accounts as the cause of the stall.
+   */
   boolean names() {
     return state == State.MORE || state == State.INFERRED;
   }

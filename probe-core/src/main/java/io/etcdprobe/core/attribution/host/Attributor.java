@@ -16,42 +16,58 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the last seconds of a stall with the calm times before it. Only the seconds count in
- * which the resource as a whole was used more than usual. An account that used it then, and used
- * less in the calm times, is a likely cause. One that uses as much all the time is not.
+ * Finds the likely cause of a stall by comparing its last seconds with the stall-free (calm) periods before it. Only seconds in which the total usage was above normal count. An account that used more in those seconds than in the calm periods is a likely cause, but an account with constant usage is not.
  */
 final class Attributor {
-  /** What begins this long after a stall did not start it. */
+  /**
+   * A load that starts at least this long after a stall started did not cause the stall.
+   */
   private static final long LATE_NANOS = 10 * SECOND;
 
   private static final long MINUTE_NANOS = 60 * SECOND;
   private static final long LONG_NANOS = 600 * SECOND;
 
-  /** A cause has at least this part of what was used more. */
+  /**
+   * The minimum fraction of the total increase that an account needs to count as a cause.
+   */
   private static final double CAUSE = 0.2;
 
-  /** A cause has at least this part of the highest total rate in the stall's last 15s. */
+  /**
+   * The minimum rate of a cause, as a fraction of the peak total rate in the stall's last 15s.
+   */
   private static final double PEAK_SHARE = 0.1;
 
-  /** Reads need no flush, so it takes more of them to disturb etcd: 1,200 of 4 KiB per second. */
+  /**
+   * The minimum read rate of a cause, in bytes per second (about 1,200 reads of 4 KiB). Reads need no flush, so they disturb etcd less than writes do.
+   */
   private static final double LEAST_READ_BYTES = 5e6;
 
-  /** A further cause has at least this part of the largest one. */
+  /**
+   * The minimum increase of an additional cause, as a fraction of the largest increase.
+   */
   private static final double FURTHER = 0.25;
 
-  /** An account with at least this part of a resource all the time is mentioned. */
+  /**
+   * An account that constantly uses at least this fraction of a resource is mentioned as a steady user.
+   */
   private static final double MOST_OF_IT = 0.5;
 
-  /** Jobs that write in bursts are compared by their means over this time. */
+  /**
+   * The averaging window for comparing jobs that write in bursts.
+   */
   private static final long BLOCK_NANOS = 15 * SECOND;
 
-  /** One that used this part as much before, and nothing was wrong, is hardly the cause. */
+  /**
+   * An account is an unlikely cause if it previously used this fraction of its current amount without a stall.
+   */
   private static final double PRECEDENT = 0.5;
 
   /** Counters that exceed the disks' writes by this factor are unreliable. */
   private static final double OVERCOUNTED = 2;
 
-  /** A pause within one job. */
+  /**
+   * The longest pause that still counts as part of the same job.
+   */
   private static final long GAP_NANOS = 3 * SECOND;
 
   private final Resource resource;
@@ -59,20 +75,28 @@ final class Attributor {
   private final List<Total> readTotals;
   private final Stalls stalls;
 
-  /** The accounts that were named for this stall a moment ago. */
+  /**
+   * The accounts that the previous report named for this stall.
+   */
   private final Set<Account> named;
 
-  /** The accounts as they were read. */
+  /**
+   * The usage intervals as they were read, without writeback correction.
+   */
   private final List<Interval> read;
 
-  /** The same by the time at which the disks received what was written. */
+  /**
+   * The usage intervals, with each write moved to the time when the disks received it.
+   */
   private final List<Interval> intervals;
 
   private final long began;
   private final long from;
   private final long to;
 
-  /** The calm times. Each ends at a reading if possible, because the next may contain a stall. */
+  /**
+   * The stall-free periods. Each ends at a reading if possible, because the next interval may contain a stall.
+   */
   private final List<Span> calm;
 
   Attributor(
@@ -136,7 +160,8 @@ final class Attributor {
 
   private Attribution byAccounts() {
     Attribution lately = compare(true);
-    // A disk may give way only after minutes of a job, when its credit is used up.
+    // Also compares with the long-term average, because a disk may stall only after minutes of
+    // load, when its burst credit is used up.
     Attribution earlier = lately.state() == State.MORE ? lately : compare(false);
     if (earlier.state() != State.MORE) {
       return lately;
@@ -153,8 +178,7 @@ final class Attributor {
   }
 
   /**
-   * Returns whether the member was already stalling without any extra load when a user began. A job
-   * that takes over from another one does explain the rest of the stall.
+   * Returns whether the member was already stalling without any extra load when this account became active. A job that takes over from another job is not too late, because it explains the rest of the stall.
    */
   private boolean cameTooLate(User user) {
     Long since = user.sinceNanos();
@@ -166,7 +190,9 @@ final class Attributor {
   }
 
   /**
-   * @param lately whether a use of the last minute before is usual, too
+   * Compares the usage during the stall with the baseline from the calm periods.
+   *
+   * @param lately whether to raise the baseline to the average of the last calm minute, if that is higher
    */
   private Attribution compare(boolean lately) {
     Double usual = usualTotal(lately);
@@ -176,7 +202,8 @@ final class Attributor {
       if (!newcomers.isEmpty()) {
         return new Attribution(State.MORE, newcomers);
       }
-      // A disk counts a request when it completes, and may still recover from an earlier load.
+      // The result can be uncertain, because a disk counts a request only when it completes and may
+      // still be recovering from an earlier load.
       boolean certain =
           intervals.getLast().toNanos() - stalls.onset() >= GAP_NANOS
               && usual != null
@@ -192,8 +219,7 @@ final class Attributor {
   }
 
   /**
-   * Who has taken a part of a resource that was at its limit before: it cannot be used more, but
-   * others get less.
+   * Returns the accounts that took a share of an already saturated resource. The total cannot rise in that case, but other accounts get less.
    */
   private List<User> newcomers(boolean lately) {
     Span last = new Span(from, to);
@@ -206,8 +232,8 @@ final class Attributor {
   /**
    * Returns the accounts that explain an increase.
    *
-   * @param spans the seconds of the stall that count
-   * @param more how much more all used together in them; 0 if unknown
+   * @param spans the seconds of the stall to examine
+   * @param more the total increase in those seconds, or 0 if unknown
    */
   private List<User> users(List<Span> spans, boolean lately, double more) {
     Map<Account, Double> increases = new LinkedHashMap<>();
@@ -248,8 +274,7 @@ final class Attributor {
   }
 
   /**
-   * Returns whether a user's rate can cause a stall. Programs page in their code while a large
-   * write drains, and their few reads are then most of what the disk completes.
+   * Returns whether an account's rate is high enough to cause a stall. This excludes programs that page in their code while a large write drains, whose few reads can be most of the completed I/O.
    */
   private boolean isHeavy(User user) {
     double least =
@@ -258,12 +283,16 @@ final class Attributor {
         && totals.above(recentFrom(), to, user.perSecond() / PEAK_SHARE).isEmpty();
   }
 
-  /** Returns the start of the part of the stall that its last seconds are compared with. */
+  /**
+   * Returns the start of the recent part of the stall, which is the reference for its last seconds.
+   */
   private long recentFrom() {
     return Math.min(from, Math.max(stalls.onset(), to - BLOCK_NANOS));
   }
 
-  /** Returns whether an account used about as much in some calm time. */
+  /**
+   * Returns whether an account used a comparable amount during any stall-free period.
+   */
   private boolean hasPrecedent(Account account) {
     for (Span span : calm) {
       long block = Math.min(span.nanos(), BLOCK_NANOS);
@@ -317,8 +346,7 @@ final class Attributor {
   }
 
   /**
-   * Returns whether the processes' counters add up to far more than the disks received or have yet
-   * to receive, and this account is a likely reason. Its share of the disks is then a guess.
+   * Returns whether the process counters add up to far more than the written and dirty bytes of the disks, and this account is a likely reason. The account's share of the disk load is then unreliable.
    */
   private boolean isOvercounted(Account account) {
     long since = to;
@@ -343,10 +371,9 @@ final class Attributor {
   }
 
   /**
-   * Goes back from an account's last use before a time to where it began. A process begins before
-   * the disk receives its writes, so this uses the readings as they were made.
+   * Returns the time when an account's latest activity before a given time started. It uses the uncorrected readings, because a process starts before the disk receives its writes.
    *
-   * @return null if it was active since the first reading
+   * @return null if the account has been active since the first reading
    */
   private @Nullable Long start(Account account, long before, double usual) {
     Long start = null;
@@ -362,14 +389,15 @@ final class Attributor {
       }
       rate = Math.max(rate, perSecond);
       if (perSecond < rate / 2) {
-        // It began within this interval.
+        // The rate is less than half the later rate, so the activity started within this interval.
         double length = interval.toNanos() - user.fromNanos();
         double extra = Math.max(0, user.amounts().of(resource) - usual * length / SECOND);
         return interval.toNanos() - Math.round(extra * SECOND / rate);
       }
       start = user.fromNanos();
       if (account.process().isEmpty() && interval.toNanos() - start > GAP_NANOS) {
-        // A cgroup has no start time, so the totals must show when in a long interval it began.
+        // A cgroup has no start time, so the totals are used to find its start within a long
+        // interval.
         List<Span> active = totals.above(start, interval.toNanos(), rate);
         start = active.isEmpty() ? start : Math.max(start, active.getFirst().fromNanos());
       }
@@ -386,7 +414,9 @@ final class Attributor {
     return null;
   }
 
-  /** Whether it is known that it used less before. */
+  /**
+   * Returns whether there is evidence that the account used less before the stall.
+   */
   private boolean isNew(Account account) {
     if (!calm.isEmpty() || named.contains(account)) {
       return true;
@@ -400,11 +430,13 @@ final class Attributor {
     return false;
   }
 
-  /** The account with most of the resource all the time; empty if nobody has. */
+  /**
+   * Returns the account that constantly uses most of the resource, or an empty list if there is none.
+   */
   private List<User> mostOfIt() {
     double total = totals.between(from, to) * SECOND / Math.max(1, to - from);
     for (Usage user : intervals.getLast().users()) {
-      // What a process wrote before the first reading may have gone to another disk.
+      // Ignores writes from before the first reading, because they may have gone to another disk.
       long since = Math.max(began, from - LONG_NANOS);
       double its = amount(user.account(), since, from) * SECOND / Math.max(SECOND, from - since);
       if (its >= MOST_OF_IT * total && its >= 10 * resource.leastPerSecond()) {
@@ -417,15 +449,16 @@ final class Attributor {
     return List.of();
   }
 
-  /** What an account used a second before the problem. */
+  /**
+   * Returns an account's baseline usage per second before the stall.
+   */
   private double usual(Account account, boolean lately) {
     double average = average(account, LONG_NANOS);
     return lately ? Math.max(average, average(account, MINUTE_NANOS)) : average;
   }
 
   /**
-   * Returns an account's rate in the latest calm times. If these are shorter than wanted, what its
-   * processes had used before the first reading counts too.
+   * Returns an account's average rate in the latest stall-free periods. If those are shorter than requested, its usage before the first reading is included.
    */
   private double average(Account account, long wantedNanos) {
     List<Span> spans = latestCalm(wantedNanos);
@@ -437,7 +470,9 @@ final class Attributor {
     return amount(account, spans) * SECOND / Math.max(SECOND, Span.nanos(spans));
   }
 
-  /** Returns the latest calm times, up to a total length. */
+  /**
+   * Returns the latest stall-free periods, up to the given total length.
+   */
   private List<Span> latestCalm(long nanos) {
     List<Span> spans = new ArrayList<>();
     long missing = nanos;
@@ -450,8 +485,7 @@ final class Attributor {
   }
 
   /**
-   * What an account used between two times. In a part of the time between two readings, it used the
-   * same part of its use as all together did, without those that began later.
+   * Returns an account's usage between two times. For a partial interval, it assumes that the account's usage followed the machine's total, excluding processes that started later.
    */
   private double amount(Account account, long fromNanos, long toNanos) {
     double amount = 0;
@@ -471,7 +505,9 @@ final class Attributor {
     return amount;
   }
 
-  /** The total in a part of an interval, without the processes that began after this one. */
+  /**
+   * Returns the total usage in part of an interval, excluding processes that started after the given one.
+   */
   private double withoutLater(Interval interval, Usage user, long fromNanos, long toNanos) {
     double total = totals.between(fromNanos, toNanos);
     for (Usage other : interval.users()) {

@@ -23,33 +23,44 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Adds to the findings about a member's disk, CPU and memory what loaded them during the
- * {@linkplain Finding#latestStall latest stall}. A name goes away with the stall that it explains.
- * Use it from one thread.
+ * Adds the processes that caused disk, CPU or memory load during the {@linkplain Finding#latestStall latest stall} to a member's findings. A process is named only for the stall that it explains. This class is not thread-safe.
  */
 public final class FindingUsers {
-  /** What can be read of the machine's processes. */
+  /**
+   * How much of the machine's per-process usage is readable.
+   */
   public enum Sight {
-    /** Every process's use. */
+    /**
+     * The usage of every process is readable.
+     */
     ALL,
-    /** Some of it. */
+    /**
+     * Only some of the per-process usage is readable.
+     */
     PART,
-    /** Nothing. */
+    /**
+     * No per-process usage is readable.
+     */
     NONE
   }
 
-  /** A stall that ended less than this long ago may still go on. */
+  /**
+   * A stall that was last seen less than this long ago is treated as ongoing.
+   */
   private static final long ONGOING_NANOS = 3 * SECOND;
 
-  /** For a finding of severity info, only the start of a stall is worth frequent readings. */
+  /**
+   * For a finding of severity info, frequent readings are taken only for this long after a stall starts.
+   */
   private static final long INFO_NANOS = 15 * SECOND;
 
-  /** The kernel starts to flush an image's pages 30s after the pull, and may take as long again. */
+  /**
+   * How far back to look for an image pull. The kernel starts to flush the pages 30s after the pull, and flushing may take another 30s.
+   */
   private static final long WRITEBACK_NANOS = 60 * SECOND;
 
   /**
-   * An unmount that is first seen later than this after a stall began is only its victim. A stall's
-   * start and an unmount are each known to a second or two.
+   * An unmount first seen more than this long after a stall started is an effect of the stall, not its cause. Both times are accurate only to one or two seconds.
    */
   private static final long SAME_START_NANOS = 4 * SECOND;
 
@@ -60,7 +71,9 @@ public final class FindingUsers {
   private final Function<String, Place> places;
   private final Map<Resource, Stalls> stalls = new EnumMap<>(Resource.class);
 
-  /** The accounts in the previous report. A pod's name cannot be looked up once it is deleted. */
+  /**
+   * The locations of the accounts named in the previous report. They are cached because a deleted pod's name cannot be looked up.
+   */
   private Map<Account, Place> namedBefore = Map.of();
 
   private Map<Account, Place> named = new HashMap<>();
@@ -69,9 +82,8 @@ public final class FindingUsers {
   /**
    * Creates an instance for one machine.
    *
-   * @param histories the machine's accounts, the most exact first. The first one also has the
-   *     discards and the activities of the container runtime
-   * @param places finds where the processes of a cgroup run
+   * @param histories the machine's usage histories, the most precise first. The first one also has the discards and the container runtime's activities
+   * @param places maps a cgroup to its unit, container and pod
    */
   public FindingUsers(List<UsageHistory> histories, Function<String, Place> places) {
     this.histories = List.copyOf(histories);
@@ -79,11 +91,11 @@ public final class FindingUsers {
   }
 
   /**
-   * Returns the report with contributors and a sentence about them in this member's findings.
+   * Returns the report with contributors and a sentence about them added to this member's findings.
    *
    * @param member the member on this machine
-   * @param sight what the histories have of the machine
-   * @param nowNanos the report's time, monotonic
+   * @param sight how much of the machine's usage the histories cover
+   * @param nowNanos the report's time on the monotonic clock
    */
   public WatchReport complete(WatchReport report, String member, Sight sight, long nowNanos) {
     namedBefore = named;
@@ -97,7 +109,9 @@ public final class FindingUsers {
             .toList());
   }
 
-  /** One moment on the wall clock and on the monotonic clock. */
+  /**
+   * The same instant on the wall clock and on the monotonic clock, for converting between them.
+   */
   private record Clock(Instant now, long nowNanos) {
     long nanosAt(Instant time) {
       return nowNanos - Duration.between(time, now).toNanos();
@@ -150,7 +164,7 @@ public final class FindingUsers {
   }
 
   /**
-   * Returns the finding with a sentence and contributors, and advice about the container runtime.
+   * Returns the finding with a sentence and contributors added, plus advice if the container runtime is a contributor.
    */
   static Finding with(Finding finding, String sentence, List<Contributor> contributors) {
     Finding completed = finding.with(sentence, contributors);
@@ -160,7 +174,9 @@ public final class FindingUsers {
     return runtime ? completed.withAdvice(SEPARATE_DISK + finding.advice()) : completed;
   }
 
-  /** Returns the result of the first history that names somebody, or else of the first one. */
+  /**
+   * Returns the first conclusive attribution from the histories, or the first history's result if none is conclusive.
+   */
   private Attribution attribute(Resource resource, Stalls known) {
     Attribution best = null;
     for (UsageHistory history : histories) {
@@ -184,7 +200,7 @@ public final class FindingUsers {
   }
 
   /**
-   * Returns the removal of a container that began with the stall and flushed pages until its end.
+   * Returns the container removal, if any, that started with the stall and flushed pages until the stall's end.
    */
   private Optional<Contributor> removal(long onset, Span examined, Clock clock) {
     UsageHistory history = histories.getFirst();
@@ -256,7 +272,9 @@ public final class FindingUsers {
         account, absent -> before == null ? places.apply(account.group()).brief() : before);
   }
 
-  /** Returns whether the member was stalling at the last report, so that readings are urgent. */
+  /**
+   * Returns whether the member was stalling at the last report, in which case readings should be more frequent.
+   */
   public boolean stalling() {
     return stalling;
   }

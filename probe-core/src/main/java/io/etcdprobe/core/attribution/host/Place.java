@@ -6,29 +6,31 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a process runs, by the path of its control group. Systemd, the kubelet with either of its
- * drivers, containerd, CRI-O, Docker and Podman name the groups.
+ * The systemd unit, container and pod of a process, derived from its cgroup path. It supports the cgroup names of systemd, both kubelet cgroup drivers, containerd, CRI-O, Docker and Podman.
  *
- * @param unit systemd unit, without systemd's escapes; a slice if nothing in it is known; null if
- *     there is none
- * @param container name or ID of the container; null if there is none
- * @param pod the pod as namespace/name, or its UID; null if there is none
+ * @param unit the unescaped systemd unit name, or the slice if no unit in it is known, or null if there is none
+ * @param container the name or ID of the container, or null if there is none
+ * @param pod the pod as namespace/name or its UID, or null if there is none
  */
 public record Place(@Nullable String unit, @Nullable String container, @Nullable String pod) {
 
-  /** Nowhere in particular. */
+  /**
+   * A location with no known unit, container or pod.
+   */
   public static final Place UNKNOWN = new Place(null, null, null);
 
   private static final int SHORT_ID = 12;
 
-  /** A Kubernetes container name has at most 63 characters, so it never matches. */
+  /**
+   * Matches a 64-character container ID. A Kubernetes container name never matches, because it has at most 63 characters.
+   */
   private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
 
   private static final Pattern CONTAINER =
       Pattern.compile("(?:^|[-:])([0-9a-f]{64})(?:\\.scope)?$");
 
   /**
-   * A pod's UID; that of a static pod is a hash without hyphens. Systemd's slices have "_" for "-".
+   * Matches a pod UID. A static pod's UID is a hash without hyphens, and systemd slices use "_" instead of "-".
    */
   private static final Pattern POD =
       Pattern.compile(
@@ -41,7 +43,9 @@ public record Place(@Nullable String unit, @Nullable String container, @Nullable
 
   private static final Pattern ESCAPED = Pattern.compile("\\\\x([0-7][0-9a-f])");
 
-  /** The place of a control group. The innermost unit, container and pod count. */
+  /**
+   * Parses a cgroup path. If units, containers or pods are nested, the innermost one is used.
+   */
   public static Place of(String group) {
     String unit = null;
     String container = null;
@@ -60,7 +64,8 @@ public record Place(@Nullable String unit, @Nullable String container, @Nullable
         unit = part;
       }
     }
-    // The unit around a container is that of its runtime, or of the kubelet.
+    // Drops the unit of a container, because that unit belongs to the container runtime or the
+    // kubelet.
     return new Place(pod == null && container == null ? unit : null, container, pod);
   }
 
@@ -68,7 +73,9 @@ public record Place(@Nullable String unit, @Nullable String container, @Nullable
     return Matcher.quoteReplacement(Character.toString(Integer.parseInt(escaped.group(1), 16)));
   }
 
-  /** Returns the place with a container ID cut to 12 characters. A container's name is kept. */
+  /**
+   * Returns this location with a container ID shortened to 12 characters. A container name is left unchanged.
+   */
   public Place brief() {
     return container == null || !ID.matcher(container).matches()
         ? this

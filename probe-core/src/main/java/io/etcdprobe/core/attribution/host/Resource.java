@@ -4,13 +4,21 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import org.jspecify.annotations.Nullable;
 
-/** What the processes of a machine compete for. */
+/**
+ * A resource that the processes of a machine compete for.
+ */
 public enum Resource {
-  /** The disks under etcd's data. */
+  /**
+   * I/O on the disks that hold etcd's data.
+   */
   DISK(500e3),
-  /** The processors. */
+  /**
+   * CPU time.
+   */
   PROCESSOR(0.1e9),
-  /** The memory. */
+  /**
+   * Main memory.
+   */
   MEMORY(2e6);
 
   private final double leastPerSecond;
@@ -20,15 +28,14 @@ public enum Resource {
   }
 
   /**
-   * Less than this disturbs nobody: bytes a second, or nanoseconds of processor time a second. A
-   * small durable write of its own each 8 ms makes some 500 kB/s.
+   * Returns the lowest rate that can disturb etcd, in bytes or CPU nanoseconds per second. For comparison, one small synced write every 8ms produces about 500 kB/s.
    */
   double leastPerSecond() {
     return leastPerSecond;
   }
 
   /**
-   * The resource that a finding is about; null if it is about none, or if it has gone elsewhere.
+   * Returns the resource that a finding is about. Returns null for other findings and for CPU steal, which no local process causes.
    */
   public static @Nullable Resource of(Finding finding) {
     if (finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL) {

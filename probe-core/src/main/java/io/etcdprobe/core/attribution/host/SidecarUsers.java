@@ -5,22 +5,22 @@ import io.etcdprobe.core.finding.WatchReport;
 import java.util.Comparator;
 
 /**
- * Copies the contributors from a sidecar's findings to those of a watch that runs elsewhere and
- * cannot see the member's processes.
+ * Copies the contributors from a sidecar's findings to the findings of a remote watch, which cannot see the member's processes.
  */
 public final class SidecarUsers {
   private SidecarUsers() {}
 
-  /** Returns whether a finding is about something that a member's sidecar may know more of. */
+  /**
+   * Returns whether a finding is about disk, CPU or memory load, for which the member's sidecar may know the contributors.
+   */
   public static boolean mayKnow(Finding finding) {
     return Resource.of(finding) != null;
   }
 
   /**
-   * Returns the finding with what the sidecar says about the same disk, CPU or memory, or the same
-   * finding if it says nothing. The sidecar's finding with the same cause is preferred.
+   * Returns the finding with the sidecar's contributors for the same resource, or unchanged if the sidecar has no information. A sidecar finding with the same cause is preferred.
    *
-   * @param latest a current report of the member's sidecar
+   * @param latest a current report from the member's sidecar
    */
   public static Finding complete(Finding finding, WatchReport latest) {
     Resource resource = Resource.of(finding);

@@ -7,17 +7,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The recent stalls of one resource, and the calm times between them. A process explains a stall if
- * it used more then than in the calm times. Times are monotonic nanoseconds.
+ * Tracks the recent stalls of one resource and the stall-free (calm) periods between them. A process explains a stall if it used more during the stall than in the calm periods. Times are monotonic nanoseconds.
  */
 final class Stalls {
-  /** Of a stall that lasts, only this much of the end counts, so that the names are current. */
+  /**
+   * Only this final part of a long stall is examined, so that the named processes are current.
+   */
   private static final long EXAMINED_NANOS = 5 * SECOND;
 
-  /** A job may run for this long before the disk gives way (vm.dirty_expire_centisecs). */
+  /**
+   * How long a job can run before its writes stall the disk (vm.dirty_expire_centisecs).
+   */
   private static final long LEAD_NANOS = 30 * SECOND;
 
-  /** Stalls that are closer together than this are one, and a load may end this long before one. */
+  /**
+   * Stalls that are closer together than this are merged. A load that ended this long before a stall can still be its cause.
+   */
   private static final long GAP_NANOS = 2 * SECOND;
 
   /** A disk has recovered if it has not stalled for this long. */
@@ -33,7 +38,9 @@ final class Stalls {
     return one;
   }
 
-  /** Makes this stall the latest one. It may continue or repeat an earlier one. */
+  /**
+   * Records the latest stall, and merges it with earlier stalls that it overlaps or closely follows.
+   */
   void add(long fromNanos, long toNanos) {
     long from = fromNanos;
     slowByItself = slowByItself && from - stalls.getLast().toNanos() < RECOVERY_NANOS;
@@ -45,18 +52,22 @@ final class Stalls {
   }
 
   /**
-   * Notes that no extra load explains the latest stall. A hiccup says nothing about the next one.
+   * Records that no extra load explains the latest stall. Short stalls are ignored, because they say nothing about the next stall.
    */
   void markUnloaded() {
     slowByItself |= stalls.getLast().nanos() >= 2 * EXAMINED_NANOS;
   }
 
-  /** Returns whether it has stalled without extra load, and has not recovered since. */
+  /**
+   * Returns whether the disk has stalled without extra load and has not recovered since.
+   */
   boolean slowByItself() {
     return slowByItself;
   }
 
-  /** Returns when the latest stall began. */
+  /**
+   * Returns the start time of the latest stall.
+   */
   long onset() {
     return stalls.getLast().fromNanos();
   }
@@ -71,7 +82,7 @@ final class Stalls {
   }
 
   /**
-   * Returns the calm times since the first reading, oldest first, without the lead-up to a stall.
+   * Returns the stall-free periods since the first reading, oldest first, excluding the time just before each stall.
    */
   List<Span> calm(long firstReading) {
     List<Span> calm = new ArrayList<>();

@@ -9,16 +9,24 @@ import java.util.LongSummaryStatistics;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** How much of a resource the whole machine used, by the second. */
+/**
+ * The machine-wide usage of one resource, sampled once per second.
+ */
 final class Totals {
 
-  /** A shorter time shows nothing of what is usual. */
+  /**
+   * The shortest period that gives a meaningful baseline.
+   */
   static final long SHORTEST_NANOS = 5 * SECOND;
 
-  /** So much more than before is more. */
+  /**
+   * The factor by which usage must exceed the baseline to count as an increase.
+   */
   static final double MORE = 1.5;
 
-  /** A time. */
+  /**
+   * A time range, in monotonic nanoseconds.
+   */
   record Span(long fromNanos, long toNanos) {
 
     boolean overlaps(long from, long to) {
@@ -29,7 +37,9 @@ final class Totals {
       return toNanos - fromNanos;
     }
 
-    /** Returns the parts of some spans that lie between two times. */
+    /**
+     * Returns the given spans clipped to the range between two times.
+     */
     static List<Span> within(List<Span> spans, long from, long to) {
       return spans.stream()
           .map(span -> new Span(Math.max(from, span.fromNanos), Math.min(to, span.toNanos)))
@@ -43,10 +53,10 @@ final class Totals {
   }
 
   /**
-   * The time between two totals.
+   * The interval between two consecutive samples of the totals.
    *
-   * @param amount what was used in it
-   * @param dirtyBytes what was yet to be written to any disk when it began
+   * @param amount the usage in the interval
+   * @param dirtyBytes the bytes not yet written to any disk at the start of the interval
    */
   record Step(double amount, long dirtyBytes) {}
 
@@ -55,7 +65,7 @@ final class Totals {
   private final List<Total> totals;
 
   /**
-   * @param totals by their time. There are none of the memory
+   * Creates the totals of one resource from samples in time order. Memory has no machine-wide totals.
    */
   Totals(Resource resource, List<Total> totals) {
     this(
@@ -70,17 +80,23 @@ final class Totals {
     this.totals = totals;
   }
 
-  /** What was written to the disks, without what was read. */
+  /**
+   * Returns the totals of disk writes only, without reads.
+   */
   static Totals ofWrites(List<Total> totals) {
     return new Totals(Resource.DISK, Amounts::writtenBytes, totals);
   }
 
-  /** What was used between two times; 0 if unknown. */
+  /**
+   * Returns the usage between two times, or 0 if unknown.
+   */
   double between(long fromNanos, long toNanos) {
     return totals.isEmpty() ? 0 : sinceStart(toNanos) - sinceStart(fromNanos);
   }
 
-  /** The steps between two times at which the totals were read. */
+  /**
+   * Returns the sampling intervals between two times.
+   */
   List<Step> steps(long fromNanos, long toNanos) {
     List<Step> steps = new ArrayList<>();
     for (int i = totals.isEmpty() ? 0 : at(fromNanos); i + 1 < totals.size(); i++) {
@@ -95,7 +111,9 @@ final class Totals {
     return steps;
   }
 
-  /** Returns the most that the dirty bytes have grown since a time; infinite if unknown. */
+  /**
+   * Returns the largest growth of the dirty bytes since a time, or infinity if unknown.
+   */
   double dirtyGrowth(long fromNanos) {
     if (totals.isEmpty() || totals.getLast().dirtyBytes() == Long.MAX_VALUE) {
       return Double.POSITIVE_INFINITY;
@@ -107,7 +125,9 @@ final class Totals {
     return (double) dirty.getMax() - dirty.getMin();
   }
 
-  /** The first total at a time or after it; the last one if there is none. */
+  /**
+   * Returns the index of the first sample at or after a time, or the last index if there is none.
+   */
   private int at(long nanos) {
     int low = 0;
     int high = totals.size() - 1;
@@ -134,7 +154,9 @@ final class Totals {
         + part * amount.applyAsDouble(after.amounts().since(before.amounts()));
   }
 
-  /** Returns the rate in these times; null if they are shorter than five seconds or unknown. */
+  /**
+   * Returns the average rate in the spans, or null if they total less than five seconds or there are no samples.
+   */
   @Nullable Double perSecond(List<Span> spans) {
     long nanos = Span.nanos(spans);
     if (totals.isEmpty() || nanos < SHORTEST_NANOS) {
@@ -143,21 +165,25 @@ final class Totals {
     return in(spans) * SECOND / nanos;
   }
 
-  /** Returns what was used in these times; 0 if unknown. */
+  /**
+   * Returns the total usage in the spans, or 0 if unknown.
+   */
   double in(List<Span> spans) {
     return spans.stream().mapToDouble(span -> between(span.fromNanos, span.toNanos)).sum();
   }
 
   /**
-   * The times in which more was used than before.
+   * Returns the intervals in which usage was clearly above the baseline.
    *
-   * @param usual what was used a second before
+   * @param usual the baseline usage per second
    */
   List<Span> busier(long fromNanos, long toNanos, double usual) {
     return above(fromNanos, toNanos, Math.max(MORE * usual, usual + resource.leastPerSecond()));
   }
 
-  /** Returns the times in which more than this was used per second. */
+  /**
+   * Returns the intervals in which the usage per second exceeded the given rate.
+   */
   List<Span> above(long fromNanos, long toNanos, double least) {
     List<Span> spans = new ArrayList<>();
     for (int i = 1; i < totals.size(); i++) {

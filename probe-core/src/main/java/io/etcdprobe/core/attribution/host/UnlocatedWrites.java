@@ -5,22 +5,23 @@ import io.etcdprobe.core.attribution.host.UsageHistory.Interval;
 import java.util.List;
 
 /**
- * Infers the disk of writes whose files were closed at each reading. They probably went to etcd's
- * disks if these received about as much at the same times, and no other account has that.
+ * Infers the target disk of writes whose files were already closed at each reading. The writes probably went to etcd's disks if those disks received a similar amount at the same times that no other account explains.
  */
 final class UnlocatedWrites {
 
-  /** The part of both amounts that must agree. The file system adds its journal. */
+  /**
+   * The fraction of the written and received bytes that must match. It is below 1 because the file system adds journal writes.
+   */
   private static final double AGREEMENT = 0.75;
 
   private UnlocatedWrites() {}
 
   /**
-   * The accounts whose writes agree with what the disks received from nobody.
+   * Returns the accounts whose writes match the disk writes that no account explains.
    *
-   * @param intervals those of the problem, with what the disks received of each account
-   * @param disks what the disks wrote
-   * @param busier when they were used more than before
+   * @param intervals the intervals of the stall, with the bytes that the disks received from each account
+   * @param disks the total disk writes
+   * @param busier the periods in which disk usage was above the baseline
    */
   static List<Account> matching(List<Interval> intervals, Totals disks, List<Span> busier) {
     return intervals.stream()
@@ -49,7 +50,8 @@ final class UnlocatedWrites {
           busier.stream().anyMatch(span -> span.overlaps(interval.fromNanos(), interval.toNanos()));
       rest = busy ? Math.max(0, rest) : 0;
       double both = Math.min(pending + its, rest);
-      // A reading may come between a write and its fsync.
+      // Carries unmatched bytes into the next interval, because a reading can fall between a write
+      // and its fsync.
       pending = Math.min(its, pending + its - both);
       written += its;
       received += rest;
@@ -58,7 +60,9 @@ final class UnlocatedWrites {
     return common >= AGREEMENT * Math.max(written, received);
   }
 
-  /** The same interval with all writes of an account on etcd's disks. */
+  /**
+   * Returns a copy of the interval in which all writes of an account are attributed to etcd's disks.
+   */
   static Interval located(Interval interval, Account account) {
     return new Interval(
         interval.fromNanos(),

@@ -15,45 +15,65 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the machine's accounts used in the last quarter of an hour, and the totals of the disks and
- * the processors. Bounded: an interval has the largest users only, and old intervals are merged.
- * Times are monotonic nanoseconds. Any thread may use it.
+ * Stores the last 15 minutes of per-account usage and of machine-wide disk and CPU totals. Memory use is limited, because each interval keeps only the largest users and old intervals are merged. Times are monotonic nanoseconds. This class is thread-safe.
  */
 public final class UsageHistory {
 
   static final long SECOND = 1_000_000_000L;
 
-  /** How long it is kept. */
+  /**
+   * How long readings are retained.
+   */
   static final long KEPT_NANOS = 900 * SECOND;
 
-  /** Intervals of the last minutes are kept as they were read. */
+  /**
+   * Intervals younger than this are kept at full resolution.
+   */
   private static final long FINE_NANOS = 90 * SECOND;
 
-  /** Older ones are merged up to this length. */
+  /**
+   * The maximum length to which older intervals are merged.
+   */
   private static final long COARSE_NANOS = 15 * SECOND;
 
-  /** Largest users of each resource that are kept of an interval. */
+  /**
+   * The number of top users that each interval keeps per resource.
+   */
   private static final int LARGEST = 8;
 
-  /** An account with less than this part of what matters is not kept. */
+  /**
+   * An account is dropped if its rate is below this fraction of the lowest rate that can disturb etcd.
+   */
   private static final double NEGLIGIBLE = 0.1;
 
-  /** Fewer discarded bytes are not reported: etcd itself deletes WAL files of 64 MB. */
+  /**
+   * The minimum number of extra discarded bytes to report. Smaller amounts are normal, because etcd itself deletes WAL files of 64 MB.
+   */
   private static final double LEAST_DISCARDED = 100e6;
 
-  /** CPUs are contended from this utilization on. */
+  /**
+   * The utilization at which the CPUs count as contended.
+   */
   private static final double SATURATED = 0.85;
 
-  /** Enough for a few minutes of readings. */
+  /**
+   * The maximum number of stored runtime activities, enough for a few minutes of readings.
+   */
   private static final int MOST_ACTIVITIES = 512;
 
-  /** What the disks discarded in the second up to a time. */
+  /**
+   * The bytes that the disks discarded in the second before the given time.
+   */
   private record Discard(long nanos, long bytes) {}
 
-  /** What the accounts used between two readings. */
+  /**
+   * The usage of each account between two readings.
+   */
   record Interval(long fromNanos, long toNanos, List<Usage> users) {}
 
-  /** What the disks and the processors had done at a time, and what was yet to be written. */
+  /**
+   * A sample of the machine-wide disk and CPU counters and the dirty bytes.
+   */
   record Total(long nanos, Amounts amounts, long dirtyBytes) {}
 
   private final Deque<Discard> discards = new ArrayDeque<>();
@@ -64,11 +84,10 @@ public final class UsageHistory {
   private int cpus;
 
   /**
-   * Takes the totals of the disks and the processors, about once a second.
+   * Records a sample of the machine-wide disk and CPU counters. It is called about once per second.
    *
-   * @param amounts since any fixed time; growth of memory is not used
-   * @param dirtyBytes what the kernel has yet to write to any disk; {@link Long#MAX_VALUE} if
-   *     unknown
+   * @param amounts the cumulative counters since any fixed time. Memory growth is ignored
+   * @param dirtyBytes the bytes that the kernel has not yet written to any disk, or {@link Long#MAX_VALUE} if unknown
    */
   public synchronized void total(long nanos, Amounts amounts, long dirtyBytes) {
     totals.addLast(new Total(nanos, amounts, dirtyBytes));
@@ -78,8 +97,7 @@ public final class UsageHistory {
   }
 
   /**
-   * Takes what the accounts used since the reading before. The first reading has what processes
-   * used since their start.
+   * Records the usage of each account since the previous reading. The first reading contains the usage since each process started.
    */
   public synchronized void add(long nanos, Collection<Usage> users) {
     long from = intervals.isEmpty() ? nanos : intervals.getLast().toNanos();
@@ -93,7 +111,8 @@ public final class UsageHistory {
       if (nanos - second.toNanos() < FINE_NANOS) {
         break;
       }
-      // The first reading has no length. What was used before it is not of the time after it.
+      // The first interval has zero length and is never merged, because its usage dates from before
+      // the first reading.
       if (first.fromNanos() < first.toNanos()
           && second.toNanos() - first.fromNanos() <= COARSE_NANOS) {
         intervals.set(i, merged(first, second));
@@ -113,7 +132,8 @@ public final class UsageHistory {
           .limit(LARGEST)
           .forEach(largest::add);
     }
-    // Inflated counters must not displace the real writers.
+    // Also keeps the top accounts by confirmed bytes, so that inflated counters do not displace the
+    // real writers.
     if (users.stream().anyMatch(user -> user.doubtfulBytes() > 0)) {
       users.stream()
           .filter(user ->
@@ -135,7 +155,9 @@ public final class UsageHistory {
     return List.copyOf(largest);
   }
 
-  /** What it used a second, up to a time. */
+  /**
+   * Returns an account's usage per second in the interval that ends at the given time.
+   */
   static double rate(Usage user, long toNanos, Resource resource) {
     return user.amounts().of(resource) * SECOND / Math.max(1, toNanos - user.fromNanos());
   }
@@ -163,10 +185,9 @@ public final class UsageHistory {
   }
 
   /**
-   * Finds the accounts that used more of a resource during the latest stall than in calm times.
+   * Finds the accounts that used more of a resource during the latest stall than in stall-free periods.
    *
-   * @param named the accounts that were named a moment ago. They can be named again after the last
-   *     calm time has left the history
+   * @param named the accounts that the previous report named. They can be named again even after the last stall-free period has expired from the history
    */
   synchronized Attribution attribute(Resource resource, Stalls stalls, Set<Account> named) {
     return intervals.isEmpty() || (resource == Resource.PROCESSOR && hadIdleCpus(stalls))
@@ -175,12 +196,16 @@ public final class UsageHistory {
             .attribute();
   }
 
-  /** Takes the number of CPUs. */
+  /**
+   * Sets the number of CPUs.
+   */
   public synchronized void cpus(int count) {
     cpus = count;
   }
 
-  /** Returns whether CPU time was left in each second of the stall, so nobody took it from etcd. */
+  /**
+   * Returns whether the CPUs had spare capacity in every second of the stall, which means that no process starved etcd.
+   */
   private boolean hadIdleCpus(Stalls stalls) {
     Span stall = stalls.examined(intervals.getFirst().fromNanos(), readNanos());
     return new Totals(Resource.PROCESSOR, List.copyOf(totals))
@@ -188,7 +213,9 @@ public final class UsageHistory {
         .isEmpty();
   }
 
-  /** Takes what the container runtime was seen doing. */
+  /**
+   * Records an observed activity of the container runtime.
+   */
   public synchronized void saw(RuntimeActivity activity) {
     activities.addLast(activity);
     while (activities.size() > MOST_ACTIVITIES) {
@@ -196,7 +223,9 @@ public final class UsageHistory {
     }
   }
 
-  /** Returns what the container runtime was seen doing between two times, oldest first. */
+  /**
+   * Returns the container runtime's activities of one kind between two times, oldest first.
+   */
   synchronized List<RuntimeActivity> activities(Contributor.Use use, long fromNanos, long toNanos) {
     return activities.stream()
         .filter(each -> each.use() == use && each.nanos() >= fromNanos && each.nanos() <= toNanos)
@@ -211,15 +240,16 @@ public final class UsageHistory {
   }
 
   /**
-   * Takes the dirty bytes again after the accounts were read. What was written since the last
-   * totals would otherwise seem deleted.
+   * Updates the dirty bytes of the latest sample after the accounts were read. Otherwise, data written since that sample would appear to have been deleted.
    */
   public synchronized void dirty(long bytes) {
     Total last = totals.removeLast();
     totals.addLast(new Total(last.nanos(), last.amounts(), Math.max(last.dirtyBytes(), bytes)));
   }
 
-  /** Takes the bytes that the disks discarded since the totals before. */
+  /**
+   * Records the bytes that the disks discarded since the previous sample.
+   */
   public synchronized void discarded(long nanos, long bytes) {
     if (bytes > 0) {
       discards.addLast(new Discard(nanos, bytes));
@@ -230,7 +260,7 @@ public final class UsageHistory {
   }
 
   /**
-   * Returns the bytes discarded since the last calm time; 0 unless that is clearly more than usual.
+   * Returns the bytes discarded since the last stall-free period, or 0 unless that is clearly more than usual.
    */
   synchronized long discardedBytes(Stalls stalls) {
     List<Span> calm = totals.isEmpty() ? List.of() : stalls.calm(totals.getFirst().nanos());
@@ -252,7 +282,9 @@ public final class UsageHistory {
         .sum();
   }
 
-  /** Forgets all readings. */
+  /**
+   * Removes all readings.
+   */
   public synchronized void clear() {
     discards.clear();
     activities.clear();
@@ -260,22 +292,30 @@ public final class UsageHistory {
     intervals.clear();
   }
 
-  /** Notes that the reading at this time left out processes or cgroups because of a limit. */
+  /**
+   * Records that the reading at this time skipped processes or cgroups because it reached a limit.
+   */
   public synchronized void skipped(long nanos) {
     skippedNanos = nanos;
   }
 
-  /** Returns whether the latest reading, or any other since this time, left something out. */
+  /**
+   * Returns whether the latest reading, or any reading since the given time, skipped processes or cgroups.
+   */
   synchronized boolean skippedSince(long nanos) {
     return skippedNanos != null && (skippedNanos - nanos >= 0 || skippedNanos == readNanos());
   }
 
-  /** When the accounts were read last; 0 if they never were. */
+  /**
+   * Returns the time of the latest account reading, or 0 if there is none.
+   */
   synchronized long readNanos() {
     return intervals.isEmpty() ? 0 : intervals.getLast().toNanos();
   }
 
-  /** How many figures it holds now. */
+  /**
+   * Returns the number of stored samples and usage entries.
+   */
   synchronized int size() {
     return totals.size() + intervals.stream().mapToInt(each -> each.users().size()).sum();
   }

@@ -9,7 +9,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A sentence on the users of a resource while a finding lasted. */
+/**
+ * Builds the sentence that says which processes used a resource during a finding.
+ */
 public final class UsageText {
 
   private static final String MEANWHILE = "Meanwhile ";
@@ -21,7 +23,9 @@ public final class UsageText {
       "Some processes or cgroups were not examined because the node has too many processes, open"
           + " files or cgroups";
 
-  /** How the sentences begin that name nobody. */
+  /**
+   * The prefixes of the sentences that name no process.
+   */
   private static final List<String> NOBODY =
       List.of(
           "No process on this node used more ",
@@ -42,15 +46,16 @@ public final class UsageText {
   }
 
   /**
-   * The sentence about those who used more, from the text of a finding; empty if it has none. It
-   * does not begin a new sentence: {@code backup wrote 31 MB/s to the same device}.
+   * Extracts the clause about the contributors from a finding's text, such as {@code backup wrote 31 MB/s to the same device}. Returns an empty string if there is none.
    */
   public static String of(String finding) {
     int at = finding.lastIndexOf(". " + MEANWHILE);
     return at < 0 ? "" : finding.substring(at + MEANWHILE.length() + 2);
   }
 
-  /** Returns the sentence about the load from a finding; empty if it has none. */
+  /**
+   * Returns the sentence about the load from a finding, or an empty string if it has none.
+   */
   static String sentence(Finding other) {
     int from = other.text().lastIndexOf(". " + DISCARDED);
     int to = other.text().indexOf(DISCARDED_END, from);
@@ -61,15 +66,17 @@ public final class UsageText {
   }
 
   /**
-   * The sentence about discards, which are in no process's account.
+   * Returns the sentence about disk discards, which cannot be attributed to any process.
    *
-   * @param next the sentence after it; may be empty
+   * @param next the sentence to append, which may be empty
    */
   static String discarded(long bytes, String next) {
     return joined(DISCARDED + FigureText.bytes((double) bytes) + DISCARDED_END, next);
   }
 
-  /** Returns a sentence, which may be empty, followed by the note that a limit was reached. */
+  /**
+   * Appends the note about skipped processes to a sentence, which may be empty.
+   */
   static String skipped(String sentence) {
     return sentence.isEmpty() ? SKIPPED : joined(sentence, SKIPPED);
   }
@@ -88,7 +95,9 @@ public final class UsageText {
     return at < 0 ? "" : other.text().substring(at + 2);
   }
 
-  /** The sentence if nobody used more than before. */
+  /**
+   * Returns the sentence for a stall during which no process used more than before.
+   */
   static String asBefore(Resource resource, List<Contributor> steady) {
     String all = "No process on this node used more " + name(resource) + " than before";
     String storage = resource == Resource.DISK ? ", so check the underlying storage" : "";
@@ -100,9 +109,9 @@ public final class UsageText {
   }
 
   /**
-   * The sentence if the machine was busier, but no account shows by whom.
+   * Returns the sentence for a rise in usage that no process explains.
    *
-   * @param complete whether all accounts could be read
+   * @param complete whether all processes could be read
    */
   static String unaccounted(Resource resource, boolean complete) {
     return (resource == Resource.DISK ? "Disk" : "CPU")
@@ -110,7 +119,9 @@ public final class UsageText {
         + (complete ? "" : " (etcd-probe cannot read all processes)");
   }
 
-  /** The sentence if nothing can be read. */
+  /**
+   * Returns the sentence for a machine on which no per-process usage is readable.
+   */
   static String unseen(Resource resource) {
     return "Naming the process that uses " + name(resource) + " needs root on the host";
   }
@@ -123,7 +134,9 @@ public final class UsageText {
     };
   }
 
-  /** The process, and where it runs: {@code tar (container backup of pod jobs/nightly-1)}. */
+  /**
+   * Returns the process name and its location, such as {@code tar (container backup of pod jobs/nightly-1)}.
+   */
   static String name(Contributor contributor) {
     String container = contributor.container();
     String pod = contributor.pod();
@@ -144,7 +157,9 @@ public final class UsageText {
     return LatencyText.significant(number) + (number == 1 ? " CPU" : " CPUs");
   }
 
-  /** Returns the sentence for a stall that began before the load did. */
+  /**
+   * Returns the sentence for a stall that started before the load increased.
+   */
   static String stalledFirst() {
     return "The stalls began before any process used more disk I/O, so check the underlying"
         + " storage";

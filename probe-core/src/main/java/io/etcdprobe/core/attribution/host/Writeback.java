@@ -14,23 +14,25 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * Moves writes from the time at which processes made them to the time at which the disks received
- * them. A process's account has a write at once, but the kernel keeps the page in memory until its
- * flusher, an fsync or a sync writes it back (vm.dirty_expire_centisecs, 30 s by default). So a
- * disk can be busy with the pages of a process that is idle or has ended.
+ * Shifts writes from the time when a process made them to the time when the disks received them. A process's counter includes a write immediately, but the kernel keeps the page in memory until the flusher, an fsync or a sync writes it back (vm.dirty_expire_centisecs, 30s by default). A disk can therefore be busy with the pages of a process that is idle or has exited.
  *
- * <p>{@linkplain Usage#doubtfulBytes Doubtful bytes} count only as far as the disks received more
- * than the confirmed writes of all processes explain.
+ * <p>{@linkplain Usage#doubtfulBytes Doubtful bytes} count only up to the amount by which the disk writes exceed the confirmed writes of all processes.
  */
 final class Writeback {
 
-  /** Pages that did not reach the disks after this time were deleted before, or are not theirs. */
+  /**
+   * Pages that have not reached the disks after this time were deleted or belong to another disk.
+   */
   private static final long LONGEST_NANOS = 60 * SECOND;
 
-  /** The accounts are read a moment later than what the disks wrote. */
+  /**
+   * The tolerance for unmatched bytes, needed because the accounts are read slightly later than the disk counters.
+   */
   private static final double INEXACT = 0.05;
 
-  /** Pages in memory. */
+  /**
+   * Dirty pages that one account wrote and that have not reached the disks yet.
+   */
   private record Pages(Usage writer, long writtenNanos, double bytes) {}
 
   private final Totals disks;
@@ -39,7 +41,7 @@ final class Writeback {
   private Map<Account, Double> before = Map.of();
 
   /**
-   * @param bytes selects the part of an account's writes that this object follows
+   * Creates a tracker for the part of each account's writes that {@code bytes} selects.
    */
   private Writeback(Totals disks, ToLongFunction<Usage> bytes) {
     this.disks = disks;
@@ -47,10 +49,10 @@ final class Writeback {
   }
 
   /**
-   * Returns the same intervals with what the disks received of each account.
+   * Returns the intervals with each account's writes replaced by the bytes that the disks received from it.
    *
-   * @param disks what the disks wrote
-   * @param intervals by their time
+   * @param disks the total disk writes
+   * @param intervals the intervals in time order
    */
   static List<Interval> atDisks(Totals disks, List<Interval> intervals) {
     Writeback confirmed = new Writeback(disks, Usage::confirmedBytes);
@@ -74,9 +76,9 @@ final class Writeback {
   }
 
   /**
-   * Adds to the users what the disks received of them in an interval.
+   * Credits each account with the bytes that the disks received from it in an interval.
    *
-   * @param room the bytes that the disks received and that no user has yet
+   * @param room the bytes that the disks received and that are not yet credited to any account
    */
   private void add(Interval interval, double room, Map<Account, Usage> users) {
     long length = interval.toNanos() - interval.fromNanos();
@@ -100,8 +102,7 @@ final class Writeback {
   }
 
   /**
-   * What the disks received at once. If they received less than was written, those come first whose
-   * writes they received before: these processes probably wait for each write.
+   * Returns the bytes of each account that reached the disks immediately. If the disks received less than was written, accounts whose writes also arrived immediately before have priority, because they probably sync each write.
    */
   private Map<Account, Double> received(List<Usage> users, double room, long length) {
     Map<Account, Double> first = new HashMap<>();
@@ -124,7 +125,9 @@ final class Writeback {
     return received;
   }
 
-  /** Gives what else the disks received to pages that were still dirty then. */
+  /**
+   * Attributes the remaining disk writes to pages that were still dirty at that time.
+   */
   private void flush(Interval interval, double room, Map<Account, Usage> users) {
     pending.removeIf(pages -> interval.fromNanos() - pages.writtenNanos() > LONGEST_NANOS);
     double all = disks.between(interval.fromNanos(), interval.toNanos());
@@ -135,8 +138,7 @@ final class Writeback {
   }
 
   /**
-   * Drops pages if more are pending than are dirty: files were deleted. It is not known whose, so
-   * each account keeps only what must be its own, whoever has the rest.
+   * Drops pending pages that exceed the kernel's dirty bytes, because their files were deleted. Their owner is unknown, so each account keeps only the bytes that are certain to be its own.
    */
   private void dropClean(double dirty) {
     double clean = pending.stream().mapToDouble(Pages::bytes).sum() - dirty;

@@ -8,15 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's database, and how it grew.
+ * The size and growth rate of a member's database.
  *
- * @param endpoint of the member
- * @param bytes size of the file's used part; writes are refused when it reaches the quota
- * @param inUseBytes without the free pages, which the next writes take
- * @param quotaBytes null if it has none
- * @param growthBytesPerSecond of what is in use, may be negative: compaction frees space
- * @param untilQuotaNanos time until the quota is reached at this pace, nanoseconds; null if the
- *     growth does not show that it will be
+ * @param endpoint the member's client URL
+ * @param bytes allocated size of the database, in bytes. etcd rejects writes when this size reaches the quota
+ * @param inUseBytes size without the free pages, in bytes. New writes reuse the free pages
+ * @param quotaBytes the quota, in bytes; null if the member has none
+ * @param growthBytesPerSecond growth of the size in use, in bytes per second. May be negative, because compaction frees space
+ * @param untilQuotaNanos time until the quota is reached at this rate, in nanoseconds; null if the growth does not show that the quota will be reached
  */
 public record DatabaseGrowth(
     String endpoint,
@@ -27,10 +26,10 @@ public record DatabaseGrowth(
     @Nullable Long untilQuotaNanos) {
 
   /**
-   * Derives it from what a member's metrics had.
+   * Computes the growth from a member's metrics.
    *
-   * @param metrics the last reading
-   * @param sizes at least two, oldest first
+   * @param metrics the latest reading
+   * @param sizes at least two database sizes, oldest first
    */
   public static DatabaseGrowth of(
       String endpoint, MetricsReading metrics, List<DatabaseSize> sizes) {

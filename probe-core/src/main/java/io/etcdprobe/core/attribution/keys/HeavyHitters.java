@@ -5,13 +5,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the items with the largest weights among any number of items, in bounded memory. A reported
- * weight is never too high. It is too low by at most {@link #error}, which is at most the sum of
- * all weights divided by the capacity.
+ * Finds the items with the largest weights among any number of items, using limited memory. A reported weight is never too high. It is too low by at most {@link #error}, which is at most the sum of all weights divided by the capacity.
  *
- * <p>This is the algorithm of Misra and Gries (Finding repeated elements, 1982) for items with
- * weights, which removes the smallest half at once (Anderson and others, A high-performance
- * algorithm for identifying frequent items in data streams, 2017). Use from one thread.
+ * <p>This is the weighted form of the algorithm of Misra and Gries (Finding repeated elements, 1982). It removes the smallest half of the items at once (Anderson et al., A high-performance algorithm for identifying frequent items in data streams, 2017). Not thread-safe.
  */
 final class HeavyHitters {
 
@@ -20,7 +16,9 @@ final class HeavyHitters {
   private long error;
 
   /**
-   * @param capacity how many items are kept for certain, 1 or more; twice as many for a time
+   * Creates an empty counter.
+   *
+   * @param capacity the number of items that always fit, 1 or more. Up to twice as many are stored temporarily
    */
   HeavyHitters(int capacity) {
     this.capacity = capacity;
@@ -29,7 +27,7 @@ final class HeavyHitters {
   /**
    * Adds to an item's weight.
    *
-   * @param weight 0 or more
+   * @param weight the amount to add, 0 or more
    */
   void add(String item, long weight) {
     if (weight > 0) {
@@ -40,7 +38,9 @@ final class HeavyHitters {
     }
   }
 
-  /** Takes the weight of the largest item that must go from all items. */
+  /**
+   * Removes all but the {@code capacity} largest items, and subtracts the largest removed weight from the remaining items.
+   */
   private void removeSmallest() {
     long[] sorted = weights.values().stream().mapToLong(Long::longValue).sorted().toArray();
     long removed = sorted[sorted.length - capacity - 1];
@@ -49,17 +49,23 @@ final class HeavyHitters {
     error += removed;
   }
 
-  /** The items that are kept. */
+  /**
+   * Returns the items that are currently tracked.
+   */
   Set<String> items() {
     return weights.keySet();
   }
 
-  /** An item's weight, or less by at most {@link #error}. */
+  /**
+   * Returns an item's weight, which may be too low by up to {@link #error}.
+   */
   long weight(String item) {
     return weights.getOrDefault(item, 0L);
   }
 
-  /** By how much a weight may be too low. */
+  /**
+   * Returns the maximum amount by which a reported weight may be too low.
+   */
   long error() {
     return error;
   }

@@ -7,9 +7,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Finds the smallest groups of keys with a notable part of all (hierarchical heavy hitters:
- * Mitzenmacher, Steinke and Thaler, 2012): one key that is used all the time has an entry of its
- * own, and ten thousand leases that are each used now and then are one group.
+ * Finds the smallest key groups that have a significant share of the total (hierarchical heavy hitters: Mitzenmacher, Steinke and Thaler, 2012). For example, one heavily used key gets its own entry, while 10,000 rarely used leases are reported as one group.
  */
 final class HeavyPrefixes {
 
@@ -21,13 +19,11 @@ final class HeavyPrefixes {
   private HeavyPrefixes() {}
 
   /**
-   * Finds them.
+   * Returns the smallest keys and groups whose counts are significant.
    *
-   * @param figures of keys, and of their {@linkplain KeyName#groups groups} with all their keys: 0
-   *     or more, in the same order for all
-   * @param notable whether figures deserve an entry; larger ones do if smaller ones do
-   * @return the figures of each such key and group, without those of the smaller ones that have an
-   *     entry
+   * @param figures the counts of each key, and the total counts of each of its {@linkplain KeyName#groups groups}. Counts are 0 or more, and all arrays use the same order
+   * @param notable tests whether counts are large enough for an entry. If it accepts some counts, it must also accept larger ones
+   * @return the counts of each significant key and group, excluding the keys and subgroups that have their own entry
    */
   static Map<String, long[]> of(Map<String, long[]> figures, Predicate<long[]> notable) {
     Map<String, long[]> reported = new HashMap<>();

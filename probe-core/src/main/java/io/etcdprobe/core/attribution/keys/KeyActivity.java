@@ -7,17 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which keys were written in a short time.
+ * The key writes that were observed during a short watch.
  *
- * @param watchedNanos length of that time, nanoseconds
- * @param putsPerSecond writes of a value, 0 or more
- * @param deletesPerSecond deletions, also those of expired leases, 0 or more
- * @param bytesPerSecond size of the written keys and values, 0 or more
- * @param uncountedShare by how much a group's share may be too low, as there were too many
- *     different keys to count each, 0 to 1
- * @param groups those with a notable part of the writes or bytes, the most bytes first
- * @param droppedMessage whether the watch ended at a message that was too large to read. The
- *     changes in it are not counted
+ * @param watchedNanos duration of the watch, in nanoseconds
+ * @param putsPerSecond puts per second, 0 or more
+ * @param deletesPerSecond deletes per second, including those caused by expired leases, 0 or more
+ * @param bytesPerSecond size of the written keys and values, in bytes per second, 0 or more
+ * @param uncountedShare maximum amount by which a group's share may be too low because there were too many distinct keys to count them all, 0 to 1
+ * @param groups the key groups with a significant share of the writes or bytes, sorted by bytes, largest first
+ * @param droppedMessage whether the watch stopped at a message that was too large to read. The changes in that message are not counted
  */
 public record KeyActivity(
     long watchedNanos,
@@ -28,10 +26,14 @@ public record KeyActivity(
     List<KeyGroup> groups,
     boolean droppedMessage) {
 
-  /** The smallest share that is worth a name in a finding. */
+  /**
+   * The minimum share that a key group needs to be named in a finding.
+   */
   private static final double WORTH_A_NAME = 0.2;
 
-  /** Takes a copy of the list. */
+  /**
+   * Copies the list.
+   */
   public KeyActivity {
     groups = List.copyOf(groups);
   }
@@ -67,8 +69,7 @@ public record KeyActivity(
   }
 
   /**
-   * Returns the group with the most bytes, or with the most changes; empty if none stands out, or
-   * if a dropped message may have held a larger one.
+   * Returns the group with the most bytes or the most changes. The result is empty if no group stands out, or if a dropped message may have contained a larger group.
    */
   public Optional<KeyGroup> largest(boolean byBytes) {
     return groups.stream()
@@ -81,8 +82,7 @@ public record KeyActivity(
   }
 
   /**
-   * The largest group in words: {@code configmaps/a/b: 5.1 writes/s of 300 kB, 96 % of all written
-   * bytes}; empty if none stands out.
+   * Describes the largest group, for example {@code configmaps/a/b: 5.1 writes/s of 300 kB, 96% of all written bytes}. Returns empty if no group stands out.
    */
   public Optional<String> text(boolean byBytes) {
     return largest(byBytes)

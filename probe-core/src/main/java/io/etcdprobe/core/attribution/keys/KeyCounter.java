@@ -8,16 +8,18 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Counts writes by key and by groups of keys. Its memory is bounded: it keeps at most about 4,000
- * names. It reports the {@linkplain HeavyPrefixes smallest groups} with a notable part. Use from
- * one thread.
+ * Counts writes per key and per key group, and reports the {@linkplain HeavyPrefixes smallest groups} with a significant share. Keeps at most about 4,000 names in memory. Not thread-safe.
  */
 public final class KeyCounter {
 
-  /** Names that are kept for certain, for each figure. A share is too low by 0.8 % at most. */
+  /**
+   * The number of names that each counter can always track. With this capacity, a share is at most 0.8% too low.
+   */
   private static final int CAPACITY = 512;
 
-  /** The part of all puts, deletes or bytes from which a group has an entry. */
+  /**
+   * The minimum share of all changes or bytes that a group needs to be reported.
+   */
   private static final double NOTABLE = 0.05;
 
   private final HeavyHitters puts = new HeavyHitters(CAPACITY);
@@ -25,8 +27,7 @@ public final class KeyCounter {
   private final HeavyHitters bytes = new HeavyHitters(CAPACITY);
 
   /**
-   * The puts, deletes and bytes of each name since it was added. A name stays while it is a heavy
-   * hitter by any of the three, so a key with few but large writes keeps its number of writes.
+   * The puts, deletes and bytes of each name since it was added. A name is kept while it is a heavy hitter by any of the three counts, so a key with few but large writes keeps its write count.
    */
   private final Map<String, long[]> totals = new HashMap<>();
 
@@ -50,9 +51,9 @@ public final class KeyCounter {
   }
 
   /**
-   * Counts a write.
+   * Counts a put.
    *
-   * @param valueBytes size of the value, 0 or more
+   * @param valueBytes size of the value in bytes, 0 or more
    */
   public void put(byte[] key, long valueBytes) {
     long size = key.length + valueBytes;
@@ -61,7 +62,9 @@ public final class KeyCounter {
     count(key, 1, 0, size);
   }
 
-  /** Counts a deletion, by a client or as its lease expired. */
+  /**
+   * Counts a delete, whether a client requested it or the key's lease expired.
+   */
   public void delete(byte[] key) {
     allDeletes++;
     count(key, 0, 1, 0);
@@ -71,7 +74,7 @@ public final class KeyCounter {
     String name = naming.apply(key);
     add(name, morePuts, moreDeletes, moreBytes);
     KeyName.groups(name).forEach(group -> add(group, morePuts, moreDeletes, moreBytes));
-    // The three lists of heavy hitters hold at most 6 * CAPACITY names together.
+    // The three heavy hitter counters together hold at most 6 * CAPACITY names.
     if (totals.size() > 8 * CAPACITY) {
       totals.keySet().removeIf(each -> !isHeavy(each));
     }
@@ -91,20 +94,24 @@ public final class KeyCounter {
     return puts.weight(name) > 0 || deletes.weight(name) > 0 || bytes.weight(name) > 0;
   }
 
-  /** How many puts and deletes were counted. */
+  /**
+   * Returns the total number of puts and deletes.
+   */
   public long changes() {
     return allPuts + allDeletes;
   }
 
-  /** The size of all keys and values that were counted. */
+  /**
+   * Returns the total size of all written keys and values, in bytes.
+   */
   public long bytes() {
     return allBytes;
   }
 
   /**
-   * What was counted.
+   * Returns the counted writes as rates.
    *
-   * @param nanos how long that took, above 0
+   * @param nanos duration of the counting in nanoseconds, greater than 0
    */
   public KeyActivity over(long nanos) {
     double seconds = nanos / 1e9;

@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Names the keys that are written most in findings that writes explain: those of the database's
- * space and of the load.
+ * Adds the most written keys to the findings that writes can explain, which are those about database space and load.
  */
 public final class KeyEvidence {
 
@@ -19,23 +18,28 @@ public final class KeyEvidence {
 
   private static final String SOURCE = "Watch";
 
-  /** The bytes that etcd allows for each stored revision (server/storage/quota.go, kvOverhead). */
+  /**
+   * The overhead in bytes that etcd assumes for each stored revision (server/storage/quota.go, kvOverhead).
+   */
   private static final int PUT_OVERHEAD = 256;
 
   /**
-   * Keys account for a growth if they cause most of it. They may take twice their size, because a
-   * value can leave half of its page empty.
+   * Keys explain database growth if they cause at least half of it. They may take up twice their size, because a value can leave half of its page empty.
    */
   private static final double LEAST_SHARE = 0.5 / 2;
 
   private KeyEvidence() {}
 
-  /** Whether the written keys may explain any finding with one of these causes. */
+  /**
+   * Returns whether key writes can explain a finding with any of these causes.
+   */
   public static boolean explains(Set<Cause> causes) {
     return causes.stream().anyMatch(EXPLAINED::contains);
   }
 
-  /** Returns whether they may explain this finding. They never explain a corrupt database. */
+  /**
+   * Returns whether key writes can explain this finding. They never explain a corrupt database.
+   */
   private static boolean explains(Finding finding) {
     return EXPLAINED.contains(finding.cause())
         && (finding.cause() != Cause.ALARM || finding.text().contains("NOSPACE"));
@@ -51,9 +55,9 @@ public final class KeyEvidence {
   }
 
   /**
-   * Returns whether the largest group of keys writes enough to cause a growth.
+   * Returns whether the largest key group writes enough to explain the database growth.
    *
-   * @param growth in bytes per second
+   * @param growth the database growth, in bytes per second
    */
   public static boolean accountsFor(KeyActivity keys, double growth) {
     return keys.largest(true)
@@ -62,7 +66,9 @@ public final class KeyEvidence {
         .isPresent();
   }
 
-  /** The finding with the most written keys, if they may explain it and any stand out. */
+  /**
+   * Returns the finding with the most written keys added, if writes can explain it and a key group stands out.
+   */
   public static Finding add(Finding finding, KeyActivity keys) {
     boolean byBytes = finding.cause() != Cause.OVERLOAD;
     Optional<KeyGroup> largest = keys.largest(byBytes);
@@ -80,7 +86,9 @@ public final class KeyEvidence {
         finding.advice());
   }
 
-  /** The finding with the note that nobody may look which keys are written. */
+  /**
+   * Returns the finding with added advice to let etcd-probe's user read all keys, if writes can explain the finding.
+   */
   public static Finding addRefusal(Finding finding) {
     return explains(finding)
         ? changed(

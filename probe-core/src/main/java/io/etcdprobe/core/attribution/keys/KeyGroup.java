@@ -1,16 +1,14 @@
 package io.etcdprobe.core.attribution.keys;
 
 /**
- * How much a key or a group of keys is written. Keys that have an entry of their own are not in the
- * group's figures.
+ * The write rate of a key or a group of keys. A group's values exclude the keys that have their own entry.
  *
- * @param name the key, or the prefix of several keys and {@code /*}; objects of Kubernetes as
- *     RESOURCE/NAMESPACE/NAME
- * @param putsPerSecond writes of a value, 0 or more
- * @param deletesPerSecond deletions, also those of expired leases, 0 or more
- * @param bytesPerSecond size of the written keys and values, 0 or more
- * @param changesShare its part of all puts and deletes, 0 to 1
- * @param bytesShare its part of all bytes, 0 to 1
+ * @param name the key, or a common key prefix followed by {@code /*}. Kubernetes objects are named RESOURCE/NAMESPACE/NAME
+ * @param putsPerSecond puts per second, 0 or more
+ * @param deletesPerSecond deletes per second, including those caused by expired leases, 0 or more
+ * @param bytesPerSecond size of the written keys and values, in bytes per second, 0 or more
+ * @param changesShare the group's share of all puts and deletes, 0 to 1
+ * @param bytesShare the group's share of all written bytes, 0 to 1
  */
 public record KeyGroup(
     String name,
@@ -20,7 +18,9 @@ public record KeyGroup(
     double changesShare,
     double bytesShare) {
 
-  /** Mean size of a written key with its value, in bytes; 0 if there was only deleted. */
+  /**
+   * Returns the mean size of a written key and its value, in bytes, or 0 if there were only deletes.
+   */
   public double meanBytes() {
     return putsPerSecond > 0 ? bytesPerSecond / putsPerSecond : 0;
   }

@@ -9,32 +9,33 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Names of keys for people, and the groups that a key belongs to. An object of Kubernetes has the
- * name that kubectl knows: {@code configmaps/NAMESPACE/NAME}, {@code nodes/NAME}, {@code
- * certificates.cert-manager.io/NAMESPACE/NAME}. Any other key is its own name. A group is a prefix
- * with {@code /*} at its end. A Secret is known only by its group, see {@link SecretNames}.
+ * Converts keys to readable names and finds the groups that a key belongs to. A Kubernetes object is named as in kubectl: {@code configmaps/NAMESPACE/NAME}, {@code nodes/NAME}, {@code certificates.cert-manager.io/NAMESPACE/NAME}. Other keys are shown unchanged. A group is a prefix followed by {@code /*}. For a Secret, only the group is shown (see {@link SecretNames}).
  */
 public final class KeyName {
 
-  /** The end of a group's name. */
+  /**
+   * The suffix of a group's name.
+   */
   static final String ALL = "/*";
 
-  /** Longest key that is read to its end, in bytes. Names in Kubernetes are shorter. */
+  /**
+   * Keys longer than this many bytes are truncated. Kubernetes names are shorter.
+   */
   static final int LONGEST = 512;
 
-  /** How many segments the longest prefix has that is a group. */
+  /**
+   * The maximum number of path segments in a group's prefix.
+   */
   private static final int DEEPEST = 3;
 
   /**
-   * The prefixes of API servers: --etcd-prefix of Kubernetes, which k3s has as well, and those of
-   * OpenShift.
+   * The key prefixes that API servers use: the --etcd-prefix of Kubernetes and k3s, and the two prefixes of OpenShift.
    */
   private static final List<String> API_SERVERS =
       List.of("/registry/", "/kubernetes.io/", "/openshift.io/");
 
   /**
-   * Resources that are stored under another name (Kubernetes:
-   * pkg/kubeapiserver/default_storage_factory_builder.go, SpecialDefaultResourcePrefixes).
+   * Resources whose storage prefix differs from their name (Kubernetes: pkg/kubeapiserver/default_storage_factory_builder.go, SpecialDefaultResourcePrefixes).
    */
   private static final Map<String, String> RESOURCES =
       Map.of(
@@ -46,12 +47,16 @@ public final class KeyName {
 
   private KeyName() {}
 
-  /** The name of a key, without control characters and of bounded length. */
+  /**
+   * Returns the readable name of a key. The name has a limited length and no control characters.
+   */
   public static String of(byte[] key) {
     return ofPrintable(SecretNames.hideInKey(printable(key)));
   }
 
-  /** The same for a key in a line of a log. */
+  /**
+   * Returns the readable name of a key taken from a log line.
+   */
   static String of(String key) {
     boolean plain = key.length() <= LONGEST && OneLine.isPlain(key);
     return plain
@@ -79,7 +84,8 @@ public final class KeyName {
         return resource.getValue() + path.substring(resource.getKey().length());
       }
     }
-    // GROUP/RESOURCE/..., as the API server stores custom resources. Only groups have a dot.
+    // The API server stores custom resources as GROUP/RESOURCE/... Only an API group contains a
+    // dot.
     int group = path.indexOf('/');
     int resource = path.lastIndexOf('.', group) < 0 ? -1 : path.indexOf('/', group + 1);
     return resource < 0
@@ -90,11 +96,13 @@ public final class KeyName {
             + path.substring(resource);
   }
 
-  /** The text of a key. If it has bytes that are no text, these are written as in Go: \x00. */
+  /**
+   * Converts a key to text. Unprintable bytes are escaped as in Go, for example \x00.
+   */
   private static String printable(byte[] key) {
     int length = Math.min(key.length, LONGEST);
     while (length < key.length && length > 0 && (key[length] & 0xc0) == 0x80) {
-      length--; // not within a character
+      length--; // do not split a UTF-8 character
     }
     String text = new String(key, 0, length, StandardCharsets.UTF_8);
     if (text.indexOf('\ufffd') >= 0 || !OneLine.of(text).equals(text)) {
@@ -110,7 +118,9 @@ public final class KeyName {
     return length < key.length ? text + "..." : text;
   }
 
-  /** The groups that a key or a smaller group belongs to, the largest first. */
+  /**
+   * Returns the groups that contain a key or subgroup, largest first.
+   */
   static List<String> groups(String name) {
     List<String> groups = new ArrayList<>();
     int end = name.endsWith(ALL) ? name.length() - ALL.length() : name.length();

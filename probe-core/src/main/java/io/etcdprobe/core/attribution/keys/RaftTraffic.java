@@ -5,23 +5,22 @@ import io.etcdprobe.core.watch.member.MetricsReading;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cluster committed according to a member's metrics, including what no key watch sees.
+ * The commit rate of a cluster according to a member's metrics. It includes entries that a key watch cannot see.
  *
- * @param entriesPerSecond committed Raft entries, 0 or more
- * @param v2WritesPerSecond writes to the v2 store, 0 or more
+ * @param entriesPerSecond committed Raft entries per second, 0 or more
+ * @param v2WritesPerSecond writes to the v2 store per second, 0 or more
  */
 public record RaftTraffic(double entriesPerSecond, double v2WritesPerSecond) {
 
   /**
-   * Entries per second that need no explanation. Each sidecar and each watch commits a few to
-   * measure latency.
+   * The rate of Raft entries per second that counts as normal background traffic. Each sidecar and each watch commits a few entries to measure latency.
    */
   private static final double BACKGROUND = 20;
 
   /**
-   * Returns the rates between two readings; null if the member restarted or lacks the metric.
+   * Returns the rates between two readings, or null if the member restarted or lacks the metric.
    *
-   * @param nanos time between the readings, above 0
+   * @param nanos time between the readings in nanoseconds, greater than 0
    */
   public static @Nullable RaftTraffic between(
       MetricsReading first, MetricsReading last, long nanos) {
@@ -37,7 +36,9 @@ public record RaftTraffic(double entriesPerSecond, double v2WritesPerSecond) {
     return new RaftTraffic(entries / seconds, v2Writes / seconds);
   }
 
-  /** Returns whether most entries are neither changes that the watch saw nor v2 writes. */
+  /**
+   * Returns whether most Raft entries are unexplained, meaning that they are neither key changes seen by the watch nor v2 writes.
+   */
   public boolean mostlyUnseenBy(KeyActivity watched) {
     double known = watched.putsPerSecond() + watched.deletesPerSecond() + v2WritesPerSecond;
     return entriesPerSecond - known > Math.max(BACKGROUND, known);

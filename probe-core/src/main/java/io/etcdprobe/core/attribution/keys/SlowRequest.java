@@ -7,15 +7,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member logs of a request that took too long (etcd: server/etcdserver/util.go, {@code
- * warnOfExpensiveRequest} and others): the keys and the size of the answer or of the value.
+ * Parses the keys and the size of the response or value from a member's log line about a slow request (etcd: server/etcdserver/util.go, {@code warnOfExpensiveRequest} and others).
  */
 public final class SlowRequest {
 
-  /** The request's beginning has its keys. A transaction of thousands is not read to its end. */
+  /**
+   * The maximum number of bytes to parse. The keys are at the start of a request, so the rest of a huge transaction is skipped.
+   */
   private static final int LONGEST = 4096;
 
-  /** No size has more digits. */
+  /**
+   * The maximum number of digits in a valid size or count.
+   */
   private static final int DIGITS = 12;
 
   private final byte[] line;
@@ -28,18 +31,18 @@ public final class SlowRequest {
   private long found = -1;
   private long answerBytes = -1;
 
-  /** Begins a request that is in this line of a log. The line must not change meanwhile. */
+  /**
+   * Creates a parser for the request in a log line. The array must not change while the parser is in use.
+   */
   public SlowRequest(byte[] line) {
     this.line = line;
   }
 
   /**
-   * Reads the request or the response, in protobuf's text format, with or without the escapes of a
-   * string around it. Of fields with the same name the first counts. A long log has millions of
-   * these lines, so this is one pass over the bytes.
+   * Parses the request or the response in protobuf text format, which may be escaped as a JSON string. If a field occurs more than once, the first value is used. Makes a single pass over the bytes, because a long log has millions of these lines.
    *
-   * @param from index of its first byte
-   * @param end index behind it, or behind the JSON that it is a field of
+   * @param from index of the first byte
+   * @param end exclusive end index of the text, or of the JSON object that contains it
    */
   public void read(int from, int end) {
     byte[] bytes = line;
@@ -47,7 +50,7 @@ public final class SlowRequest {
     for (int at = from + 1; at < to - 1; at++) {
       if (bytes[at] == ':') {
         if (bytes[at - 1] == '"') {
-          return; // the next field of JSON
+          return; // the next JSON field starts here
         }
         if (bytes[at + 1] == '"') {
           at = text(at, 1, to);
@@ -61,9 +64,9 @@ public final class SlowRequest {
   }
 
   /**
-   * What the request did; empty if it names no key.
+   * Returns the request as a group of one, or empty if the request has no key.
    *
-   * @param seconds how long it took
+   * @param seconds duration of the request
    */
   public Optional<SlowRequestGroup> group(double seconds) {
     if (key == null) {
@@ -84,9 +87,9 @@ public final class SlowRequest {
   }
 
   /**
-   * Reads a field with a text, and returns the index of its closing quotation mark.
+   * Parses a string field and returns the index of its closing quote.
    *
-   * @param width bytes of a quotation mark or a backslash: 2 if they are escaped, else 1
+   * @param width number of bytes in a quote or backslash: 2 if they are escaped, otherwise 1
    */
   private int text(int colon, int width, int to) {
     byte[] bytes = line;
@@ -127,7 +130,9 @@ public final class SlowRequest {
     return escaped ? text.replace("\\\"", "\"").replace("\\\\", "\\") : text;
   }
 
-  /** Reads a field with a number, or the beginning of one with further fields. */
+  /**
+   * Parses a numeric field or the start of a nested message.
+   */
   private void other(int colon, int to) {
     if (line[colon - 1] == 't') {
       writes |= named(colon, "put");
@@ -143,7 +148,9 @@ public final class SlowRequest {
     }
   }
 
-  /** Whether the name before a colon ends so. A transaction has {@code request_} before some. */
+  /**
+   * Returns whether the field name before the colon ends with {@code name}. Only the end is compared, because transactions prefix some names with {@code request_}.
+   */
   private boolean named(int colon, String name) {
     int from = colon - name.length();
     for (int at = from; at < colon; at++) {
@@ -154,7 +161,9 @@ public final class SlowRequest {
     return true;
   }
 
-  /** The number that begins here; -1 without one. */
+  /**
+   * Parses the number that starts at {@code from}. Returns -1 if there is no valid number.
+   */
   private long number(int from, int to) {
     long number = 0;
     int at = from;
@@ -164,7 +173,9 @@ public final class SlowRequest {
     return at > from && at - from <= DIGITS ? number : -1;
   }
 
-  /** A range is all keys with a prefix if its end is that prefix with the last byte raised. */
+  /**
+   * Describes a key range. A range covers a prefix if its end is that prefix with the last byte incremented.
+   */
   private static String range(String key, String end) {
     int last = end.length() - 1;
     String prefix = end.substring(0, last) + (char) (end.charAt(last) - 1);

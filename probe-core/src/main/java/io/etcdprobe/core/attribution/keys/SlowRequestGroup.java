@@ -5,16 +5,16 @@ import io.etcdprobe.core.common.latency.FigureText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Slow requests that did the same with the same keys, as a member logged them.
+ * Slow requests from a member's log that performed the same operation on the same keys.
  *
- * @param access what they did
- * @param keys the key, or the prefix of several keys and {@code /*}
- * @param user who sent them; null if etcd does not know it
- * @param count how many there were, 1 or more
- * @param sized how many of them have a size in their line: of the answer, or of the written value
- * @param found how many keys the answers of these had, in all
- * @param bytes size of the answers or values of these, in all
- * @param overSecond how many of them took 1 s or more
+ * @param access the operation
+ * @param keys the key, or a common key prefix followed by {@code /*}
+ * @param user the user who sent the requests; null if etcd does not know the user
+ * @param count number of requests, 1 or more
+ * @param sized number of requests whose log line includes the size of the response or of the written value
+ * @param found total number of keys in the responses of the requests that have a size
+ * @param bytes total size of the responses or written values of the requests that have a size, in bytes
+ * @param overSecond number of requests that took 1s or longer
  */
 public record SlowRequestGroup(
     Access access,
@@ -26,7 +26,9 @@ public record SlowRequestGroup(
     long bytes,
     long overSecond) {
 
-  /** What a request does with keys. */
+  /**
+   * The operation that a request performs on keys.
+   */
   public enum Access implements Keyed {
     /** Reads one key. */
     READ,
@@ -38,7 +40,9 @@ public record SlowRequestGroup(
     DELETION
   }
 
-  /** In words: {@code 62 lists of pods/* (4100 keys, 31 MB on average)}. */
+  /**
+   * Describes the group, for example {@code 62 lists of pods/* (4100 keys, 31 MB on average)}.
+   */
   String text() {
     String number = count == 1 ? access.key() : count + " " + access.key() + "s";
     String size = sized == 0 ? "" : FigureText.bytes((double) bytes / sized);

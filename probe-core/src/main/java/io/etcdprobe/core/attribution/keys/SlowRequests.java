@@ -12,27 +12,33 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups slow requests by what they read or write, in the same groups of keys as {@link
- * KeyCounter}. A request is in one group only, so no group's count is too high.
+ * Groups slow requests by the keys that they read or write, using the same key groups as {@link KeyCounter}. Each request belongs to only one group, so no count is too high.
  */
 public final class SlowRequests {
 
-  /** More entries are joined to groups. */
+  /**
+   * The maximum number of entries. Above this limit, entries are merged into groups.
+   */
   static final int MOST = 32;
 
-  /** Requests in smaller groups are not kept then. At most 20 groups are as large as this. */
+  /**
+   * When entries are merged, groups below this share of the requests and bytes are dropped. At most 20 groups can reach this share.
+   */
   private static final double KEPT = 0.1;
 
-  /** The smallest part of all requests, or of all bytes, that deserves a name. */
+  /**
+   * The minimum share of all requests or bytes that a group needs to be reported.
+   */
   private static final double NAMED = 0.2;
 
   /**
-   * Some of these at a time keep a member busy: etcd 3.4 took 130 ms for an answer of 32 MB, on a
-   * machine with two processors.
+   * The size from which a few concurrent responses keep a member busy. etcd 3.4 took 130ms for a 32 MB response on a machine with two CPUs.
    */
   private static final long LARGE_BYTES = 10_000_000;
 
-  /** How many groups are named in a sentence. */
+  /**
+   * The maximum number of groups that one sentence names.
+   */
   private static final int IN_WORDS = 2;
 
   private static final Comparator<SlowRequestGroup> BY_NAME =
@@ -46,16 +52,22 @@ public final class SlowRequests {
           .reversed()
           .thenComparing(BY_NAME);
 
-  /** The requests with the same access and user. Others are never in a group with them. */
+  /**
+   * The requests with the same operation and user. Requests of different kinds are never merged.
+   */
   private record Kind(Access access, @Nullable String user, Map<String, long[]> byKeys) {}
 
-  /** Adds up requests. Use from one thread. */
+  /**
+   * Accumulates request counts and sizes. Not thread-safe.
+   */
   public static final class Sum {
     private final List<Kind> kinds = new ArrayList<>();
     private long count;
     private long bytes;
 
-    /** Adds these. */
+    /**
+     * Adds the requests to the totals.
+     */
     public void add(List<SlowRequestGroup> requests) {
       for (int i = 0, size = requests.size(); i < size; i++) {
         SlowRequestGroup each = requests.get(i);
@@ -70,7 +82,9 @@ public final class SlowRequests {
       }
     }
 
-    /** A cluster has few users. */
+    /**
+     * Finds or creates the entry for the requests' operation and user. A linear search is enough, because a cluster has few users.
+     */
     private Kind kind(SlowRequestGroup requests) {
       for (int i = 0; i < kinds.size(); i++) {
         Kind kind = kinds.get(i);
@@ -82,7 +96,9 @@ public final class SlowRequests {
       return kinds.getLast();
     }
 
-    /** All requests in a short list, in no order. */
+    /**
+     * Returns the requests as a short, unordered list, merging entries if there are too many.
+     */
     public List<SlowRequestGroup> groups() {
       List<SlowRequestGroup> all = new ArrayList<>();
       for (Kind kind : kinds) {
@@ -94,13 +110,16 @@ public final class SlowRequests {
       return all;
     }
 
-    /** The smallest groups with this part of so many requests, or of the bytes. */
+    /**
+     * Returns the smallest groups that have at least the given fraction of the request count or of the bytes.
+     */
     private List<SlowRequestGroup> notable(long requests, double part) {
       Predicate<long[]> notable =
           sums -> sums[0] >= part * requests || (bytes > 0 && sums[3] >= part * bytes);
       List<SlowRequestGroup> groups = new ArrayList<>();
       for (Kind kind : kinds) {
-        // Lists of single namespaces are no list of all of them.
+        // Do not merge list requests, because listing several namespaces is not the same as listing
+        // all of them.
         Map<String, long[]> figures =
             kind.access == Access.LIST
                 ? kind.byKeys
@@ -118,9 +137,9 @@ public final class SlowRequests {
   private SlowRequests() {}
 
   /**
-   * The groups with a notable part of the requests or bytes, the most bytes first.
+   * Returns the groups with a significant share of the requests or bytes, sorted by bytes, largest first.
    *
-   * @param count of all slow requests, also of those whose lines name no key
+   * @param count total number of slow requests, including those whose log line has no key
    */
   public static List<SlowRequestGroup> largest(List<SlowRequestGroup> all, long count) {
     Sum sum = new Sum();
@@ -128,7 +147,9 @@ public final class SlowRequests {
     return sum.notable(count, NAMED).stream().sorted(LARGEST_FIRST).toList();
   }
 
-  /** How many lists took 1 s or more, in groups with answers of 10 MB and more on average. */
+  /**
+   * Counts the list requests that took 1s or longer, in groups whose responses average 10 MB or more.
+   */
   public static long largeLists(List<SlowRequestGroup> all) {
     return all.stream()
         .filter(each -> each.access() == Access.LIST)
@@ -137,7 +158,9 @@ public final class SlowRequests {
         .sum();
   }
 
-  /** The first groups of such a list in words; empty without any. */
+  /**
+   * Describes the first groups of the list. Returns an empty string if the list is empty.
+   */
   public static String text(List<SlowRequestGroup> largest) {
     return largest.stream()
         .limit(IN_WORDS)
@@ -145,7 +168,9 @@ public final class SlowRequests {
         .collect(Collectors.joining(", "));
   }
 
-  /** The figures of these keys, and of each group with all its keys. */
+  /**
+   * Returns the counts of the given keys, plus the total counts of each group that contains them.
+   */
   private static Map<String, long[]> withGroups(Map<String, long[]> byKeys) {
     Map<String, long[]> figures = HashMap.newHashMap(2 * byKeys.size());
     byKeys.forEach((keys, own) -> {
@@ -163,7 +188,9 @@ public final class SlowRequests {
     }
   }
 
-  /** The figures of a {@link SlowRequestGroup}, in its order. */
+  /**
+   * Returns the counters for the keys, creating them if needed. They are in the same order as the components of {@link SlowRequestGroup}.
+   */
   private static long[] sums(Map<String, long[]> figures, String keys) {
     return figures.computeIfAbsent(keys, _ -> new long[5]);
   }

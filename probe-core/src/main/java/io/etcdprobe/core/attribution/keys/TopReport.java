@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which keys a cluster writes, which requests it serves, and how its databases grow.
+ * A report of the keys that a cluster writes, the requests that it serves, and the growth of its databases.
  *
- * @param tool what counted
- * @param time when it ended, UTC
- * @param endpoint of the member whose keys were watched
- * @param keys what was written
- * @param databases those of the given members whose metrics could be read
- * @param raft what the cluster committed meanwhile; null if no member's metrics show it
- * @param members the client load of the given members whose metrics could be read
+ * @param tool the tool that produced the report
+ * @param time end of the measurement, in UTC
+ * @param endpoint client URL of the member whose keys were watched
+ * @param keys the observed key writes
+ * @param databases database size and growth of each given member whose metrics could be read
+ * @param raft the cluster's commit rate during the measurement; null if no member's metrics show it
+ * @param members client load of each given member whose metrics could be read
  */
 public record TopReport(
     Tool tool,

@@ -1,6 +1,5 @@
 /**
- * Which keys are written most: writes counted in groups of keys, in little memory however many keys
- * there are. Values never come here, only their sizes.
+ * Finds the most written keys. Writes are counted per key group, using little memory regardless of the number of keys. This package sees only the sizes of values, never their content.
  */
 @NullMarked
 package io.etcdprobe.core.attribution.keys;

@@ -7,15 +7,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An interval of numbers, in JSON an array of two.
+ * A numeric interval, written to JSON as an array of two numbers.
  *
- * @param low its lower end
- * @param high its upper end; positive infinity, in JSON null, if the data do not bound it
+ * @param low the lower end
+ * @param high the upper end; positive infinity (null in JSON) if the data gives no upper bound
  */
 public record Interval(double low, double high) {
 
   /**
-   * @throws IllegalArgumentException unless the ends are numbers in this order
+   * Validates the interval.
+   *
+   * @throws IllegalArgumentException if an end is NaN or {@code low} is greater than {@code high}
    */
   public Interval {
     if (!(low <= high)) {
@@ -37,7 +39,9 @@ public record Interval(double low, double high) {
     return List.of(low, high);
   }
 
-  /** Whether the data bound it from above. */
+  /**
+   * Returns whether the upper end is finite.
+   */
   public boolean bounded() {
     return high != Double.POSITIVE_INFINITY;
   }

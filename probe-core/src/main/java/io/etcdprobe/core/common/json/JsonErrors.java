@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.exc.InvalidNullException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Explains to a user why JSON does not fit a record. Jackson's own messages name Java classes. */
+/**
+ * Explains to a user why a JSON document does not match a record. Jackson's own messages are unsuitable because they name Java classes.
+ */
 public final class JsonErrors {
 
   private JsonErrors() {}
@@ -22,7 +24,9 @@ public final class JsonErrors {
     return (path.isEmpty() ? "it" : path.substring(1)) + " " + problem(error);
   }
 
-  /** Returns the enum key that this version does not know, or null after any other error. */
+  /**
+   * Returns the enum key that this version does not know, or null if the error has a different cause.
+   */
   public static @Nullable String unknownConstant(JsonMappingException error) {
     return error instanceof InvalidFormatException invalid
             && invalid.getTargetType().isEnum()

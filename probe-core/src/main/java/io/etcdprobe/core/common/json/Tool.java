@@ -1,14 +1,16 @@
 package io.etcdprobe.core.common.json;
 
 /**
- * What made a result.
+ * The program that produced a result.
  *
  * @param name always etcd-probe
- * @param version its version
+ * @param version the version of etcd-probe
  */
 public record Tool(String name, String version) {
 
-  /** This program in a version. */
+  /**
+   * Returns the description of etcd-probe with the given version.
+   */
   public static Tool version(String version) {
     return new Tool("etcd-probe", version);
   }

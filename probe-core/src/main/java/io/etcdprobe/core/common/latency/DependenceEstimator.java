@@ -7,24 +7,28 @@ import java.util.stream.LongStream;
 import org.HdrHistogram.AbstractHistogram;
 
 /**
- * Keeps the latencies of each interval, to compute at the end of a measurement how much the
- * intervals differ ({@link SampleDependence}). The quantiles for that are known only then.
+ * Stores the latencies of each interval, in order to compute at the end of a measurement how much the intervals differ ({@link SampleDependence}). The quantiles needed for this are known only at the end.
  *
- * <p>There are at most {@value #MOST} blocks. When there would be more, each two adjacent ones are
- * merged, so a longer measurement has longer blocks. Use from one thread.
+ * <p>At most {@value #MOST} blocks are stored. At that limit, adjacent blocks are merged in pairs, so a longer measurement has longer blocks. Not thread-safe.
  */
 public final class DependenceEstimator {
 
-  /** Most blocks that are kept. */
+  /**
+   * The maximum number of blocks that are stored.
+   */
   public static final int MOST = 64;
 
-  /** Each has pairs of a latency and its count, in ascending order. */
+  /**
+   * Each block holds pairs of a latency and its count, sorted by ascending latency.
+   */
   private final List<long[]> blocks = new ArrayList<>();
 
   private int intervalsEach = 1;
   private int intervalsInLast = 1;
 
-  /** Adds the next interval, also if nothing was recorded in it. */
+  /**
+   * Adds the next interval, even if it has no samples.
+   */
   public void add(AbstractHistogram interval) {
     long[] pairs = pairs(interval);
     if (intervalsInLast < intervalsEach) {
@@ -43,7 +47,9 @@ public final class DependenceEstimator {
     intervalsInLast = 1;
   }
 
-  /** Returns the dependence of the latencies of the whole measurement. */
+  /**
+   * Estimates how strongly consecutive latencies are correlated over the whole measurement.
+   */
   public SampleDependence alike(AbstractHistogram whole) {
     long[] counts = blocks.stream().mapToLong(pairs -> over(pairs, 0)).toArray();
     return new SampleDependence(
@@ -65,7 +71,8 @@ public final class DependenceEstimator {
 
   private static long[] pairs(AbstractHistogram interval) {
     LongStream.Builder pairs = LongStream.builder();
-    // HdrHistogram's iterators would begin at 0, thousands of empty buckets before the first value.
+    // Avoid HdrHistogram's iterators, which start at 0 and visit thousands of empty buckets before
+    // the first value.
     for (long nanos = interval.getMinValue();
         nanos <= interval.getMaxValue();
         nanos = interval.nextNonEquivalentValue(nanos)) {

@@ -7,10 +7,14 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 import org.HdrHistogram.Histogram;
 
-/** HdrHistogram's V2 compressed encoding as Base64. */
+/**
+ * Converts histograms to and from HdrHistogram's V2 compressed encoding in Base64.
+ */
 final class EncodedHistogram {
 
-  /** Cookie, length of the counts, offset, digits, lowest and highest value, ratio (V2 header). */
+  /**
+   * The size of the V2 header: cookie, length of the counts, offset, digits, lowest value, highest value and ratio.
+   */
   private static final int HEADER_BYTES = 40;
 
   private static final int COMPRESSED_HEADER_BYTES = 8;
@@ -24,10 +28,9 @@ final class EncodedHistogram {
   }
 
   /**
-   * Restores a histogram. The decoder allocates as much memory as the text specifies, so the range
-   * is compared with that of {@link LatencyRecorder} first.
+   * Decodes a histogram. The decoder allocates as much memory as the input specifies, so the range is first checked against the range of {@link LatencyRecorder}.
    *
-   * @throws IllegalArgumentException if the text is anything else
+   * @throws IllegalArgumentException if the text is not a valid histogram with that range and precision
    */
   static Histogram decode(String text) {
     byte[] bytes = Base64.getDecoder().decode(text);

@@ -6,11 +6,9 @@ import io.etcdprobe.core.common.json.Interval;
 import org.HdrHistogram.Histogram;
 
 /**
- * The measurements of one phase: the whole distribution and the usual figures.
+ * The latency distribution and summary statistics of one phase.
  *
- * <p>All values are nanoseconds with HdrHistogram's precision of three digits, including {@code
- * max} and {@code mean}. In an empty profile the count and every figure are 0. Immutable: it owns a
- * copy of the histogram.
+ * <p>All values, including {@code max} and {@code mean}, are in nanoseconds with HdrHistogram's precision of three digits. In an empty profile, the count and all statistics are 0. The class is immutable because it keeps its own copy of the histogram.
  */
 public final class LatencyProfile {
 
@@ -19,7 +17,9 @@ public final class LatencyProfile {
   private final double alike;
   private final QuantileInterval p99Interval;
 
-  /** The rules need it at each judgement, and the histogram has thousands of buckets. */
+  /**
+   * The p99 is cached because every rule evaluation needs it and the histogram has thousands of buckets.
+   */
   private final long p99Nanos;
 
   private LatencyProfile(
@@ -32,9 +32,9 @@ public final class LatencyProfile {
   }
 
   /**
-   * Takes a copy of a histogram of nanoseconds.
+   * Creates a profile from a copy of a histogram of nanoseconds.
    *
-   * @param clamped how many of its values were outside the range and recorded at its edge
+   * @param clamped the number of values that were out of range and were recorded as the minimum or maximum
    */
   public static LatencyProfile of(Histogram histogram, long clamped) {
     return new LatencyProfile(
@@ -45,10 +45,10 @@ public final class LatencyProfile {
   }
 
   /**
-   * Takes a copy of a histogram of nanoseconds of a measurement that its own result may have ended.
+   * Creates a profile for a measurement that may have stopped early because of its result. Copies the histogram, whose values are in nanoseconds.
    *
-   * @param clamped how many of its values were recorded at the edge of the range
-   * @param alike number of successive values per independent one, 1 or more
+   * @param clamped the number of values that were out of range and were recorded as the minimum or maximum
+   * @param alike the number of consecutive samples that count as one independent sample, 1 or more
    */
   public static LatencyProfile watched(Histogram histogram, long clamped, double alike) {
     return new LatencyProfile(
@@ -58,7 +58,7 @@ public final class LatencyProfile {
   /**
    * Restores a profile from its summary.
    *
-   * @throws IllegalArgumentException if its histogram has not our range and precision
+   * @throws IllegalArgumentException if the histogram does not have the expected range and precision
    */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static LatencyProfile of(LatencySummary summary) {
@@ -74,7 +74,9 @@ public final class LatencyProfile {
             ends.bounded() ? (long) ends.high() : QuantileInterval.UNBOUNDED));
   }
 
-  /** Returns the form that JSON has. */
+  /**
+   * Returns the JSON representation.
+   */
   @JsonValue
   public LatencySummary summary() {
     return new LatencySummary(
@@ -91,33 +93,43 @@ public final class LatencyProfile {
         encoded());
   }
 
-  /** Returns a profile without any measurement. */
+  /**
+   * Returns a profile with no samples.
+   */
   public static LatencyProfile empty() {
     return of(LatencyRecorder.emptyHistogram(), 0);
   }
 
-  /** Number of operations. */
+  /**
+   * Returns the number of measured operations.
+   */
   public long count() {
     return histogram.getTotalCount();
   }
 
-  /** Arithmetic mean in nanoseconds, 0 when empty. */
+  /**
+   * Returns the arithmetic mean in nanoseconds, or 0 if the profile is empty.
+   */
   public double meanNanos() {
     return isEmpty() ? 0 : histogram.getMean();
   }
 
-  /** Smallest latency in nanoseconds. */
+  /**
+   * Returns the minimum latency in nanoseconds.
+   */
   public long minNanos() {
     return isEmpty() ? 0 : histogram.getMinValue();
   }
 
-  /** Largest latency in nanoseconds. */
+  /**
+   * Returns the maximum latency in nanoseconds.
+   */
   public long maxNanos() {
     return isEmpty() ? 0 : histogram.getMaxValue();
   }
 
   /**
-   * The latency in nanoseconds that the given part of operations does not exceed.
+   * Returns the latency at a quantile, in nanoseconds.
    *
    * @param quantile 0 to 1
    */
@@ -127,17 +139,23 @@ public final class LatencyProfile {
         : quantile == 0.99 ? p99Nanos : histogram.getValueAtPercentile(quantile * 100);
   }
 
-  /** The number of successive values per independent one, 1 or more; 1 if not determined. */
+  /**
+   * Returns the number of consecutive samples that count as one independent sample, 1 or more. Returns 1 if it was not estimated.
+   */
   public double alike() {
     return alike;
   }
 
-  /** The 95 % confidence interval of the 99th percentile. */
+  /**
+   * Returns the 95% confidence interval of the 99th percentile.
+   */
   public QuantileInterval p99Interval() {
     return p99Interval;
   }
 
-  /** Number of operations that took at least {@code nanos}, exact to the histogram's precision. */
+  /**
+   * Returns the number of operations that took at least {@code nanos}, within the histogram's precision.
+   */
   public long countAtLeast(long nanos) {
     if (isEmpty() || nanos > histogram.getMaxValue()) {
       return 0;
@@ -145,24 +163,29 @@ public final class LatencyProfile {
     return histogram.getCountBetweenValues(Math.max(0, nanos), LatencyRecorder.MAX_NANOS);
   }
 
-  /** How many latencies were outside 1 ns to 1 h and recorded at the edge. */
+  /**
+   * Returns the number of latencies that were clamped to the range of 1ns to 1h.
+   */
   public long clamped() {
     return clamped;
   }
 
-  /** Whether nothing was measured. */
+  /**
+   * Returns whether the profile has no samples.
+   */
   public boolean isEmpty() {
     return histogram.getTotalCount() == 0;
   }
 
-  /** A copy of the histogram, in nanoseconds. */
+  /**
+   * Returns a copy of the histogram, with values in nanoseconds.
+   */
   public Histogram histogram() {
     return histogram.copy();
   }
 
   /**
-   * The histogram in HdrHistogram's V2 compressed encoding, Base64. Every HdrHistogram tool and
-   * port can read it.
+   * Returns the histogram in HdrHistogram's V2 compressed encoding, as Base64. Every HdrHistogram tool and port can read this format.
    */
   public String encoded() {
     return EncodedHistogram.encode(histogram);

@@ -3,20 +3,19 @@ package io.etcdprobe.core.common.latency;
 import io.etcdprobe.core.common.json.Interval;
 
 /**
- * Latencies in nanoseconds; all zero when nothing was measured.
+ * Latency statistics in nanoseconds. All values are zero if nothing was measured.
  *
- * @param count operations measured
- * @param mean arithmetic mean, nanoseconds
- * @param min smallest, nanoseconds
- * @param p50 median, nanoseconds
- * @param p90 90th percentile, nanoseconds
- * @param p99 99th percentile, nanoseconds
- * @param p999 99.9th percentile, nanoseconds
- * @param max largest, nanoseconds
- * @param p99Ci95 95 % confidence interval of p99 by order statistics, nanoseconds; the upper end is
- *     null if the samples do not bound it
- * @param clamped values outside 1 ns and 1 h, recorded at the edge
- * @param histogram all of them: HdrHistogram V2, compressed, Base64; values in nanoseconds
+ * @param count number of measured operations
+ * @param mean arithmetic mean, in nanoseconds
+ * @param min minimum, in nanoseconds
+ * @param p50 median, in nanoseconds
+ * @param p90 90th percentile, in nanoseconds
+ * @param p99 99th percentile, in nanoseconds
+ * @param p999 99.9th percentile, in nanoseconds
+ * @param max maximum, in nanoseconds
+ * @param p99Ci95 95% confidence interval of p99 from order statistics, in nanoseconds. The upper end is null if there are too few samples
+ * @param clamped number of values that were clamped to the range of 1ns to 1h
+ * @param histogram all values in nanoseconds, as a compressed HdrHistogram V2 in Base64
  */
 public record LatencySummary(
     long count,

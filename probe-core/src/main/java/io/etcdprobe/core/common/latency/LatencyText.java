@@ -5,7 +5,9 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
 
-/** Durations as text: three significant digits and a fitting unit, the same in every locale. */
+/**
+ * Formats durations with three significant digits and a suitable unit, independent of the locale.
+ */
 public final class LatencyText {
 
   private static final String[] UNITS = {"ns", "µs", "ms", "s"};
@@ -13,9 +15,9 @@ public final class LatencyText {
   private LatencyText() {}
 
   /**
-   * Renders nanoseconds as {@code 412µs}, {@code 1.23ms}, {@code 1m40s} or {@code 3h}.
+   * Formats a duration as {@code 412µs}, {@code 1.23ms}, {@code 1m40s} or {@code 3h}.
    *
-   * @param nanos nanoseconds, 0 or more
+   * @param nanos the duration in nanoseconds, 0 or more
    */
   public static String of(double nanos) {
     if (nanos < 1) {
@@ -23,7 +25,7 @@ public final class LatencyText {
     }
     double value = nanos;
     int unit = 0;
-    // 999.5 of a unit would be rounded to 1000.
+    // Switch to the next unit at 999.5, because that value would be rounded to 1000.
     while (value >= 999.5 && unit < UNITS.length - 1) {
       value /= 1000;
       unit++;
@@ -34,7 +36,9 @@ public final class LatencyText {
     return digits(value) + UNITS[unit];
   }
 
-  /** A number with three significant digits, without an exponent. */
+  /**
+   * Formats a number with three significant digits and no exponent.
+   */
   public static String significant(double value) {
     return digits(value);
   }
@@ -45,7 +49,9 @@ public final class LatencyText {
     return rounded.scale() < 0 ? rounded.setScale(0).toPlainString() : rounded.toPlainString();
   }
 
-  /** Returns {@code 42s}, {@code 1h2m} or {@code 3d2h}: at most two units, and 0s if negative. */
+  /**
+   * Formats a duration with at most two units, such as {@code 42s}, {@code 1h2m} or {@code 3d2h}. A negative duration gives 0s.
+   */
   public static String span(Duration duration) {
     long seconds = Math.max(0, duration.toSeconds());
     if (seconds < 60) {

@@ -7,43 +7,39 @@ import java.util.function.LongPredicate;
 import org.HdrHistogram.AbstractHistogram;
 
 /**
- * A confidence interval of a latency quantile by order statistics, which assume no shape of the
- * distribution.
+ * A confidence interval for a latency quantile. It is based on order statistics, so it makes no assumption about the distribution.
  *
- * <p>With {@code n} independent samples, the number below the true quantile is binomial, so two
- * ranks enclose the quantile with the wanted confidence (Conover, "Practical Nonparametric
- * Statistics", 3.2). Neighbouring latencies are not quite independent, so the interval is somewhat
- * too narrow. That is why single stalls also count for the verdict.
+ * <p>With {@code n} independent samples, the number below the true quantile is binomial, so two ranks enclose the quantile with the desired confidence (Conover, "Practical Nonparametric Statistics", 3.2). Consecutive latencies are not fully independent, so the interval is slightly too narrow. For this reason, individual stalls also affect the verdict.
  *
  * @param quantile the quantile, above 0 and below 1
- * @param confidence two-sided confidence, above 0 and below 1
- * @param lowNanos lower end in nanoseconds; 0 when there are too few samples to bound it
- * @param highNanos upper end in nanoseconds; {@link #UNBOUNDED} when there are too few samples to
- *     bound it
+ * @param confidence two-sided confidence level, above 0 and below 1
+ * @param lowNanos lower end in nanoseconds; 0 if there are too few samples
+ * @param highNanos upper end in nanoseconds; {@link #UNBOUNDED} if there are too few samples
  */
 public record QuantileInterval(double quantile, double confidence, long lowNanos, long highNanos) {
 
-  /** Upper end of an interval that the samples cannot bound. */
+  /**
+   * The upper end of an interval when there are too few samples for an upper bound.
+   */
   public static final long UNBOUNDED = Long.MAX_VALUE;
 
-  /** The default confidence of every decision on a bound. */
+  /**
+   * The default confidence level for comparing a measurement with a limit.
+   */
   public static final double DEFAULT_CONFIDENCE = 0.95;
 
   /**
-   * Probability of a wrong pass: every bound has to be within its limit, so the error of one bound
-   * is that of the verdict.
+   * The probability of a false pass. A pass requires every metric to be within its limit, so the verdict has the same error probability as a single metric.
    */
   public static final double ERROR_ABOVE = 0.04;
 
   /**
-   * Probability of a wrong failure of one bound. One of three is enough for the verdict, so three
-   * of these are one percent, and with {@link #ERROR_ABOVE} they are five.
+   * The probability of a false failure for one metric. Any of three metrics can fail the verdict, which adds up to 1%. Together with {@link #ERROR_ABOVE}, the total error is 5%.
    */
   public static final double ERROR_BELOW = 0.01 / 3;
 
   /**
-   * Computes the interval for a single, planned evaluation from a histogram of nanoseconds; an
-   * empty one gives 0 to {@link #UNBOUNDED}.
+   * Computes the interval from a histogram of nanoseconds, for a measurement that is evaluated only once. An empty histogram gives 0 to {@link #UNBOUNDED}.
    */
   public static QuantileInterval of(
       AbstractHistogram histogram, double quantile, double confidence) {
@@ -53,8 +49,8 @@ public record QuantileInterval(double quantile, double confidence, long lowNanos
     }
     long n = histogram.getTotalCount();
     double tail = (1 - confidence) / 2;
-    // The sample of rank r (from 1) is below the quantile unless fewer than r samples are: P = 1 -
-    // F(r - 1).
+    // The sample with rank r (counting from 1) is below the quantile if at least r samples are
+    // below it: P = 1 - F(r - 1).
     long lowRank = n == 0 ? 0 : Binomial.quantile(tail, n, quantile);
     long highRank = n == 0 ? 1 : Binomial.quantile(1 - tail, n, quantile) + 1;
     return new QuantileInterval(
@@ -67,19 +63,17 @@ public record QuantileInterval(double quantile, double confidence, long lowNanos
   }
 
   /**
-   * Computes an interval that may be evaluated at any time, also to decide whether to stop ({@link
-   * ShareEvidence}). It is wider than one for a single evaluation. Its upper end is too low with a
-   * probability of at most {@link #ERROR_ABOVE}, and its lower end too high with one of at most
-   * {@link #ERROR_BELOW}.
+   * Computes an interval that stays valid when it is evaluated repeatedly, for example to decide whether to stop measuring ({@link ShareEvidence}). It is wider than the interval for a single evaluation. The upper end is too low with a probability of at most {@link #ERROR_ABOVE}, and the lower end is too high with a probability of at most {@link #ERROR_BELOW}.
    *
-   * @param alike number of successive samples per independent one, 1 or more
+   * @param alike the number of consecutive samples that count as one independent sample, 1 or more
    */
   public static QuantileInterval atAnyTime(
       AbstractHistogram histogram, double quantile, double alike) {
     ShareEvidence test = new ShareEvidence(1 - quantile);
     long n = histogram.getTotalCount();
     double samples = n / alike;
-    // A decision needs so few samples above the upper end, and so many above the lower one.
+    // Find the maximum number of samples that may exceed the upper end, and the minimum number that
+    // must exceed the lower end.
     long most = most(n, k -> test.below(k / alike, samples) >= -Math.log(ERROR_ABOVE));
     long fewest = n - most(n, k -> test.above((n - k) / alike, samples) >= -Math.log(ERROR_BELOW));
     return new QuantileInterval(
@@ -89,7 +83,9 @@ public record QuantileInterval(double quantile, double confidence, long lowNanos
         most < 0 ? UNBOUNDED : histogram.highestEquivalentValue(valueAtRank(histogram, n - most)));
   }
 
-  /** Returns the largest of the numbers 0 to n for which all up to it fulfil a condition; or -1. */
+  /**
+   * Returns the largest k from 0 to n such that the condition holds for all values up to k, or -1 if there is none.
+   */
   private static long most(long n, LongPredicate so) {
     long low = -1;
     long high = n;
@@ -109,13 +105,16 @@ public record QuantileInterval(double quantile, double confidence, long lowNanos
     return highNanos != UNBOUNDED;
   }
 
-  /** The two ends, nanoseconds; the upper one is infinite if the samples do not bound it. */
+  /**
+   * Returns both ends in nanoseconds. The upper end is infinite if there are too few samples.
+   */
   public Interval ends() {
     return new Interval(lowNanos, bounded() ? highNanos : Double.POSITIVE_INFINITY);
   }
 
   private static long valueAtRank(AbstractHistogram histogram, long rank) {
-    // HdrHistogram rounds the rank up. This is several times as fast as its iterators.
+    // Subtract 0.5 because HdrHistogram rounds the rank up. This lookup is several times faster
+    // than its iterators.
     return histogram.getValueAtPercentile(100 * (rank - 0.5) / histogram.getTotalCount());
   }
 }

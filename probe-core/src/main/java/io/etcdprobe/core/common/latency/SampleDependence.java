@@ -4,23 +4,24 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many consecutive samples carry as much information as one independent sample.
+ * The number of consecutive samples that carry as much information as one independent sample.
  *
- * <p>Successive latencies are correlated, and a disk is slower in one second than in another. So
- * the parts of a measurement differ more than with independent latencies. Parts of about a tenth of
- * the measurement show correlation over shorter times (batch means; Law and Kelton, Simulation
- * Modeling and Analysis, 9.5.3). Correlation over longer times shows only between measurements.
+ * <p>Consecutive latencies are correlated, because a disk is slower in some seconds than in others. As a result, the segments of a measurement differ more than they would with independent latencies. Segments of about a tenth of the measurement reveal correlation over shorter periods (batch means; Law and Kelton, Simulation Modeling and Analysis, 9.5.3). Correlation over longer periods is visible only between measurements.
  *
- * @param p50 for the median, 1 or more; null if the measurement was too short
- * @param p99 for the 99th percentile, 1 or more; null if the measurement was too short
+ * @param p50 the number for the median, 1 or more; null if the measurement was too short
+ * @param p99 the number for the 99th percentile, 1 or more; null if the measurement was too short
  */
 public record SampleDependence(@Nullable Double p50, @Nullable Double p99) {
 
-  /** Unknown. */
+  /**
+   * The result for a measurement that was too short for an estimate.
+   */
   public static final SampleDependence UNKNOWN = new SampleDependence(null, null);
 
   /**
-   * @throws IllegalArgumentException if one of them is below 1
+   * Validates the values.
+   *
+   * @throws IllegalArgumentException if a value is below 1
    */
   public SampleDependence {
     if ((p50 != null && !(p50 >= 1)) || (p99 != null && !(p99 >= 1))) {
@@ -28,17 +29,21 @@ public record SampleDependence(@Nullable Double p50, @Nullable Double p99) {
     }
   }
 
-  /** Number of parts. Fewer make the variance too uncertain, more make the parts too short. */
+  /**
+   * The minimum number of segments. Fewer segments make the variance too uncertain, and more make each segment too short.
+   */
   private static final int PIECES = 8;
 
-  /** Fewest blocks. With fewer, the parts would be as short as the correlation. */
+  /**
+   * The minimum number of blocks. With fewer blocks, a segment would be no longer than the correlation time.
+   */
   static final int FEWEST = 20;
 
   /**
-   * Measures one of the two.
+   * Estimates the dependence for one percentile. Returns null if there is too little data.
    *
-   * @param counts latencies in each block
-   * @param over how many of them are in the tail in question, such as the slowest percent
+   * @param counts the number of latencies in each block
+   * @param over the number of latencies in each block that exceed the percentile
    */
   static @Nullable Double of(long[] counts, long[] over) {
     double all = Arrays.stream(counts).sum();
@@ -55,7 +60,9 @@ public record SampleDependence(@Nullable Double p50, @Nullable Double p99) {
     return Math.max(1, variance(surplus) / independent);
   }
 
-  /** The variance of the whole, by how much its blocks differ. */
+  /**
+   * Estimates the variance of the total from the differences between its blocks.
+   */
   private static double variance(double[] surplus) {
     double squares = 0;
     for (double each : surplus) {

@@ -1,4 +1,6 @@
-/** Latencies: recorders, distributions and the confidence of quantiles. */
+/**
+ * Latency recorders, latency distributions and confidence intervals for quantiles.
+ */
 @NullMarked
 package io.etcdprobe.core.common.latency;
 

@@ -1,17 +1,18 @@
 package io.etcdprobe.core.common.limit;
 
 /**
- * The soft and the hard limit of one bound: beyond soft is a warning, beyond hard a failure.
+ * The soft and hard limits of one metric. Crossing the soft limit is a warning, and crossing the hard limit is a failure.
  *
- * <p>For latencies (nanoseconds), beyond means at or above the limit. For rates (operations per
- * second), it means below the limit.
+ * <p>A latency (in nanoseconds) crosses a limit when it is at or above it. A rate (in operations per second) crosses a limit when it is below it.
  *
- * @param soft beyond it: a warning
- * @param hard beyond it: a failure
+ * @param soft the threshold for a warning
+ * @param hard the threshold for a failure
  */
 public record Limits(double soft, double hard) {
 
   /**
+   * Validates the limits.
+   *
    * @throws IllegalArgumentException if a limit is not a finite number of 0 or more
    */
   public Limits {
@@ -21,7 +22,9 @@ public record Limits(double soft, double hard) {
     }
   }
 
-  /** Returns the status of a value of which more is worse. */
+  /**
+   * Returns the status of a metric for which higher values are worse.
+   */
   public Status judge(double value) {
     return value >= hard ? Status.CRITICAL : value >= soft ? Status.WARNING : Status.OK;
   }

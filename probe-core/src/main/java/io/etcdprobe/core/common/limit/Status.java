@@ -7,16 +7,22 @@ import io.etcdprobe.core.common.json.Keyed;
  * worse than an unknown result.
  */
 public enum Status implements Keyed {
-  /** Within the soft limit, with the wanted confidence. */
+  /**
+   * The value is within the soft limit, with the required confidence.
+   */
   OK,
 
   /** There are too few samples, or the value is too close to the limit. */
   UNKNOWN,
 
-  /** Beyond the soft limit. */
+  /**
+   * The value has crossed the soft limit.
+   */
   WARNING,
 
-  /** Beyond the hard limit. */
+  /**
+   * The value has crossed the hard limit.
+   */
   CRITICAL;
 
   /** Returns the worse of the two, which is the later in this enum. */

@@ -3,8 +3,7 @@ package io.etcdprobe.core.common.pem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PEM text that cannot be used. The message continues a sentence that begins with the text's
- * name: "is encrypted: give a key without a passphrase".
+ * Signals that PEM text cannot be used. The message is written to follow the name of the input, for example "is encrypted. Use a key without a passphrase".
  */
 public final class PemException extends Exception {
 

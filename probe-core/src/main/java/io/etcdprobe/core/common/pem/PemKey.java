@@ -13,16 +13,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reads a private key and checks that it belongs to the certificate. PKCS#8 (PRIVATE KEY) names its
- * algorithm. PKCS#1 (RSA PRIVATE KEY) and SEC 1 (EC PRIVATE KEY) do not fully name it. They are
- * wrapped into PKCS#8 with the algorithm of the certificate, whose key it must be anyway.
+ * Parses a private key and checks that it matches the certificate. A PKCS#8 key (PRIVATE KEY) identifies its algorithm, but PKCS#1 (RSA PRIVATE KEY) and SEC 1 (EC PRIVATE KEY) keys do not fully identify it. Those two are wrapped in PKCS#8 with the certificate's algorithm, which the key has to match anyway.
  */
 public final class PemKey {
 
   private static final String PKCS8 = "PRIVATE KEY";
   private static final String ENCRYPTED = "ENCRYPTED PRIVATE KEY";
 
-  /** The integer 0 in one byte. */
+  /**
+   * The DER encoding of the integer 0.
+   */
   private static final byte[] VERSION_0 = {2, 1, 0};
 
   private static final int DER_OCTETS = 0x04;
@@ -31,11 +31,10 @@ public final class PemKey {
   private PemKey() {}
 
   /**
-   * Returns the private key of a text.
+   * Parses the private key in PEM text.
    *
-   * @param publicKey the other half of the key pair, from the certificate
-   * @throws PemException if there is no private key, or it is encrypted, damaged, or of another key
-   *     pair
+   * @param publicKey the certificate's public key
+   * @throws PemException if the private key is missing, encrypted or damaged, or does not match the public key
    */
   public static PrivateKey read(String text, PublicKey publicKey) throws PemException {
     PemText.Block block = keyBlock(text);
@@ -74,7 +73,9 @@ public final class PemKey {
     }
   }
 
-  /** Whether the public key verifies what the private key signs. */
+  /**
+   * Returns whether the public key verifies a signature made with the private key.
+   */
   private static boolean fit(PrivateKey key, PublicKey publicKey) throws PemException {
     byte[] message = {1, 2, 3};
     try {
@@ -101,7 +102,9 @@ public final class PemKey {
     };
   }
 
-  /** PrivateKeyInfo of RFC 5208: version 0, the algorithm, the key. */
+  /**
+   * Wraps a key in a PrivateKeyInfo structure (RFC 5208), which holds version 0, the algorithm and the key.
+   */
   private static byte[] wrap(byte[] key, PublicKey publicKey) {
     byte[] info = publicKey.getEncoded();
     int start = content(info, 0);
@@ -128,13 +131,17 @@ public final class PemKey {
     return element.put(content).array();
   }
 
-  /** Where the content of an element begins. */
+  /**
+   * Returns the offset at which the content of a DER element starts.
+   */
   private static int content(byte[] der, int element) {
     int first = der[element + 1] & 0xff;
     return element + 2 + (first < 0x80 ? 0 : first & 0x7f);
   }
 
-  /** How long the content of an element is. */
+  /**
+   * Returns the content length of a DER element, in bytes.
+   */
   private static int length(byte[] der, int element) {
     int first = der[element + 1] & 0xff;
     if (first < 0x80) {

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The blocks of a PEM text (RFC 7468). Text around the blocks is ignored. */
+/**
+ * Splits PEM text into blocks (RFC 7468). Text outside the blocks is ignored.
+ */
 public final class PemText {
 
   private static final Pattern BLOCK =
@@ -15,14 +17,16 @@ public final class PemText {
   private PemText() {}
 
   /**
-   * One block.
+   * One PEM block.
    *
-   * @param label for example CERTIFICATE
-   * @param text the base64 text between its BEGIN and END lines
+   * @param label the block's type, for example CERTIFICATE
+   * @param text the Base64 text between the BEGIN and END lines
    */
   public record Block(String label, String text) {
 
-    /** The decoded content. */
+    /**
+     * Decodes the Base64 content.
+     */
     public byte[] decode() throws PemException {
       try {
         return Base64.getMimeDecoder().decode(text);
@@ -31,14 +35,18 @@ public final class PemText {
       }
     }
 
-    /** The label only, to keep the content secret. */
+    /**
+     * Returns only the label, to keep the content secret.
+     */
     @Override
     public String toString() {
       return label;
     }
   }
 
-  /** The blocks of a text in their order; at least one. */
+  /**
+   * Returns the blocks in order. Throws a PemException if the text has none.
+   */
   public static List<Block> blocks(String text) throws PemException {
     List<Block> blocks = new ArrayList<>();
     Matcher matcher = BLOCK.matcher(text);

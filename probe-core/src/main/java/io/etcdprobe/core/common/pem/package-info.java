@@ -1,6 +1,5 @@
 /**
- * Keys as openssl and similar tools write them: a text goes in, a key comes out. The caller reads
- * the file and names it to the user.
+ * Parses keys in the PEM format that openssl and similar tools write. The caller reads the file and adds its name to error messages.
  */
 @NullMarked
 package io.etcdprobe.core.common.pem;

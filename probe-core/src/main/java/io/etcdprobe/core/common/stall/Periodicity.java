@@ -5,19 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Periodic stalls, for example from a backup, a scrub, a snapshot or another tenant's cron job,
- * with the time of the next one.
+ * Detects periodic stalls and predicts the next one. Typical causes are a backup, a scrub, a snapshot or another tenant's cron job.
  *
- * <p>The first guess of the period is the median distance between two stalls. Each stall gets the
- * number of the nearest period, and a straight line through these (least squares) gives the period
- * and the deviations. The stalls are periodic if three things are true. Six stalls or more lie in
- * different periods. Seven of ten periods have a stall. The deviations are at most 8 % of a period
- * (root mean square; times spread evenly would deviate by 29 %). Stalls less than a twentieth of
- * the median apart are one event.
+ * <p>The first estimate of the period is the median time between stalls. Each stall is assigned to the nearest period number, and a least squares fit then gives the period and the deviations. The stalls are periodic if three conditions hold. There are at least six stalls, all in different periods. At least 70% of the periods have a stall. The root mean square deviation is at most 8% of a period (uniformly random times would give 29%). Stalls that are less than 5% of the median apart count as one event.
  *
- * @param periodNanos from one stall to the next
- * @param nextNanos when the next stall is due, on the stalls' clock
- * @param count how many events this is based on
+ * @param periodNanos the time from one stall to the next, in nanoseconds
+ * @param nextNanos the expected time of the next stall, in nanoseconds on the same clock as the stalls
+ * @param count the number of events that the result is based on
  */
 public record Periodicity(long periodNanos, long nextNanos, int count) {
 
@@ -27,10 +21,10 @@ public record Periodicity(long periodNanos, long nextNanos, int count) {
   private static final double ONE_EVENT = 0.05;
 
   /**
-   * Detects a period.
+   * Returns the period of the stalls, or empty if they are not periodic.
    *
-   * @param timesNanos the times of the stalls, ascending
-   * @param shortestNanos shortest period
+   * @param timesNanos the times of the stalls, in ascending order
+   * @param shortestNanos the shortest period to detect
    */
   public static Optional<Periodicity> of(List<Long> timesNanos, long shortestNanos) {
     long[] events = events(timesNanos, shortestNanos);
@@ -84,7 +78,9 @@ public record Periodicity(long periodNanos, long nextNanos, int count) {
     return apart(times, apart);
   }
 
-  /** Keeps the first time, and each time that is at least this long after the time before it. */
+  /**
+   * Keeps the first time and each time that is at least {@code nanos} after the previous one.
+   */
   private static long[] apart(List<Long> times, double nanos) {
     long[] kept = new long[times.size()];
     int count = 0;

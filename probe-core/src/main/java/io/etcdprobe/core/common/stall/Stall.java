@@ -4,11 +4,11 @@ import io.etcdprobe.core.common.latency.Phase;
 import java.time.Instant;
 
 /**
- * A stall of the raft loop that is longer than a heartbeat interval.
+ * A stall of the Raft loop that is longer than a heartbeat interval.
  *
- * @param at when it began, UTC
- * @param nanos its length, nanoseconds: write, fdatasync and, if the batch ended a segment, the cut
- * @param phase the part that took the longest
- * @param origin its origin
+ * @param at when the stall started, in UTC
+ * @param nanos the duration in nanoseconds, including the write, the fdatasync and the segment cut if the batch filled a WAL segment
+ * @param phase the phase that took the longest
+ * @param origin the source of the stall
  */
 public record Stall(Instant at, long nanos, Phase phase, StallOrigin origin) {}

@@ -2,20 +2,22 @@ package io.etcdprobe.core.common.stall;
 
 import io.etcdprobe.core.common.json.Keyed;
 
-/** The origin of a stall, determined from simultaneous pauses. */
+/**
+ * The source of a stall, determined by checking for pauses at the same time.
+ */
 public enum StallOrigin implements Keyed {
-  /** Only the disk stalled: other threads ran on time. */
+  /**
+   * Only the disk stalled, because other threads ran on time.
+   */
   DISK,
 
   /**
-   * The host did not run this process either (CPU steal, a starved or paused machine): etcd would
-   * have stalled too.
+   * The host also failed to run this process (CPU steal, or a starved or paused machine), so etcd would have stalled too.
    */
   HOST,
 
   /**
-   * This process paused itself (a garbage collection, or no processor time left to its control
-   * group). This is no fault of the disk and is left out of the verdict.
+   * Only etcd-probe itself was paused, by a garbage collection or by CPU throttling of its cgroup. The disk is not at fault, so the verdict ignores the stall.
    */
   PROBE
 }

@@ -1,4 +1,6 @@
-/** Stalls: single interruptions of etcd's raft loop that are too long. */
+/**
+ * Stalls, which are individual long interruptions of etcd's Raft loop.
+ */
 @NullMarked
 package io.etcdprobe.core.common.stall;
 

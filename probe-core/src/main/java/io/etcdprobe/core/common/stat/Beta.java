@@ -7,7 +7,9 @@ import org.apache.commons.numbers.gamma.RegularizedBeta;
 /** The logarithm of the regularized incomplete beta function, which Commons Numbers lacks. */
 final class Beta {
 
-  /** Smaller values are close to underflow and lose precision. */
+  /**
+   * Values below this threshold are close to underflow and lose precision.
+   */
   private static final double TINY = 1e-250;
 
   private Beta() {}
@@ -25,7 +27,8 @@ final class Beta {
     if (value > TINY) {
       return Math.log(value);
     }
-    // Abramowitz and Stegun 26.5.8, which converges fast this far below the mean.
+    // Use the continued fraction from Abramowitz and Stegun 26.5.8, which converges fast when x is
+    // far below the mean.
     ContinuedFraction fraction =
         new ContinuedFraction() {
           @Override

@@ -3,22 +3,20 @@ package io.etcdprobe.core.common.stat;
 import org.apache.commons.statistics.distribution.BetaDistribution;
 
 /**
- * The ratio of two rates of rare events, with its confidence interval.
+ * Computes a confidence interval for the ratio of two rates of rare events.
  *
- * <p>If events come at random, the part of them that the second place has is binomial, whatever
- * their number (Przyborowski and Wilenski, Biometrika 31, 1940). So the exact interval of that part
- * (Clopper and Pearson, Biometrika 26, 1934) gives one of the ratio.
+ * <p>If events occur at random, the number that falls in the second sample is binomial for any given total (Przyborowski and Wilenski, Biometrika 31, 1940). The exact interval of that proportion (Clopper and Pearson, Biometrika 26, 1934) therefore gives an interval for the ratio.
  */
 public final class EventRatio {
 
   private EventRatio() {}
 
   /**
-   * Returns the lower end of the interval of second / first, 0 if the events do not bound it.
+   * Returns the lower confidence bound of the second rate divided by the first, or 0 if the second sample has no events.
    *
-   * @param first events in the first place, 0 or more; need not be a whole number
-   * @param firstTime length of their observation, in any unit, above 0
-   * @param error probability that the ratio lies below it, above 0 and below 1
+   * @param first the number of events in the first sample, 0 or more; need not be a whole number
+   * @param firstTime the observation time of the first sample, in any unit, above 0
+   * @param error the probability that the true ratio is below the result, above 0 and below 1
    */
   public static double low(
       double first, double firstTime, double second, double secondTime, double error) {
@@ -29,7 +27,9 @@ public final class EventRatio {
     return part / (1 - part) * firstTime / secondTime;
   }
 
-  /** Returns the upper end, infinity if the events do not bound it. */
+  /**
+   * Returns the upper confidence bound of the ratio, or infinity if the first sample has no events.
+   */
   public static double high(
       double first, double firstTime, double second, double secondTime, double error) {
     double inverse =

@@ -3,23 +3,18 @@ package io.etcdprobe.core.common.stat;
 import java.util.Arrays;
 
 /**
- * The number of clusters in a series of rare events.
+ * Estimates the number of clusters in a series of rare events.
  *
- * <p>Stalls come in clusters. For a forecast, ten stalls of one backup count as one event. The
- * extremal index is the number of clusters for each event, 1 if events are independent. It follows
- * from the times between neighbouring events alone (intervals estimator; Ferro and Segers, Journal
- * of the Royal Statistical Society B 65, 2003, 545-556). The longest of these times then separate
- * the clusters; no distance has to be chosen.
+ * <p>Stalls occur in clusters. For a forecast, ten stalls caused by one backup count as one event. The extremal index is the number of clusters per event, and it is 1 for independent events. It is computed only from the gaps between consecutive events (intervals estimator; Ferro and Segers, Journal of the Royal Statistical Society B 65, 2003, 545-556). The longest gaps then separate the clusters, so no gap threshold has to be chosen.
  */
 public final class ExtremalIndex {
 
   private ExtremalIndex() {}
 
   /**
-   * Returns the extremal index, above 0 and up to 1.
+   * Returns the extremal index, which is above 0 and at most 1.
    *
-   * @param between times between neighbouring events, in units of the time between two samples; 0
-   *     or more
+   * @param between the gaps between consecutive events, in units of the sampling interval; 0 or more
    */
   public static double of(double[] between) {
     double longest = Arrays.stream(between).max().orElse(0);
@@ -39,9 +34,9 @@ public final class ExtremalIndex {
   }
 
   /**
-   * Returns the number of the cluster that each event belongs to, ascending from 0.
+   * Returns the cluster number of each event, ascending from 0.
    *
-   * @param between times between neighbouring events, as for {@link #of}; the events are one more
+   * @param between the gaps between consecutive events, as for {@link #of}. There is one more event than there are gaps
    */
   public static int[] clusters(double[] between) {
     int separations = (int) Math.floor(of(between) * between.length);
@@ -52,7 +47,7 @@ public final class ExtremalIndex {
     }
     double[] sorted = between.clone();
     Arrays.sort(sorted);
-    // As many of the longest times as there are separations; equal times separate alike.
+    // The longest gaps separate the clusters. Gaps of equal length are treated the same.
     double longestWithin = sorted[sorted.length - 1 - separations];
     for (int i = 0; i < between.length; i++) {
       cluster[i + 1] = cluster[i] + (between[i] > longestWithin ? 1 : 0);

@@ -7,26 +7,25 @@ import java.util.List;
 import org.apache.commons.statistics.distribution.GammaDistribution;
 
 /**
- * The distribution of samples above a high threshold. Whatever the samples' distribution is, its
- * tail is close to this one (Pickands; Balkema and de Haan).
+ * Models the distribution of samples above a high threshold. The tail of almost any distribution is close to a generalized Pareto distribution (Pickands; Balkema and de Haan).
  *
- * <p>The fit is the quasi-Bayesian one of Zhang and Stephens (Technometrics 51, 2009, 316-325): it
- * averages over a grid of candidates for shape / scale, each with the weight of its likelihood. It
- * always exists and does not iterate. The grid also gives the uncertainty of the tail: if shape /
- * scale is given, the shape is an inverse gamma distribution, and with the usual prior the weight
- * of a candidate is the same as that of its most likely shape.
+ * <p>The fit uses the quasi-Bayesian method of Zhang and Stephens (Technometrics 51, 2009, 316-325). It averages over a grid of candidates for shape / scale, weighted by their likelihood. It always has a solution and needs no iteration. The grid also gives the uncertainty of the tail. For a given shape / scale, the shape has an inverse gamma distribution, and with the usual prior a candidate has the same weight as its most likely shape.
  */
 public final class GeneralizedPareto {
 
   private static final int GRID = 100;
 
-  /** How many shapes stand for the distribution of the shape if shape / scale is given. */
+  /**
+   * The number of points that approximate the distribution of the shape for a given shape / scale.
+   */
   private static final int SHAPES = 9;
 
   private static final double PRIOR = 3;
   private static final double NEGLIGIBLE = 1e-4;
 
-  /** The 5 % point of the Kolmogorov-Smirnov distance, times the root of the sample size. */
+  /**
+   * The 5% critical value of the Kolmogorov-Smirnov distance, multiplied by the square root of the sample size.
+   */
   private static final double KOLMOGOROV = 1.36;
 
   private final double[] sorted;
@@ -63,11 +62,11 @@ public final class GeneralizedPareto {
   }
 
   /**
-   * Fits the distribution.
+   * Fits the distribution to the samples above a threshold.
    *
-   * @param exceedances how much each sample exceeds the threshold, above 0; eight or more
-   * @param independent how many independent samples they are worth, above 0
-   * @throws IllegalArgumentException if there are too few, or one is not above 0 and finite
+   * @param exceedances the amounts by which at least eight samples exceed the threshold, each above 0
+   * @param independent the equivalent number of independent samples, above 0
+   * @throws IllegalArgumentException if there are too few exceedances, or one is not positive and finite
    */
   public static GeneralizedPareto fit(double[] exceedances, double independent) {
     double[] sorted = exceedances.clone();
@@ -78,22 +77,30 @@ public final class GeneralizedPareto {
     return new GeneralizedPareto(sorted, Math.min(independent, sorted.length));
   }
 
-  /** The shape: 0 for an exponential tail, above 0 for a heavier one, below 0 for one that ends. */
+  /**
+   * Returns the shape parameter, which is 0 for an exponential tail, positive for a heavier tail, and negative for a tail with a maximum.
+   */
   public double shape() {
     return shape;
   }
 
-  /** The scale, in the unit of the samples. */
+  /**
+   * Returns the scale parameter, in the unit of the samples.
+   */
   public double scale() {
     return scale;
   }
 
-  /** Returns the probability that an exceedance is longer than {@code value}. */
+  /**
+   * Returns the probability that an exceedance is greater than {@code value}.
+   */
   public double exceeds(double value) {
     return exceeds(value, shape, scale);
   }
 
-  /** Returns the value that an exceedance is longer than with this probability, above 0 to 1. */
+  /**
+   * Returns the value that is exceeded with the given probability, which must be above 0 and at most 1.
+   */
   public double exceededBy(double probability) {
     return Math.abs(shape) < 1e-9
         ? -scale * Math.log(probability)
@@ -101,9 +108,7 @@ public final class GeneralizedPareto {
   }
 
   /**
-   * Returns whether the samples contradict the fit. A distribution with two humps does. The
-   * distance of Kolmogorov and Smirnov decides, with the bound for known parameters, so it is only
-   * a gross contradiction that shows.
+   * Returns whether the samples contradict the fit, as bimodal samples do. Uses the Kolmogorov-Smirnov test with the critical value for known parameters, so it detects only a severe mismatch.
    */
   public boolean contradicted() {
     double distance = 0;
@@ -115,23 +120,24 @@ public final class GeneralizedPareto {
     return distance * Math.sqrt(effective) > KOLMOGOROV;
   }
 
-  /** A quantity that depends on the tail. */
+  /**
+   * A function of the tail's shape and scale.
+   */
   @FunctionalInterface
   public interface OfTail {
     /**
-     * Returns the quantity.
+     * Computes the function's value.
      *
-     * @param shape of the tail
-     * @param scale of the tail
+     * @param shape the shape parameter of the tail
+     * @param scale the scale parameter of the tail
      */
     double of(double shape, double scale);
   }
 
   /**
-   * Returns the value that the quantity does not exceed with this probability, by the weights of
-   * the candidates.
+   * Returns a quantile of the function's value over the weighted candidate fits.
    *
-   * @param probability above 0 and below 1
+   * @param probability the level of the quantile, above 0 and below 1
    */
   public double quantile(OfTail quantity, double probability) {
     List<Weighted> values = new ArrayList<>();
@@ -159,7 +165,9 @@ public final class GeneralizedPareto {
 
   private record Weighted(double value, double weight) {}
 
-  /** Returns the probability that an exceedance is longer than {@code value} in such a tail. */
+  /**
+   * Returns the probability that an exceedance is greater than {@code value}, for the given shape and scale.
+   */
   public static double exceeds(double value, double shape, double scale) {
     if (value <= 0) {
       return 1;
@@ -171,7 +179,9 @@ public final class GeneralizedPareto {
     return inner <= 0 ? 0 : Math.exp(-Math.log(inner) / shape);
   }
 
-  /** The shape that is most likely if shape / scale is {@code -theta}. */
+  /**
+   * Returns the most likely shape, given that shape / scale equals {@code -theta}.
+   */
   private double shapeOf(double theta) {
     double sum = 0;
     for (double value : sorted) {

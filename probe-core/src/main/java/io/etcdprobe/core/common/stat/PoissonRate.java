@@ -9,18 +9,17 @@ public final class PoissonRate {
   private PoissonRate() {}
 
   /**
-   * Returns the upper limit of the expected number of events when {@code seen} were seen: the exact
-   * one-sided limit (Garwood 1936), 2.996 for none and 95 % (the rule of three).
+   * Returns the exact one-sided upper confidence limit for the expected number of events (Garwood 1936). For no events and 95% confidence, it is 2.996 (the rule of three).
    *
-   * @param seen events seen, 0 or more
-   * @param confidence above 0 and below 1
+   * @param seen the number of observed events, 0 or more
+   * @param confidence the confidence level, above 0 and below 1
    */
   public static double upperLimit(long seen, double confidence) {
     return GammaDistribution.of(seen + 1.0, 1).inverseCumulativeProbability(confidence);
   }
 
   /**
-   * Returns the probability of at most {@code k} events when {@code mean}, 0 or more, are expected.
+   * Returns the probability of at most {@code k} events when the expected number is {@code mean} (0 or more).
    */
   public static double cumulative(long k, double mean) {
     return RegularizedGamma.Q.value(k + 1.0, mean);

@@ -4,38 +4,39 @@ import java.util.Arrays;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * The mean of a sequence at the level on which it has settled, with a 95 % confidence interval. If
- * the sequence fell, only the values after the fall count.
+ * The steady-state mean of a sequence, with a 95% confidence interval. If the values dropped to a lower level, only the values after the drop count.
  *
- * <p>The interval is Student's, and wider than 95 %, since it is evaluated several times. It always
- * includes the last value: a fall may just have begun.
+ * <p>The interval uses Student's t-distribution. It is wider than a plain 95% interval because it is evaluated several times. It always includes the last value, because a drop may have just started.
  *
- * @param from place of the first value after the last fall; 0 without a fall
- * @param before mean of the values before it; NaN without a fall
- * @param mean of the values from there on; NaN without values
- * @param low lower end of the interval, negative infinity if there are too few values
- * @param high upper end, positive infinity if there are too few values
- * @param values number of values from there on
+ * @param from index of the first value after the last drop; 0 if there was no drop
+ * @param before mean of the values before the drop; NaN if there was no drop
+ * @param mean mean of the values since the drop; NaN if there are no values
+ * @param low lower end of the interval; negative infinity if there are too few values
+ * @param high upper end of the interval; positive infinity if there are too few values
+ * @param values number of values since the drop
  */
 public record SettledMean(
     int from, double before, double mean, double low, double high, int values) {
 
   /**
-   * Error of both sides together. The interval is reported as one of 95 %, and is wider, as its
-   * evaluation may end a measurement.
+   * The two-sided error probability. The interval is reported as 95%, but it is wider because evaluating it may stop a measurement early.
    */
   private static final double ERROR = 2 * 0.01 / 3;
 
-  /** With fewer values the variance is too uncertain. */
+  /**
+   * The minimum number of values. With fewer, the variance is too uncertain.
+   */
   private static final int FEWEST = 3;
 
-  /** Smallest factor of a fall. Less is within the noise of a disk. */
+  /**
+   * The minimum factor by which the values must drop. Smaller changes are within the normal noise of a disk.
+   */
   private static final double FALL = 2;
 
   /**
-   * Evaluates a sequence.
+   * Computes the steady-state mean of a sequence.
    *
-   * @param values in the order of time, each over the same time
+   * @param values the values in chronological order, each measured over the same duration
    */
   public static SettledMean of(double[] values) {
     int from = 0;
@@ -62,9 +63,7 @@ public record SettledMean(
   }
 
   /**
-   * Where a sequence fell: all values from there on are lower than the mean of those before, by a
-   * third at least. A single low value is no fall, since the next one is as high as before. Returns
-   * -1 if it did not fall, or if too few values came after it.
+   * Returns the index of a drop, after which all values are at most half the mean of the earlier values. A single low value is not a drop, because the next value is high again. Returns -1 if there is no drop or too few values follow it.
    */
   private static int fall(double[] values, int begin) {
     double sum = 0;
@@ -87,21 +86,21 @@ public record SettledMean(
   }
 
   /**
-   * The factor by which an interval must be wider for a smaller error.
+   * Returns the factor by which the interval must be widened for a smaller error probability.
    *
-   * @param error the error, above 0 and below 1
-   * @param values behind the interval, {@value #FEWEST} or more
+   * @param error the error probability, above 0 and below 1
+   * @param values the number of values that the interval is based on, {@value #FEWEST} or more
    */
   public static double stretch(double error, int values) {
     return distance(error, values) / distance(ERROR, values);
   }
 
   /**
-   * The probability that the true mean is on the same side of a limit as the estimate, 0.5 to 1.
+   * Returns the probability, from 0.5 to 1, that the true mean is on the same side of a limit as the estimate.
    *
-   * @param off distance of the estimate from the limit
-   * @param half distance of the estimate from the end of its interval
-   * @param values behind the interval
+   * @param off the distance from the estimate to the limit
+   * @param half the distance from the estimate to the end of its interval
+   * @param values the number of values that the interval is based on
    */
   public static double sure(double off, double half, int values) {
     if (values < FEWEST || !Double.isFinite(half)) {

@@ -3,23 +3,20 @@ package io.etcdprobe.core.common.stat;
 import org.apache.commons.statistics.distribution.GammaDistribution;
 
 /**
- * A sum over events that do not all count the same, with a confidence interval for what to expect
- * of it.
+ * A weighted sum of events, with a confidence interval for its expected value.
  *
- * <p>The events are a Poisson process, and each brings a weight. The interval is that of Fay and
- * Feuer (Statistics in Medicine 16, 1997, 791-801): a gamma distribution with the sum's mean and
- * variance, and for the upper end one more event of the largest weight. If all weights are 1, it is
- * Garwood's exact interval of a count (Biometrika 28, 1936).
+ * <p>The events are a Poisson process, and each has a weight. The interval follows Fay and Feuer (Statistics in Medicine 16, 1997, 791-801). It uses a gamma distribution with the sum's mean and variance, and adds one event of the largest weight for the upper end. If all weights are 1, it equals Garwood's exact interval for a count (Biometrika 28, 1936).
  *
- * @param sum of the weights, 0 or more
- * @param squares sum of the squared weights
+ * @param sum the sum of the weights, 0 or more
+ * @param squares the sum of the squared weights
  * @param largest the largest weight that an event can have, above 0
  */
 public record WeightedCount(double sum, double squares, double largest) {
 
   /**
-   * @throws IllegalArgumentException if a sum is negative or not finite, or the largest weight is
-   *     not above 0
+   * Validates the values.
+   *
+   * @throws IllegalArgumentException if a sum is negative or not finite, or the largest weight is not above 0
    */
   public WeightedCount {
     if (!(sum >= 0 && squares >= 0 && largest > 0)
@@ -30,7 +27,9 @@ public record WeightedCount(double sum, double squares, double largest) {
     }
   }
 
-  /** A count of events that count 1 each. */
+  /**
+   * Returns the count of events that each have a weight of 1.
+   */
   public static WeightedCount of(long events) {
     return new WeightedCount(events, events, 1);
   }

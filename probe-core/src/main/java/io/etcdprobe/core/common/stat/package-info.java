@@ -1,4 +1,6 @@
-/** The statistics behind every confidence, each with its source. */
+/**
+ * The statistical methods for all confidence intervals and tests. Each method cites its source.
+ */
 @NullMarked
 package io.etcdprobe.core.common.stat;
 

@@ -5,17 +5,20 @@ import java.util.regex.Pattern;
 /** Makes text from users, files and the network safe for one line of output. */
 public final class OneLine {
 
-  /** Longest result of {@link #brief}, in code points. */
+  /**
+   * The number of code points at which {@link #brief} truncates text.
+   */
   private static final int BRIEF = 160;
 
   private static final Pattern LINE_ENDS = Pattern.compile("(?<!\\s)\\s*[\\r\\n]\\s*");
 
-  /** Control and format characters, unpaired surrogates, and further line ends. */
+  /**
+   * Matches control and format characters, unpaired surrogates, and Unicode line and paragraph separators.
+   */
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
   /**
-   * The user and password of a URL. The password may contain unescaped slashes and at signs. A URL
-   * that was taken for a file name has only one slash after its scheme.
+   * Matches the user and password of a URL. The password may contain unescaped slashes and at signs. A URL that was mistaken for a file name has only one slash after its scheme.
    */
   private static final Pattern USER_INFO =
       Pattern.compile("(?<=\\w)(://?)[^\\s\"/:]{0,256}:[^\\s\"]{0,2048}@");
@@ -23,8 +26,7 @@ public final class OneLine {
   private OneLine() {}
 
   /**
-   * Returns the text with a space for each line end, a "?" for each other unprintable character,
-   * and "..." for the user and password of a URL.
+   * Replaces each line break with a space, each other unprintable character with "?", and the user and password of a URL with "...".
    */
   public static String of(String text) {
     String line =
@@ -34,7 +36,9 @@ public final class OneLine {
     return line.indexOf('@') < 0 ? line : USER_INFO.matcher(line).replaceAll("$1...@");
   }
 
-  /** Whether it is printable ASCII without blanks at its ends, as most names are. */
+  /**
+   * Returns whether the text is printable ASCII without leading or trailing spaces, as most names are.
+   */
   public static boolean isPlain(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
@@ -44,15 +48,17 @@ public final class OneLine {
     return text.isEmpty() || (text.charAt(0) != ' ' && text.charAt(text.length() - 1) != ' ');
   }
 
-  /** The same, cut to a length that suits a name or a reason within a message. */
+  /**
+   * Returns the text as one safe line, truncated to a length that suits a name or reason inside a message.
+   */
   public static String brief(String text) {
     return cut(text, BRIEF);
   }
 
   /**
-   * The same, cut to a length.
+   * Returns the text as one safe line, truncated to the given length.
    *
-   * @param most code points that are kept, 1 or more; "..." follows if there were more
+   * @param most the maximum number of code points to keep, 1 or more. "..." is appended if the text was longer
    */
   public static String cut(String text, int most) {
     String line = of(text);

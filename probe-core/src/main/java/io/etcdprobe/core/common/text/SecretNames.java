@@ -11,33 +11,44 @@ import java.util.regex.Pattern;
 public final class SecretNames {
 
   /**
-   * Secrets with their namespace, and custom resources such as sealedsecrets, whose objects have
-   * the names of the Secrets that they create.
+   * Matches the key prefix of Secrets, including the namespace. Also matches custom resources such as sealedsecrets, whose objects are named like the Secrets that they create.
    */
   private static final Pattern SECRETS = Pattern.compile("(?:^|/)[a-z]*secrets/(?:[^/]*/)?");
 
-  /** Resources of OpenShift whose names are tokens, or were in earlier versions. */
+  /**
+   * Matches OpenShift resources whose object names are tokens, or were tokens in earlier versions.
+   */
   private static final Pattern TOKENS = Pattern.compile("oauth/(?:access|authorize)tokens/");
 
-  /** A key or a URL's path within a sentence. */
+  /**
+   * Matches a key or a URL path within a sentence.
+   */
   private static final Pattern PATH = Pattern.compile("[\\w./~-]+");
 
-  /** Files such as /run/secrets/server.key. An error about a file needs its name. */
+  /**
+   * Matches file paths such as /run/secrets/server.key. They are not hidden, because an error about a file needs the file name.
+   */
   private static final Pattern FILE = Pattern.compile("/(?:etc|run|var)/");
 
   private SecretNames() {}
 
-  /** Returns the key, or the prefix of keys, without the name of a Secret or a token. */
+  /**
+   * Returns the key or key prefix with the name of any Secret or token hidden.
+   */
   public static String hideInKey(String key) {
     return hideTokenInKey(key.contains("secrets/") ? hideAfter(SECRETS, key) : key);
   }
 
-  /** Returns the key without a name that is itself a credential. Names of Secrets stay. */
+  /**
+   * Hides the name in a key if that name is itself a credential. Names of Secrets are not hidden.
+   */
   public static String hideTokenInKey(String key) {
     return key.contains("tokens/") ? hideAfter(TOKENS, key) : key;
   }
 
-  /** Returns a quote from a log without the names of Secrets and tokens in its keys. */
+  /**
+   * Hides the names of Secrets and tokens in all keys that appear in text from a log.
+   */
   public static String hideInText(String text) {
     if (!text.contains("secrets/") && !text.contains("tokens/")) {
       return text;

@@ -5,40 +5,44 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The probability that a stall of the leader's raft loop costs it the leadership.
+ * Models the probability that a leader loses its leadership when its Raft loop stalls.
  *
- * <p>The leader sends its messages just before the write that stalls, so its followers fall silent
- * for about the stall. Follower {@code i} counts ticks of H with its own phase and campaigns at its
- * random {@code R_i}, uniform in E to 2E-1 ticks (raft.go, resetRandomizedElectionTimeout). With
- * PreVote and CheckQuorum (etcd's defaults since 3.5) the others vote only without a leader's
- * message for E ticks themselves, or if they already campaign (raft.go, Step: the lease). A new
- * leader needs a quorum of the cluster without the stuck leader. The probability is over all phases
- * and all {@code R_i}. It is integrated over a fixed low-discrepancy set of points, so that results
- * are reproducible. Network delay and the voters' own fdatasyncs are left out: they make a change
- * slower, not less likely.
+ * <p>The leader sends its messages just before the write that stalls, so its followers receive nothing for about the length of the stall. Follower {@code i} ticks once per heartbeat interval, with its own phase. It campaigns after a random number of ticks {@code R_i}, which is uniform from E to 2E-1, where E is the election timeout in ticks (raft.go, resetRandomizedElectionTimeout). With PreVote and CheckQuorum (etcd's defaults since 3.5), another follower votes only if it has had no message from the leader for E ticks or is already campaigning (raft.go, the lease in Step). A new leader needs a quorum of the cluster without the stalled leader.
+ *
+ * <p>The probability is taken over all phases and all {@code R_i}. It is integrated over a fixed low-discrepancy set of points, so results are reproducible. Network delay and the voters' own fdatasync calls are ignored, because they make a leader change slower but not less likely.
  */
 public final class ElectionLaw {
 
-  /** The largest cluster that the law is computed for; etcd advises against more. */
+  /**
+   * The largest cluster size that the model supports. etcd advises against larger clusters.
+   */
   public static final int MOST_MEMBERS = 7;
 
   private static final int POINTS = 20_000;
 
-  /** Number of groups of random timeouts, by the followers' shortest one. */
+  /**
+   * The number of groups into which the sample points are divided, based on the followers' shortest random timeout.
+   */
   private static final int GROUPS = 32;
 
   private static final int[] PRIMES = {2, 3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37};
 
-  /** The law that was used last: a command needs the same one repeatedly. */
+  /**
+   * The most recently used model. It is cached because a command needs the same model repeatedly.
+   */
   private static volatile @Nullable ElectionLaw latest;
 
   private final int electionTicks;
   private final int members;
 
-  /** After how many ticks of silence each point has a new leader, ascending. */
+  /**
+   * For each sample point, the number of ticks without a leader message until a new leader is elected. Sorted in ascending order.
+   */
   private final float[] elected;
 
-  /** Which group of random timeouts each point belongs to, and how many points each group has. */
+  /**
+   * The timeout group of each sample point. {@code groupSizes} holds the number of points in each group.
+   */
   private final byte[] groups;
 
   private final int[] groupSizes = new int[GROUPS];
@@ -64,7 +68,7 @@ public final class ElectionLaw {
       }
       float after = (float) elected(leaseEnd, campaign, quorum);
       long group = (long) shortest * Math.min(GROUPS, electionTicks) / electionTicks;
-      // The bits of floats above 0 are ordered as the floats are.
+      // The bit patterns of positive floats sort in the same order as their values.
       points[point - 1] = (long) Float.floatToIntBits(after) << 32 | group;
     }
     Arrays.sort(points);
@@ -89,11 +93,10 @@ public final class ElectionLaw {
   }
 
   /**
-   * Returns the probability that a leader whose raft loop stalls this long is replaced.
+   * Returns the probability that a leader is replaced when its Raft loop stalls for the given time.
    *
-   * @param stallNanos the stall in nanoseconds
-   * @param members voting members of the cluster, 1 to {@value #MOST_MEMBERS}; a leader of one or
-   *     two cannot be replaced
+   * @param stallNanos the duration of the stall, in nanoseconds
+   * @param members the number of voting members, 1 to {@value #MOST_MEMBERS}. With one or two members, the leader cannot be replaced
    */
   public static double leadershipLossProbability(
       long stallNanos, ElectionTiming timing, int members) {
@@ -109,12 +112,10 @@ public final class ElectionLaw {
   }
 
   /**
-   * Returns how long the cluster confirms no write because its leader's raft loop stalls: until the
-   * stall ends or a new leader is elected, whichever is first. The mean over all phases and random
-   * timeouts, nanoseconds. The messages of the election itself are left out.
+   * Returns the expected time in nanoseconds during which the cluster commits no writes because the leader's Raft loop stalls. The outage lasts until the stall ends or a new leader is elected. The result is the mean over all phases and random timeouts, and excludes the time for the election messages.
    *
-   * @param stallNanos the stall in nanoseconds
-   * @param members voting members of the cluster, 1 to {@value #MOST_MEMBERS}
+   * @param stallNanos the duration of the stall, in nanoseconds
+   * @param members the number of voting members, 1 to {@value #MOST_MEMBERS}
    */
   public static double outageNanos(long stallNanos, ElectionTiming timing, int members) {
     ElectionLaw law = of(timing, members);
@@ -131,18 +132,13 @@ public final class ElectionLaw {
   }
 
   /**
-   * Returns how many leaderships are lost in some time to stalls that come at random.
+   * Returns the expected number of leader changes that randomly timed stalls cause during a period.
    *
-   * <p>A follower draws its random timeout once a term, and not once a stall (raft.go, reset; also
-   * after a failed campaign, which is rare and left out). So a leader whose followers drew long
-   * ones survives stall after stall, and a leadership that is lost soon is followed by a new draw.
-   * In the long run most time passes with followers that drew long timeouts, and fewer leaderships
-   * are lost than the probability of a single stall suggests. The draws are a Markov chain; it
-   * begins with a new one.
+   * <p>A follower picks its random timeout once per term, not once per stall (raft.go, reset). It also picks a new one after a failed campaign, which is rare and ignored here. A leader whose followers picked long timeouts therefore survives many stalls, while an early leader change leads to new timeouts. In the long run, the followers have long timeouts most of the time, so there are fewer leader changes than the probability for a single stall suggests. The timeouts are modeled as a Markov chain that starts with a new pick.
    *
-   * @param stallNanos lengths of stalls, nanoseconds, in any order
-   * @param times how often each of them comes in the time, on average; 0 or more
-   * @param members voting members of the cluster, 1 to {@value #MOST_MEMBERS}
+   * @param stallNanos the stall durations in nanoseconds, in any order
+   * @param times the average number of stalls of each duration during the period; 0 or more
+   * @param members the number of voting members, 1 to {@value #MOST_MEMBERS}
    */
   public static double losses(
       long[] stallNanos, double[] times, ElectionTiming timing, int members) {
@@ -160,7 +156,8 @@ public final class ElectionLaw {
     double[] rates = new double[GROUPS];
     int next = 0;
     for (int point = 0; point < elected.length; point++) {
-      // Stalls that end before this point's election leave the sum of those that lose it.
+      // Subtract the stalls that end before this sample point's election, because they cause no
+      // leader change.
       while (next < order.length && ticks(stallNanos[order[next]], timing) < elected[point]) {
         longer -= times[order[next++]];
       }
@@ -181,11 +178,10 @@ public final class ElectionLaw {
   }
 
   /**
-   * Prepares {@link #losses(long[], double[], ElectionTiming, int)} for a few lengths and many ways
-   * how often each comes.
+   * Returns a function that computes {@link #losses(long[], double[], ElectionTiming, int)} for fixed stall durations. Use it to evaluate many sets of stall counts for a few durations.
    *
-   * @param stallNanos lengths of stalls, nanoseconds, in any order
-   * @param members voting members of the cluster, 1 to {@value #MOST_MEMBERS}
+   * @param stallNanos the stall durations in nanoseconds, in any order
+   * @param members the number of voting members, 1 to {@value #MOST_MEMBERS}
    */
   public static ToDoubleFunction<double[]> lossesByTimes(
       long[] stallNanos, ElectionTiming timing, int members) {
@@ -206,7 +202,9 @@ public final class ElectionLaw {
     };
   }
 
-  /** Probability of a loss in so many ticks, for each group of random timeouts. */
+  /**
+   * Returns, for each timeout group, the probability of a leader change within the given number of ticks.
+   */
   private double[] lostByGroup(double ticks) {
     double[] lost = new double[GROUPS];
     for (int point = 0; point < elected.length && elected[point] <= ticks; point++) {
@@ -221,7 +219,9 @@ public final class ElectionLaw {
         : nanos < timing.leadershipAtRiskNanos() ? 0 : (double) nanos / timing.heartbeatNanos();
   }
 
-  /** Number of points with a new leader after at most so many ticks. */
+  /**
+   * Returns the number of sample points at which a new leader is elected within the given number of ticks.
+   */
   private int before(double ticks) {
     int low = 0;
     int high = elected.length;
@@ -239,8 +239,8 @@ public final class ElectionLaw {
   private static double elected(double[] leaseEnd, double[] campaign, int quorum) {
     double first = Double.POSITIVE_INFINITY;
     for (double start : campaign) {
-      // A campaigner is past its own lease. So the count of ended leases includes it, other
-      // campaigners and the members that would vote for it.
+      // A candidate's own leader lease has expired. The number of expired leases therefore includes
+      // this candidate, other candidates, and the members that would vote for it.
       if (start < first && ended(leaseEnd, start) >= quorum) {
         first = start;
       }

@@ -3,8 +3,7 @@ package io.etcdprobe.core.common.timing;
 import java.util.Arrays;
 
 /**
- * The followers' random election timeouts as a Markov chain. Each loss of a leadership begins a
- * term, and with it a new draw.
+ * Models the followers' random election timeouts as a Markov chain. Each leader change starts a new term, in which the followers draw new timeouts.
  */
 final class ElectionTimeoutChain {
 
@@ -14,11 +13,10 @@ final class ElectionTimeoutChain {
   private ElectionTimeoutChain() {}
 
   /**
-   * Returns how many leaderships are lost in some time. Follows the probabilities of the draws
-   * through it, in steps that grow (backward Euler).
+   * Returns the expected number of leader changes during a period. Integrates the probabilities of the timeout draws over the period with growing steps (backward Euler).
    *
-   * @param rates leaderships lost in the whole time with each draw, if it were kept
-   * @param draws probability of each draw; their sum is 1, or 0 if no leadership can be lost
+   * @param rates for each draw, the number of leader changes during the whole period if that draw never changed
+   * @param draws the probability of each draw. The sum is 1, or 0 if the leader cannot be replaced
    */
   static double losses(double[] rates, double[] draws) {
     double fastest = Arrays.stream(rates).max().orElse(0);

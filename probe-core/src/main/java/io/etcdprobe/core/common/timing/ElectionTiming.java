@@ -4,29 +4,28 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster's heartbeat interval and election timeout, by which stalls are judged.
+ * A cluster's heartbeat interval ({@code --heartbeat-interval}) and election timeout ({@code --election-timeout}), which determine how dangerous a stall is.
  *
- * <p>{@code H} is the heartbeat interval ({@code --heartbeat-interval}), {@code E} the election
- * timeout ({@code --election-timeout}) in heartbeats. etcd refuses an election timeout under five
- * heartbeats or over 50 s (embed/config.go, Validate), and so does this type. A follower waits a
- * random E to 2E-1 ticks (raft.go, resetRandomizedElectionTimeout). The tick under way when the
- * silence begins counts, which gives the E-1 and 2E-1 below.
+ * <p>Like etcd, this type rejects an election timeout under five heartbeat intervals or over 50s (embed/config.go, Validate). With an election timeout of E ticks, a follower waits a random time of E to 2E-1 ticks (raft.go, resetRandomizedElectionTimeout). The tick in progress when the leader goes silent also counts, so an election is possible after E-1 ticks and certain after 2E-1 ticks.
  *
- * @param heartbeat heartbeat interval, whole milliseconds, at least 1 ms
- * @param election election timeout, five heartbeats to 50 s
+ * @param heartbeat the heartbeat interval in whole milliseconds, at least 1ms
+ * @param election the election timeout, from five heartbeat intervals to 50s
  */
 public record ElectionTiming(Duration heartbeat, Duration election) {
 
   /** etcd's upper limit of the election timeout (embed/config.go, maxElectionMs). */
   public static final Duration MAX_ELECTION = Duration.ofSeconds(50);
 
-  /** etcd's defaults: 100 ms and 1,000 ms. */
+  /**
+   * etcd's defaults: a heartbeat interval of 100ms and an election timeout of 1s.
+   */
   public static final ElectionTiming DEFAULT =
       new ElectionTiming(Duration.ofMillis(100), Duration.ofMillis(1000));
 
   /**
-   * @throws IllegalArgumentException with a sentence for the user, when etcd itself would refuse
-   *     the pair
+   * Validates the timing.
+   *
+   * @throws IllegalArgumentException with a message for the user, if etcd would reject these values
    */
   public ElectionTiming {
     if (heartbeat.compareTo(Duration.ofMillis(1)) < 0 || heartbeat.toNanosPart() % 1_000_000 != 0) {
@@ -51,11 +50,11 @@ public record ElectionTiming(Duration heartbeat, Duration election) {
   }
 
   /**
-   * The same timing with other values in place of its own.
+   * Returns a copy with the given values replaced.
    *
-   * @param otherHeartbeat null to keep the heartbeat interval
-   * @param otherElection null to keep the election timeout
-   * @throws IllegalArgumentException with a sentence for the user, when etcd would refuse the pair
+   * @param otherHeartbeat the new heartbeat interval, or null to keep the current one
+   * @param otherElection the new election timeout, or null to keep the current one
+   * @throws IllegalArgumentException with a message for the user, if etcd would reject the resulting values
    */
   public ElectionTiming with(@Nullable Duration otherHeartbeat, @Nullable Duration otherElection) {
     return new ElectionTiming(
@@ -63,33 +62,37 @@ public record ElectionTiming(Duration heartbeat, Duration election) {
         otherElection == null ? election : otherElection);
   }
 
-  /** One heartbeat interval H in nanoseconds. */
+  /**
+   * Returns the heartbeat interval in nanoseconds.
+   */
   public long heartbeatNanos() {
     return heartbeat.toNanos();
   }
 
   /**
-   * The election timeout E in ticks, as etcd computes it: whole heartbeats, rounded down (at least
-   * 5).
+   * Returns the election timeout in ticks (at least 5). Like etcd, it rounds down to whole heartbeat intervals.
    */
   public int electionTicks() {
     return (int) (election.toMillis() / heartbeat.toMillis());
   }
 
   /**
-   * 2H in nanoseconds: from here on, a heartbeat is surely late (server/etcdserver/raft.go,
-   * TimeoutDetector).
+   * Returns two heartbeat intervals, in nanoseconds. A longer stall always makes a heartbeat late (server/etcdserver/raft.go, TimeoutDetector).
    */
   public long lateHeartbeatNanos() {
     return 2 * heartbeatNanos();
   }
 
-  /** (E-1)H in nanoseconds: from here on, a stall of the leader can cost the leadership. */
+  /**
+   * Returns the shortest leader stall that can trigger an election, in nanoseconds. This is the election timeout minus one heartbeat interval.
+   */
   public long leadershipAtRiskNanos() {
     return (electionTicks() - 1) * heartbeatNanos();
   }
 
-  /** (2E-1)H in nanoseconds: from here on, the leadership is surely lost. */
+  /**
+   * Returns the shortest leader stall that always triggers an election, in nanoseconds. This is twice the election timeout minus one heartbeat interval.
+   */
   public long leadershipLostNanos() {
     return (2L * electionTicks() - 1) * heartbeatNanos();
   }

@@ -12,6 +12,8 @@ package io.etcdprobe.core.common.timing;
 @FunctionalInterface
 public interface NanoClock {
 
-  /** Returns the present tick, nanoseconds. Allocates nothing; any thread may call it. */
+  /**
+   * Returns the current tick in nanoseconds. This method is thread-safe and does not allocate.
+   */
   long nanoTime();
 }

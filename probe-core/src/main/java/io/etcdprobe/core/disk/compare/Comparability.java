@@ -16,24 +16,33 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Whether runs can be compared at all, each with each other one, and what a reader of the
- * comparison must know of each run beside the first.
+ * Checks that every pair of runs can be compared, and collects notes on how each run differs from the first.
  */
 final class Comparability {
 
-  /** A disk that is written twice as often, or twice as much, may well answer differently. */
+  /**
+   * The largest allowed ratio of write rates or write sizes. A disk may behave differently under twice the load.
+   */
   private static final double TOO_FAR = 2;
 
-  /** What differs by less is the same load: {@code --like} measures it each time. */
+  /**
+   * Loads that differ by less than this ratio count as equal, because {@code --like} measures the load again for each run.
+   */
   private static final double ALIKE = 1.1;
 
-  /** Above this, the longer run has seen things that the shorter one cannot have seen. */
+  /**
+   * The ratio of run durations above which the longer run can show effects that the shorter run cannot.
+   */
   private static final double MUCH_LONGER = 4;
 
-  /** kube-prometheus warns of as much steal. */
+  /**
+   * The CPU steal ratio at which kube-prometheus warns.
+   */
   private static final double STEAL = 0.1;
 
-  /** Fewer pauses of a host explain no difference between two runs. */
+  /**
+   * The minimum number of host pauses that can explain a difference between two runs.
+   */
   private static final int HOST_STALLS = 3;
 
   private static final Set<String> CPU_WARNINGS =
@@ -49,9 +58,9 @@ final class Comparability {
   }
 
   /**
-   * Returns what a reader must know, one sentence each.
+   * Returns the caveats for a comparison, one sentence each.
    *
-   * @throws IncomparableException if a comparison would be nonsense
+   * @throws IncomparableException if the runs cannot be compared meaningfully
    */
   static List<String> notes(List<String> names, List<DiskReport> reports)
       throws IncomparableException {
@@ -139,7 +148,9 @@ final class Comparability {
     }
   }
 
-  /** An early end is no fault if the verdict was certain: the rest would have been the same. */
+  /**
+   * Adds a note if one run is much shorter than the other, unless it stopped early because its verdict was certain.
+   */
   private void noteLength(int run) {
     WorkloadFacts one = runs.getFirst().workload();
     WorkloadFacts other = runs.get(run).workload();
@@ -206,7 +217,9 @@ final class Comparability {
             + cause);
   }
 
-  /** One note for all runs, because a node that is busy once mostly is so each time. */
+  /**
+   * Adds a single note for all runs with busy CPUs, because a node that is busy in one run is usually busy in all.
+   */
   private void noteBusyHosts() {
     String busy =
         IntStream.range(0, runs.size())
@@ -219,8 +232,7 @@ final class Comparability {
   }
 
   /**
-   * Whether the processors were so busy that part of a run's latencies is not the disk's, or did
-   * not run the host at all, several times.
+   * Returns whether busy CPUs added to the latencies of a run, or the host paused several times.
    */
   static boolean isBusy(DiskReport run) {
     Double steal = run.host().stealRatio();
@@ -230,12 +242,16 @@ final class Comparability {
             >= HOST_STALLS;
   }
 
-  /** How many times the smaller value the larger one is; infinite if only one is 0. */
+  /**
+   * Returns the larger value divided by the smaller one, which is infinite if exactly one is 0.
+   */
   private static double apart(double one, double other) {
     return one == other ? 1 : Math.max(one, other) / Math.min(one, other);
   }
 
-  /** The rate of a run; 0 for as fast as possible. */
+  /**
+   * Returns the target rate of a run, or 0 for back-to-back writes.
+   */
   private static double perSecond(WorkloadFacts load) {
     return load.ratePerSecond() == null ? 0 : load.ratePerSecond();
   }

@@ -4,40 +4,44 @@ import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.latency.LatencyText;
 
 /**
- * What runs are compared by, the most important for etcd first: the first one in which two runs
- * really differ decides which of them is better. What can lose data or a leadership comes before
- * what is only slow. Of the latencies, the tail comes first, because etcd's own limits are for it.
- * More of each of them is worse.
+ * The metrics that runs are compared by, in order of importance for etcd. The first metric with a significant difference decides which run is better. A higher value is always worse.
+ *
+ * <p>Risks to data or leadership come before slowness. Tail latency comes before the median, because etcd's own limits apply to the tail.
  */
 public enum ComparedQuantity implements Keyed {
   /**
-   * Whether the disk answered with an error, or forgets at a power cut what etcd confirmed: 1 if
-   * so, else 0. This is a fact and no estimate.
+   * 1 if the disk returned an error or loses acknowledged writes on power failure, otherwise 0. This value is not an estimate.
    */
   UNSAFE("unsafe", "data at risk"),
 
   /**
-   * Stalls per minute that are long enough to trigger an election. Stalls that come together count
-   * as one.
+   * Stalls per minute that are long enough to trigger an election. A group of stalls close together counts as one.
    */
   LONG_STALLS("long_stalls_per_minute", "long stalls/min"),
 
-  /** Stalls a minute beyond the heartbeat interval, counted in the same way. */
+  /**
+   * Stalls per minute that are longer than the heartbeat interval. A group of stalls close together counts as one.
+   */
   STALLS("stalls_per_minute", "stalls/min"),
 
-  /** p99 of fdatasync(2) on the WAL, nanoseconds. */
+  /**
+   * The p99 latency of fdatasync(2) on the WAL, in nanoseconds.
+   */
   WAL_FSYNC_P99("wal_fsync_p99", "fsync p99"),
 
   /**
-   * Time of one durable write where each begins when the one before it is done, nanoseconds. It
-   * shows a cap on writes, which paced latencies do not.
+   * The time per back-to-back durable write, in nanoseconds. Unlike the latency of rate-limited writes, it reveals an IOPS cap.
    */
   BURST_WRITE("burst_write", "sequential write"),
 
-  /** Median of fdatasync(2) on the WAL, nanoseconds. */
+  /**
+   * The median latency of fdatasync(2) on the WAL, in nanoseconds.
+   */
   WAL_FSYNC_P50("wal_fsync_p50", "fsync p50"),
 
-  /** Median of bbolt's commit, nanoseconds. There are too few commits for their p99. */
+  /**
+   * The median latency of a bbolt commit, in nanoseconds. A run has too few commits to compare their p99.
+   */
   BACKEND_COMMIT_P50("backend_commit_p50", "commit p50");
 
   private final String key;
@@ -53,12 +57,16 @@ public enum ComparedQuantity implements Keyed {
     return key;
   }
 
-  /** The name for people. */
+  /**
+   * Returns the display name.
+   */
   public String label() {
     return label;
   }
 
-  /** A value of this figure for people. */
+  /**
+   * Formats a value of this metric for display.
+   */
   public String text(double value) {
     return switch (this) {
       case UNSAFE -> value == 0 ? "no" : "yes";

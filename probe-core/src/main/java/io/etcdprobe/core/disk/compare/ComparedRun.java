@@ -12,20 +12,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the runs that are compared.
+ * One of the compared runs.
  *
- * @param name its file, without the directories that all files share
- * @param rank 1 or more: one more than the number of runs that are really better than this one.
- *     Runs that do not really differ may have the same
- * @param start when its measured time began, UTC
- * @param measuredNanos how long it measured, nanoseconds
- * @param status its own verdict
- * @param hostBusy whether the processors were so busy that part of its latencies is not the disk's
- * @param path the directory that it measured
- * @param fileSystem its type
- * @param device kernel name of the block device; null if there is none
- * @param model of the device, null if it is unknown
- * @param figures its values; null if the run lacks a figure
+ * @param name the result file, without the directories that all files share
+ * @param rank 1 or more: one plus the number of runs that are significantly better. Runs without a significant difference may share a rank
+ * @param start when the measurement started, in UTC
+ * @param measuredNanos the duration of the measurement, in nanoseconds
+ * @param status the verdict of the run itself
+ * @param hostBusy whether busy CPUs added to the latencies
+ * @param path the measured directory
+ * @param fileSystem the file system type
+ * @param device the kernel name of the block device; null if there is none
+ * @param model the device model; null if unknown
+ * @param figures the value of each metric; null for a metric that the run did not measure
  */
 public record ComparedRun(
     String name,

@@ -5,15 +5,14 @@ import io.etcdprobe.core.common.limit.Status;
 import java.util.List;
 
 /**
- * Runs of {@code disk} against each other. Latencies are nanoseconds.
+ * A comparison of {@code disk} runs. Latencies are in nanoseconds.
  *
- * @param tool what compared them
+ * @param tool the program that made the comparison
  * @param summary the result in one sentence
- * @param notWorse whether no run is worse than the first: ok, critical or unknown, as the exit
- *     status of {@code --fail-if worse}
- * @param runs in the order in which they were given
- * @param pairs every two of them
- * @param notes what a reader must know besides, one sentence each
+ * @param notWorse whether no run is worse than the first (ok, critical or unknown). This determines the exit status of {@code --fail-if worse}
+ * @param runs the runs, in the order given
+ * @param pairs the result for every pair of runs
+ * @param notes caveats, one sentence each
  */
 public record Comparison(
     Tool tool,
@@ -30,7 +29,9 @@ public record Comparison(
     notes = List.copyOf(notes);
   }
 
-  /** The pairs of the first run with each other one, in the order of these. */
+  /**
+   * Returns the pairs that compare the first run with each other run, in run order.
+   */
   public List<Pair> withFirst() {
     return withFirst(pairs);
   }
@@ -40,9 +41,9 @@ public record Comparison(
   }
 
   /**
-   * Whether no run is worse than the first: {@link Status#CRITICAL} if one really is; {@link
-   * Status#UNKNOWN} if busy processors may have made the difference, or if the runs are too short
-   * to show even an fdatasync p99 that is twice as long; else {@link Status#OK}.
+   * Checks that no run is worse than the first.
+   *
+   * @return {@link Status#CRITICAL} if a run is significantly worse, {@link Status#UNKNOWN} if busy CPUs may explain the difference or the runs are too short to detect even a doubled fdatasync p99, and {@link Status#OK} otherwise
    */
   static Status notWorse(List<ComparedRun> runs, List<Pair> pairs) {
     Status status = Status.OK;

@@ -3,15 +3,23 @@ package io.etcdprobe.core.disk.compare;
 import io.etcdprobe.core.common.json.Keyed;
 import java.util.Locale;
 
-/** How a run compares with another one. */
+/**
+ * The result of comparing one run with another.
+ */
 public enum ComparisonOutcome implements Keyed {
-  /** Better, and chance does not explain it. */
+  /**
+   * The run is better by a statistically significant margin.
+   */
   BETTER,
 
-  /** Chance may explain the difference. */
+  /**
+   * The difference is not statistically significant.
+   */
   NO_DIFFERENCE,
 
-  /** Worse, and chance does not explain it. */
+  /**
+   * The run is worse by a statistically significant margin.
+   */
   WORSE;
 
   @Override

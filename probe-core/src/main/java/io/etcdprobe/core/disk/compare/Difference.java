@@ -1,24 +1,26 @@
 package io.etcdprobe.core.disk.compare;
 
 /**
- * One figure of two runs.
+ * The difference between two runs in one metric.
  *
- * @param figure what was compared
- * @param ratio second / first, with an interval that allows for all intervals of the comparison;
- *     without any value for {@link ComparedQuantity#UNSAFE}
+ * @param figure the metric
+ * @param ratio second / first, with a confidence interval adjusted for multiple comparisons; has no values for {@link ComparedQuantity#UNSAFE}
  * @param outcome how the second run compares with the first
  */
 public record Difference(ComparedQuantity figure, Ratio ratio, ComparisonOutcome outcome) {
 
-  /** Nobody chooses a disk for less, and the same disk differs as much from day to day. */
+  /**
+   * The largest ratio that is ignored. A smaller difference does not affect the choice of a disk, and one disk varies this much from day to day.
+   */
   static final double NEGLIGIBLE = 1.05;
 
-  /** A burst takes seconds, and the same disk differs as much from one minute to the next. */
+  /**
+   * The largest ratio that is ignored for bursts. A burst lasts only seconds, and one disk varies this much from minute to minute.
+   */
   private static final double NEGLIGIBLE_IN_BURST = 1.5;
 
   /**
-   * A difference is real if the whole interval is on one side of 1, and not only within 5 % of it;
-   * for a burst, not within a factor of 1.5.
+   * Classifies a ratio. The difference is significant if the whole confidence interval is more than 5% away from 1, or more than a factor of 1.5 for a burst.
    */
   static Difference of(ComparedQuantity figure, Ratio ratio) {
     double negligible = figure == ComparedQuantity.BURST_WRITE ? NEGLIGIBLE_IN_BURST : NEGLIGIBLE;
@@ -32,7 +34,9 @@ public record Difference(ComparedQuantity figure, Ratio ratio, ComparisonOutcome
                 : ComparisonOutcome.NO_DIFFERENCE);
   }
 
-  /** The difference in whether data is safe, which needs no statistics. */
+  /**
+   * Compares two runs by whether they put data at risk, which needs no statistics.
+   */
   static Difference ofFact(boolean first, boolean second) {
     return new Difference(
         ComparedQuantity.UNSAFE,

@@ -6,14 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Compares runs of {@code disk}: each pair by each {@link ComparedQuantity}.
+ * Compares every pair of {@code disk} runs by every {@link ComparedQuantity}.
  *
- * <p>All intervals of a comparison hold together in 95 of 100 comparisons. For this, each of them
- * gets its part of the five percent (Bonferroni's inequality; Dunn, Journal of the American
- * Statistical Association 56, 1961, 52-64). So it does not matter which of the pairs the reader
- * looks at, and which run was the first.
+ * <p>The confidence intervals of a comparison have a joint confidence level of 95%. To achieve this, the 5% error is divided among them (Bonferroni's inequality; Dunn, Journal of the American Statistical Association 56, 1961, 52-64). It therefore does not matter which pair the reader looks at, or which run is first.
  *
- * <p>Pure: equal results give equal comparisons.
+ * <p>The same results always give the same comparison.
  */
 public final class DiskComparison {
 
@@ -24,10 +21,10 @@ public final class DiskComparison {
   /**
    * Compares the runs.
    *
-   * @param toolVersion version of etcd-probe
-   * @param files where the results are from, one for each
-   * @param reports two results or more
-   * @throws IncomparableException if a comparison would be nonsense
+   * @param toolVersion the version of etcd-probe
+   * @param files the file that each result was read from
+   * @param reports two or more results
+   * @throws IncomparableException if the runs cannot be compared meaningfully
    */
   public static Comparison of(String toolVersion, List<String> files, List<DiskReport> reports)
       throws IncomparableException {
@@ -55,8 +52,8 @@ public final class DiskComparison {
   }
 
   private static List<Pair> pairs(List<String> names, List<RunFigures> runs) {
-    // Whether data is safe is no estimate. The intervals of bursts are so careful that they need no
-    // part of the error.
+    // Two metrics need no share of the error. Data safety is not an estimate, and the burst
+    // intervals are already conservative.
     int estimates = ComparedQuantity.values().length - 2;
     double errorOfEach = ERROR / (runs.size() * (runs.size() - 1) / 2.0 * estimates);
     List<Pair> pairs = new ArrayList<>();

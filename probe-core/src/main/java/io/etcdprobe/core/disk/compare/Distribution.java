@@ -6,17 +6,20 @@ import org.HdrHistogram.AbstractHistogram;
 import org.HdrHistogram.HistogramIterationValue;
 
 /**
- * The latencies of a run as a continuous distribution: within a bucket of the histogram they are
- * spread evenly.
+ * Models the latencies of a run as a continuous distribution that is uniform within each histogram bucket.
  */
 final class Distribution {
 
-  /** The edges of each bucket with samples, nanoseconds, ascending. */
+  /**
+   * The edges of each non-empty bucket, in nanoseconds and in ascending order.
+   */
   private final double[] from;
 
   private final double[] to;
 
-  /** The part of all samples up to the end of each bucket. */
+  /**
+   * The cumulative fraction of samples at the end of each bucket.
+   */
   private final double[] upTo;
 
   Distribution(AbstractHistogram histogram) {
@@ -43,7 +46,9 @@ final class Distribution {
     return to[to.length - 1];
   }
 
-  /** The part of all samples that took longer. */
+  /**
+   * Returns the fraction of samples above the given latency.
+   */
   double over(double nanos) {
     int bucket = first(to, nanos);
     if (bucket == to.length) {
@@ -54,7 +59,9 @@ final class Distribution {
     return 1 - before - within * (upTo[bucket] - before);
   }
 
-  /** The first place whose value is larger. */
+  /**
+   * Returns the index of the first element greater than {@code value}.
+   */
   private static int first(double[] ascending, double value) {
     int low = 0;
     int high = ascending.length;

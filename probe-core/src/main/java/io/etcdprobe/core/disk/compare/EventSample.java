@@ -3,10 +3,10 @@ package io.etcdprobe.core.disk.compare;
 import io.etcdprobe.core.common.stat.EventRatio;
 
 /**
- * Rare events of one run, such as stalls.
+ * The count of a rare event, such as a stall, in one run.
  *
- * @param events how many there were; those that came together count as one
- * @param minutes how long they were counted for
+ * @param events the number of events; a group of events close together counts as one
+ * @param minutes the observation time
  */
 record EventSample(int events, double minutes) {
 
@@ -15,9 +15,9 @@ record EventSample(int events, double minutes) {
   }
 
   /**
-   * Returns how many times as often the events of another run come.
+   * Returns the event rate of another run divided by the rate of this run.
    *
-   * @param error how often the interval may miss the ratio
+   * @param error the probability that the confidence interval misses the true ratio
    */
   Ratio to(EventSample second, double error) {
     return new Ratio(

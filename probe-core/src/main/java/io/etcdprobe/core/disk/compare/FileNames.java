@@ -2,12 +2,16 @@ package io.etcdprobe.core.disk.compare;
 
 import java.util.List;
 
-/** Names of files as short as they can be without being mistaken for each other. */
+/**
+ * Shortens file paths while keeping them distinct.
+ */
 final class FileNames {
 
   private FileNames() {}
 
-  /** Leaves out the directories that all paths begin with. */
+  /**
+   * Removes the leading directories that all paths share.
+   */
   static List<String> of(List<String> paths) {
     String shared = paths.getFirst();
     for (String path : paths) {

@@ -1,8 +1,7 @@
 package io.etcdprobe.core.disk.compare;
 
 /**
- * A comparison of these runs would be nonsense. The message is a line for the user: why, and how to
- * make runs that can be compared.
+ * Signals that runs cannot be compared meaningfully. The message tells the user why, and how to produce comparable runs.
  */
 public final class IncomparableException extends Exception {
 

@@ -5,15 +5,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two runs against each other.
+ * The comparison of two runs.
  *
- * @param first name of the first run
- * @param second name of the second run
- * @param firstPlace place of the first run among the runs, from 0
- * @param secondPlace place of the second run, after the first
+ * @param first the name of the first run
+ * @param second the name of the second run
+ * @param firstPlace the index of the first run in the list of runs, from 0
+ * @param secondPlace the index of the second run, which is greater than that of the first
  * @param outcome how the second run compares with the first
- * @param decidedBy the most important figure in which they really differ; null if there is none
- * @param differences one for each figure that both runs have, the most important first
+ * @param decidedBy the most important metric with a significant difference; null if there is none
+ * @param differences one entry for each metric that both runs measured, most important first
  */
 public record Pair(
     String first,
@@ -24,7 +24,9 @@ public record Pair(
     @Nullable ComparedQuantity decidedBy,
     List<Difference> differences) {
 
-  /** If a p99 may be as many times as long, "better" and "not worse" would mean little. */
+  /**
+   * If the p99 could be this many times higher, calling a run "better" or "not worse" would mean little.
+   */
   private static final double MUCH = 2;
 
   /** Copies the list. */
@@ -44,7 +46,9 @@ public record Pair(
         differences);
   }
 
-  /** The most important figure in which they really differ; empty if there is none. */
+  /**
+   * Returns the most important significant difference, or empty if there is none.
+   */
   Optional<Difference> decisive() {
     return decisive(differences);
   }
@@ -55,15 +59,15 @@ public record Pair(
         .findFirst();
   }
 
-  /** Returns whether busy CPUs, and not its disk, may have made the worse run slower. */
+  /**
+   * Returns whether busy CPUs, rather than the disk, may have made the worse run slower.
+   */
   boolean isDoubtful(List<ComparedRun> runs) {
     return loser() >= 0 && runs.get(loser()).hostBusy() && decidedBy != ComparedQuantity.UNSAFE;
   }
 
   /**
-   * Whether the better run, or the second one if none is better, may have an fdatasync p99 that is
-   * twice as long as the other's. It does not matter if the p99 or something more important
-   * decides.
+   * Returns whether the fdatasync p99 of the better run (or of the second run in a tie) could be twice that of the other run. Returns false if the p99 or a more important metric decided the comparison.
    */
   boolean leavesTailOpen() {
     if (decidedBy != null && decidedBy.compareTo(ComparedQuantity.WAL_FSYNC_P99) <= 0) {
@@ -76,7 +80,9 @@ public record Pair(
         .noneMatch(ratio -> ratio.high() < MUCH);
   }
 
-  /** The place of the run that is worse; -1 if none is. */
+  /**
+   * Returns the index of the worse run, or -1 if neither is worse.
+   */
   int loser() {
     return switch (outcome()) {
       case BETTER -> firstPlace;

@@ -3,25 +3,24 @@ package io.etcdprobe.core.disk.compare;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * The interval of the ratio of two quantiles. It assumes no shape of the latencies.
+ * Computes the confidence interval for the ratio of two quantiles, without assuming a latency distribution.
  *
- * <p>If the latencies of the second run were r times those of the first, dividing them by r would
- * make the two runs alike. Then each run would have its part of the slowest samples of both: of the
- * slowest percent for p99, of the slower half for the median. This is the median test (Conover,
- * "Practical Nonparametric Statistics", 4.3), which serves any quantile, with the correction for
- * small numbers of Yates (Supplement to the Journal of the Royal Statistical Society 1, 1934). The
- * interval holds every r that the test does not refuse. Other than by an interval for each
- * quantile, two runs can so be distinguished even if neither has enough samples to bound its own
- * p99.
+ * <p>If the latencies of the second run were r times those of the first, dividing them by r would make the runs equal. Each run would then have a proportional share of the slowest pooled samples (the slowest 1% for the p99, or the slower half for the median). The interval contains every r for which a test does not reject this.
+ *
+ * <p>The test is the median test (Conover, "Practical Nonparametric Statistics", 4.3), which works for any quantile, with Yates's correction for small counts (Supplement to the Journal of the Royal Statistical Society 1, 1934). Unlike separate intervals for each quantile, it can distinguish two runs even if neither has enough samples for an upper limit on its own p99.
  */
 final class QuantileRatio {
 
-  /** No disk is a million times as fast as another one. */
+  /**
+   * The logarithm of the largest ratio to search. No disk is a million times faster than another.
+   */
   private static final double FARTHEST = Math.log(1e6);
 
   private static final int STEPS = 25;
 
-  /** How many independent latencies a run is worth rests on at least eight pieces of it (Alike). */
+  /**
+   * The degrees of freedom. The effective sample size of a run is estimated from at least eight blocks.
+   */
   private static final double DEGREES = 7;
 
   private final QuantileSample first;
@@ -35,9 +34,9 @@ final class QuantileRatio {
   }
 
   /**
-   * Returns the ratio second / first with its interval.
+   * Returns the ratio second / first with its confidence interval.
    *
-   * @param error how often the interval may miss the ratio
+   * @param error the probability that the interval misses the true ratio
    */
   static Ratio of(QuantileSample first, QuantileSample second, double quantile, double error) {
     QuantileRatio test = new QuantileRatio(first, second, quantile);
@@ -49,7 +48,9 @@ final class QuantileRatio {
         Math.max(estimate, test.end(-deviations)));
   }
 
-  /** The ratio at which the second run has so many deviations more of the slow samples. */
+  /**
+   * Returns the ratio at which the second run exceeds its expected share of slow samples by the given number of standard deviations.
+   */
   private double end(double deviations) {
     double low = -FARTHEST;
     double high = FARTHEST;
@@ -71,8 +72,7 @@ final class QuantileRatio {
   }
 
   /**
-   * By how many standard deviations the second run has more than its part of the slowest samples,
-   * if it is divided by a ratio. It falls with the ratio.
+   * Returns how many standard deviations the second run is above its expected share of slow samples, after its latencies are divided by the ratio. The result decreases as the ratio grows.
    */
   private double surplus(double logRatio) {
     double ratio = Math.exp(logRatio);
@@ -88,7 +88,9 @@ final class QuantileRatio {
         : Math.signum(more) * Math.max(0, Math.abs(more) - 0.5) / Math.sqrt(variance);
   }
 
-  /** The quantile of both runs together, on the scale of the first. */
+  /**
+   * Returns the quantile of the pooled samples of both runs, on the scale of the first run.
+   */
   private double threshold(double ratio) {
     double low =
         Math.log(Math.min(first.latencies().least(), second.latencies().least() / ratio)) - 1;

@@ -4,24 +4,24 @@ import io.etcdprobe.core.common.latency.LatencyProfile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latencies of one run, as far as one quantile of them is compared.
+ * The latencies of one run, prepared for comparing one quantile.
  *
- * @param nanos the quantile
- * @param independent how many independent latencies they are worth
+ * @param nanos the value of the quantile
+ * @param independent the effective number of independent samples
  */
 record QuantileSample(Distribution latencies, double nanos, double independent) {
 
   private static final double SECOND = 1e9;
 
   /**
-   * In a run that is too short to estimate how much its latencies resemble each other, no second
-   * counts for more independent ones.
+   * The maximum number of independent samples per second, for a run that is too short to estimate its autocorrelation.
    */
   private static final double MOST_A_SECOND = 3;
 
   /**
-   * @param alike how many latencies carry as much information as one; null if the run was too short
-   *     to estimate it
+   * Prepares a latency profile for comparing the given quantile.
+   *
+   * @param alike how many samples count as one independent sample, or null if the run was too short to estimate this
    */
   static QuantileSample of(
       LatencyProfile profile, double quantile, @Nullable Double alike, long measuredNanos) {

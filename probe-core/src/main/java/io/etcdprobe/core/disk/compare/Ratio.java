@@ -8,27 +8,30 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many times as large a figure of one run is as that of another, with its interval.
+ * The ratio of a metric between two runs, with its confidence interval.
  *
- * @param estimate the ratio of the two values; NaN if it has no value, as that of two zeros
- * @param low lower end of the interval, 0 if the samples do not bound it
- * @param high upper end, positive infinity if the samples do not bound it
+ * @param estimate the ratio of the two values; NaN if it is undefined, as for two zeros
+ * @param low the lower end of the interval; 0 if the samples do not determine it
+ * @param high the upper end of the interval; positive infinity if the samples do not determine it
  */
 public record Ratio(double estimate, double low, double high) {
 
   /**
-   * A ratio in JSON.
+   * The JSON form of a ratio.
    *
-   * @param estimate the ratio of the two values; null if it has none, as that of two zeros
-   * @param ci95 its interval, which allows for all intervals of the comparison; the upper end is
-   *     null if the samples do not bound it
+   * @param estimate the ratio of the two values; null if it is undefined, as for two zeros
+   * @param ci95 the confidence interval, adjusted for multiple comparisons; the upper end is null if the samples do not determine it
    */
   public record Estimate(@Nullable Double estimate, Interval ci95) {}
 
-  /** Nothing is known about it. */
+  /**
+   * A ratio with no estimate and an unbounded interval.
+   */
   static final Ratio UNKNOWN = new Ratio(Double.NaN, 0, Double.POSITIVE_INFINITY);
 
-  /** Restores a ratio from its form in JSON. */
+  /**
+   * Creates a ratio from its JSON form.
+   */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static Ratio of(Estimate written) {
     Double estimate = written.estimate();
@@ -36,25 +39,30 @@ public record Ratio(double estimate, double low, double high) {
         estimate == null ? Double.NaN : estimate, written.ci95().low(), written.ci95().high());
   }
 
-  /** Returns the form that JSON has. */
+  /**
+   * Returns the JSON form of this ratio.
+   */
   @JsonValue
   public Estimate summary() {
     return new Estimate(Double.isFinite(estimate) ? estimate : null, new Interval(low, high));
   }
 
-  /** The same seen from the other run. */
+  /**
+   * Returns the reciprocal, which is the ratio with the two runs swapped.
+   */
   Ratio inverse() {
     return new Ratio(1 / estimate, 1 / high, 1 / low);
   }
 
-  /** The estimate for people: {@code 0.42}, {@code 17.3}, or {@code -} without one. */
+  /**
+   * Formats the estimate for display, such as {@code 0.42} or {@code 17.3}, or {@code -} if there is none.
+   */
   public String estimateText() {
     return Double.isFinite(estimate) ? number(estimate) : "-";
   }
 
   /**
-   * The interval for people: {@code 0.38 to 0.47}, {@code over 3.1}, {@code under 0.5}, {@code
-   * unknown}.
+   * Formats the interval for display, such as {@code 0.38 to 0.47}, {@code over 3.1}, {@code under 0.5} or {@code unknown}.
    */
   public String intervalText() {
     boolean bounded = Double.isFinite(high);
@@ -64,7 +72,9 @@ public record Ratio(double estimate, double low, double high) {
     return bounded ? "under " + number(high) : "unknown";
   }
 
-  /** Two digits after the point, but three that count for what is far from 1. */
+  /**
+   * Formats a ratio with two decimal places, or with three significant digits if it is far from 1.
+   */
   private static String number(double ratio) {
     return ratio >= 0.095 && ratio < 9.995
         ? String.format(Locale.ROOT, "%.2f", ratio)

@@ -17,14 +17,18 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The figures of one run, prepared to be compared with those of many others. */
+/**
+ * The metrics of one run, prepared once for comparison with many other runs.
+ */
 final class RunFigures {
 
   private static final double MINUTE_NANOS = 60e9;
   private static final double SECOND_NANOS = 1e9;
   private static final int FAR = 10;
 
-  /** Warnings of what forgets at a power cut what etcd confirmed, whatever the drive is. */
+  /**
+   * The warning codes for setups that lose acknowledged writes on power failure, regardless of the drive.
+   */
   private static final Set<String> FORGETS = Set.of("tmpfs", "memory-device", "nobarrier");
 
   private final DiskReport report;
@@ -63,7 +67,9 @@ final class RunFigures {
     }
   }
 
-  /** Stalls of the node of at least this length. The report keeps only the longest of very many. */
+  /**
+   * Counts the stalls of at least the given length that etcd-probe did not cause. If a run had very many stalls, its report contains only the longest.
+   */
   private EventSample stalls(long leastNanos) {
     List<Spell> spells =
         report.stalls().stream()
@@ -79,13 +85,17 @@ final class RunFigures {
         measured / MINUTE_NANOS * (kept > 0 && leastNanos == 0 ? Math.min(1, kept) : 1));
   }
 
-  /** The file is not trusted: a time in another age becomes the nearest long. */
+  /**
+   * Returns the time from the start of the run to a stall. The file is untrusted, so an extreme timestamp is clamped to the range of a long.
+   */
   private long nanosSinceStart(Stall stall) {
     Duration since = Duration.between(report.start(), stall.at());
     return (long) (since.getSeconds() * 1e9 + since.getNano());
   }
 
-  /** The values for people and programs; what the run did not measure is missing. */
+  /**
+   * Returns the value of each metric that the run measured.
+   */
   Map<ComparedQuantity, @Nullable Double> values() {
     Map<ComparedQuantity, @Nullable Double> values = new EnumMap<>(ComparedQuantity.class);
     values.put(ComparedQuantity.UNSAFE, unsafe ? 1.0 : 0);
@@ -98,9 +108,9 @@ final class RunFigures {
   }
 
   /**
-   * Returns how another run compares with this one; null if one of them did not measure it.
+   * Compares another run with this one in one metric. Returns null if either run did not measure it.
    *
-   * @param error how often the interval may miss the truth
+   * @param error the probability that the confidence interval misses the true ratio
    */
   @Nullable Difference to(RunFigures second, ComparedQuantity figure, double error) {
     if (figure == ComparedQuantity.UNSAFE) {
@@ -143,7 +153,9 @@ final class RunFigures {
         && own.minNanos() >= FAR * other.report.latency(Phase.WAL_FSYNC).quantileNanos(0.99);
   }
 
-  /** Both intervals hold at their worst ends, which is more careful than it has to be. */
+  /**
+   * Compares the write rates of two bursts. It combines the worst-case ends of both confidence intervals, which is conservative.
+   */
   private static @Nullable Difference burst(
       @Nullable SequentialIops first, @Nullable SequentialIops second, double error) {
     if (first == null || second == null || !(first.perSecond() > 0 && second.perSecond() > 0)) {

@@ -3,25 +3,21 @@ package io.etcdprobe.core.disk.forecast;
 import io.etcdprobe.core.common.json.Keyed;
 
 /**
- * What the stalls that were seen mean for a day of a cluster whose leader has this disk.
+ * A one-day forecast, based on the observed stalls, for a cluster whose leader uses this disk.
  *
- * @param stallsSeen stalls that are long enough to trigger an election
- * @param lossesPerDay leadership losses a day from these stalls, each with its probability
- * @param upperPerDay upper 95 % limit (one-sided) of such stalls a day: the rule of three
- * @param hourlyExcludedByNanos how long a run without any such stall must be to exclude one an hour
- *     with 95 %, nanoseconds
- * @param members voting members of the cluster, 1 or more
- * @param exposureNanos how long stalls were watched for, nanoseconds
- * @param stalls stalls longer than the heartbeat interval, without those of the probe itself
- * @param longestNanos the longest of them, nanoseconds; 0 if there was none
- * @param basis what the leadership losses rest on: stalls that were long enough, a fit of shorter
- *     ones, or neither, which gives only an upper limit
- * @param lateHeartbeatsPerDay heartbeats that leave more than two intervals after the last, as
- *     etcd_server_heartbeat_send_failures_total counts them: one for each follower
- * @param leadershipLossesPerDay times that a leader on this disk loses its leadership
- * @param lostWriteSecondsPerDay seconds in which the cluster confirms no write because of stalls
- *     longer than the heartbeat interval
- * @param advice the timing that this disk needs
+ * @param stallsSeen the number of observed stalls long enough to trigger an election
+ * @param lossesPerDay the leadership losses per day from these stalls, each weighted by its probability
+ * @param upperPerDay the one-sided 95% upper limit on such stalls per day (the rule of three)
+ * @param hourlyExcludedByNanos how long a run without such a stall must be to rule out one per hour with 95% confidence, in nanoseconds
+ * @param members the number of voting members, 1 or more
+ * @param exposureNanos the observation time, in nanoseconds
+ * @param stalls the number of stalls longer than the heartbeat interval, excluding those caused by etcd-probe
+ * @param longestNanos the longest of these stalls, in nanoseconds; 0 if there was none
+ * @param basis the source of the leadership loss estimate: observed long stalls, a model fitted to shorter stalls, or neither, which gives only an upper limit
+ * @param lateHeartbeatsPerDay heartbeats sent more than two intervals after the previous one, counted once per follower as in etcd_server_heartbeat_send_failures_total
+ * @param leadershipLossesPerDay how often a leader on this disk loses its leadership
+ * @param lostWriteSecondsPerDay seconds in which the cluster acknowledges no writes because of stalls longer than the heartbeat interval
+ * @param advice the heartbeat interval and election timeout that this disk needs
  */
 public record Forecast(
     long stallsSeen,
@@ -38,13 +34,21 @@ public record Forecast(
     PerDay lostWriteSecondsPerDay,
     TimingAdvice advice) {
 
-  /** What a forecast of leadership losses rests on. */
+  /**
+   * The data that a forecast of leadership losses is based on.
+   */
   public enum Basis implements Keyed {
-    /** Stalls that were long enough to cost a leadership. */
+    /**
+     * The run had stalls long enough to trigger an election.
+     */
     SEEN,
-    /** Shorter stalls, and a fit of how their lengths go on. */
+    /**
+     * The forecast extrapolates from shorter stalls with a fitted distribution.
+     */
     FITTED,
-    /** No stall was seen, or too few for a fit: there is an upper limit only. */
+    /**
+     * The run had no stalls, or too few to fit a distribution, so there is only an upper limit.
+     */
     NONE
   }
 }

@@ -4,10 +4,10 @@ import io.etcdprobe.core.common.json.Interval;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to expect of a day.
+ * An expected amount per day.
  *
- * @param point the estimate; null if fewer than three events were seen
- * @param ci95 its 95 % interval; the upper end is null if what was seen does not bound it
+ * @param point the estimate; null if fewer than three events were observed
+ * @param ci95 the 95% confidence interval; the upper end is null if the observations do not determine it
  */
 public record PerDay(@Nullable Double point, Interval ci95) {
 
@@ -22,22 +22,30 @@ public record PerDay(@Nullable Double point, Interval ci95) {
   }
 
   /**
-   * @param high the upper end; null if what was seen does not bound it
+   * Creates an estimate from the two ends of its confidence interval.
+   *
+   * @param high the upper end, or null if the observations do not determine it
    */
   public PerDay(@Nullable Double point, double low, @Nullable Double high) {
     this(point, new Interval(low, high == null ? Double.POSITIVE_INFINITY : high));
   }
 
-  /** The lower end of the interval. */
+  /**
+   * Returns the lower end of the confidence interval.
+   */
   public double low() {
     return ci95.low();
   }
 
-  /** The upper end of the interval; null if what was seen does not bound it. */
+  /**
+   * Returns the upper end of the confidence interval, or null if the observations do not determine it.
+   */
   public @Nullable Double high() {
     return ci95.bounded() ? (Double) ci95.high() : null;
   }
 
-  /** Nothing can happen. */
+  /**
+   * The forecast for an event that cannot happen.
+   */
   public static final PerDay NEVER = new PerDay(0.0, 0, 0.0);
 }

@@ -13,16 +13,11 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forecasts a day from the stalls of a shorter time.
+ * Extrapolates the stalls of a short run to one day.
  *
- * <p>Each stall counts with what it costs: the heartbeats that it makes late ({@link
- * HeartbeatLaw}), the probability of a lost leadership and the time without writes ({@link
- * ElectionLaw}). Stalls that come together make one event ({@link ExtremalIndex}), and events are a
- * Poisson process with these weights ({@link WeightedCount}). If too few stalls were long enough to
- * cost a leadership, but there were many shorter ones, a fit of their lengths estimates how many
- * longer ones to expect ({@link StallTail}), where it can be trusted.
+ * <p>Each stall is weighted by its cost in late heartbeats ({@link HeartbeatLaw}), probability of losing the leadership, and time without writes ({@link ElectionLaw}). Stalls close together form one event ({@link ExtremalIndex}), and the events are modeled as a weighted Poisson process ({@link WeightedCount}). If few stalls were long enough to trigger an election but many were shorter, a fitted distribution estimates the number of longer ones ({@link StallTail}), provided that the fit is reliable.
  *
- * <p>Pure: equal histories give equal forecasts.
+ * <p>The same history always gives the same forecast.
  */
 public final class StallForecaster {
 
@@ -31,13 +26,19 @@ public final class StallForecaster {
   private static final double DAY_SECONDS = 86_400;
   private static final double SECOND_NANOS = 1e9;
 
-  /** With fewer events there is an interval, but no estimate. */
+  /**
+   * The minimum number of events for a point estimate. With fewer, there is only a confidence interval.
+   */
   private static final int ENOUGH_FOR_POINT = 3;
 
-  /** Parts of an exponential distribution, in the middle of equal parts. */
+  /**
+   * The midpoints of the four quarters of a distribution, used to sample an exponential tail.
+   */
   private static final double[] BEYOND = {0.125, 0.375, 0.625, 0.875};
 
-  /** A write that begins so soon after a stall waited for its end. */
+  /**
+   * A write that starts within this time after a stall is assumed to have waited for the stall to end.
+   */
   private static final long AT_ONCE_NANOS = 5_000_000;
 
   private final StallHistory history;
@@ -46,7 +47,9 @@ public final class StallForecaster {
   private final double days;
   private final int[] clusters;
 
-  /** Of {@link #losses()}, NaN until it is known: the late heartbeats need it too. */
+  /**
+   * The cached result of {@link #losses()}, or NaN until it is computed. The late heartbeat forecast also uses it.
+   */
   private double losses = Double.NaN;
 
   private StallForecaster(StallHistory history, ElectionTiming timing, int members) {
@@ -58,12 +61,12 @@ public final class StallForecaster {
   }
 
   /**
-   * Forecasts a day.
+   * Returns the forecast for one day.
    *
-   * @param history all stalls longer than a heartbeat interval, in more than no time
+   * @param history all stalls longer than the heartbeat interval
    * @param timing the cluster's timing
-   * @param members voting members of the cluster, 1 to {@value ElectionLaw#MOST_MEMBERS}
-   * @throws IllegalArgumentException if nothing was watched
+   * @param members the number of voting members, 1 to {@value ElectionLaw#MOST_MEMBERS}
+   * @throws IllegalArgumentException if the observation time is not positive
    */
   public static Forecast of(StallHistory history, ElectionTiming timing, int members) {
     if (history.exposureNanos() <= 0) {
@@ -99,24 +102,24 @@ public final class StallForecaster {
   }
 
   /**
-   * What the stalls that were seen cost. The upper end takes a new draw of timeouts at every stall,
-   * the worst case; the others keep a draw for a term. The lower end takes no longer stalls than
-   * those seen.
+   * Estimates the leadership losses per day from the observed stalls. The upper end assumes the worst case, in which followers choose new random timeouts at every stall. The estimate and the lower end assume that timeouts are kept for a term. The lower end also assumes that no stall is longer than those observed.
    */
   private PerDay seenLosses(WeightedCount losses) {
     PerDay each = perDay(losses, events(spell -> loss(spell.nanos())));
     if (losses.sum() == 0) {
       return each;
     }
-    // Once only followers with long timeouts are left, more stalls cost no more: the two are then
-    // the same but for rounding.
+    // Once all followers have long timeouts, more stalls cause no more losses. The estimate and the
+    // lower end then differ only by rounding.
     double low = kept(each.low() * days / losses.sum());
     double high = each.high() == null ? low : each.high();
     double point = Math.clamp(losses(), low, Math.max(low, high));
     return new PerDay(each.point() == null ? null : point, low, each.high());
   }
 
-  /** Losses a day if stalls of the lengths seen come so many times as often, and draws are kept. */
+  /**
+   * Returns the leadership losses per day if the observed stalls occur {@code factor} times as often and followers keep their timeouts for a term.
+   */
   private double kept(double factor) {
     long[] nanos = history.spells().stream().mapToLong(Spell::nanos).toArray();
     double[] times = new double[nanos.length];
@@ -125,10 +128,9 @@ public final class StallForecaster {
   }
 
   /**
-   * Losses a day if stalls come as often as seen, and draws are kept. Some draws survive every
-   * stall that was seen. How long such a draw lasts depends on the stalls that are longer than all
-   * of these. Of n stalls, the next one is longer with the probability 1 / (n + 1). By how much
-   * follows from how far the upper quarter spreads. All other lengths lie between two neighbours.
+   * Returns the leadership losses per day if stalls occur at the observed rate and followers keep their timeouts for a term.
+   *
+   * <p>Some sets of timeouts survive every observed stall, so the length of such a term depends on even longer stalls. After n stalls, the next is the longest with probability 1 / (n + 1), and its excess is estimated from the spread of the top quartile. Every other stall falls between two adjacent observed lengths.
    */
   private double losses() {
     if (Double.isNaN(losses)) {
@@ -176,9 +178,8 @@ public final class StallForecaster {
     if (all == 0 || members < 3) {
       return sent;
     }
-    // A leader that lost its leadership in the stall sends no heartbeat after it. All stalls to
-    // come
-    // may be too short for that, so the upper end stays.
+    // A leader that loses its leadership during a stall sends no heartbeat afterward. The upper end
+    // is not reduced, because all future stalls may be too short for that.
     double lost = followers * losses();
     double most = followers * Arrays.stream(weights(spell -> loss(spell.nanos()))).sum() / days;
     double left = Math.max(0, 1 - lost / all);
@@ -198,7 +199,7 @@ public final class StallForecaster {
         spell -> ElectionLaw.outageNanos(spell.nanos(), timing, members) / SECOND_NANOS;
     double[] weights = weights(seconds);
     if (count() < ENOUGH_FOR_POINT) {
-      // The next stall may be of any length.
+      // There is no upper limit, because the next stall could have any length.
       double low = count() == 0 ? 0 : count(weights, 1.0).low(CONFIDENCE) / days;
       return new PerDay(null, low, null);
     }
@@ -217,7 +218,9 @@ public final class StallForecaster {
     return history.spells().stream().mapToDouble(weight).toArray();
   }
 
-  /** How many events the stalls make. */
+  /**
+   * Returns the number of events. Stalls close together form one event.
+   */
   private int count() {
     return clusters.length == 0 ? 0 : clusters[clusters.length - 1] + 1;
   }
@@ -226,7 +229,9 @@ public final class StallForecaster {
     return events(weights(weight));
   }
 
-  /** How many events have a weight. */
+  /**
+   * Returns the number of events with a positive weight.
+   */
   private long events(double[] weights) {
     return Arrays.stream(byCluster(weights)).filter(weight -> weight > 0).count();
   }
@@ -239,7 +244,9 @@ public final class StallForecaster {
     return sums;
   }
 
-  /** Adds the weights up, event by event. An event can have at least {@code largest}. */
+  /**
+   * Sums the weights per event. The maximum possible weight of an event is assumed to be at least {@code largest}.
+   */
   private WeightedCount count(double[] weights, double largest) {
     double sum = 0;
     double squares = 0;
@@ -259,7 +266,9 @@ public final class StallForecaster {
         count.high(CONFIDENCE) / days);
   }
 
-  /** What the fit expects, within what was seen; null if the two contradict. */
+  /**
+   * Returns the fitted forecast, narrowed to the observed confidence interval, or null if the two contradict each other.
+   */
   private @Nullable PerDay fitted(StallTail tail, PerDay seen) {
     PerDay fit = tail.perDay(this::loss, days, members);
     double low = Math.max(fit.low(), seen.low());

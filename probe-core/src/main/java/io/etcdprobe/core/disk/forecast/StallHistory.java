@@ -5,29 +5,33 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * All stalls of a raft loop that were longer than a threshold, in the order of time.
+ * All stalls of a Raft loop that exceeded a threshold, in time order.
  *
- * @param spells the stalls, none left out
- * @param exposureNanos how long was watched for them, nanoseconds, 0 or more
- * @param writes how many writes were made in this time
+ * @param spells the complete list of stalls
+ * @param exposureNanos the observation time in nanoseconds, 0 or more
+ * @param writes the number of writes in that time
  */
 public record StallHistory(List<Spell> spells, long exposureNanos, long writes) {
 
   /**
    * One stall.
    *
-   * @param startNanos when it began, monotonic
-   * @param nanos how long it took
+   * @param startNanos the start, on the monotonic clock
+   * @param nanos the duration
    */
   public record Spell(long startNanos, long nanos) {
 
-    /** When it ended, monotonic. */
+    /**
+     * Returns the end of the stall, on the monotonic clock.
+     */
     public long endNanos() {
       return startNanos + nanos;
     }
   }
 
-  /** Nothing was watched. */
+  /**
+   * An empty history with no observation time.
+   */
   public static final StallHistory NONE = new StallHistory(List.of(), 0, 0);
 
   /** Sorts a copy of the list by difference, because ticks may wrap. */
@@ -39,19 +43,22 @@ public record StallHistory(List<Spell> spells, long exposureNanos, long writes) 
             .toList();
   }
 
-  /** The longest stall, nanoseconds, 0 if there was none. */
+  /**
+   * Returns the duration of the longest stall in nanoseconds, or 0 if there was none.
+   */
   public long longestNanos() {
     return spells.stream().mapToLong(Spell::nanos).max().orElse(0);
   }
 
-  /** How many stalls took this long or longer. */
+  /**
+   * Returns the number of stalls that lasted at least {@code nanos}.
+   */
   public long atLeast(long nanos) {
     return spells.stream().filter(spell -> spell.nanos() >= nanos).count();
   }
 
   /**
-   * Returns for each stall the number of the event that it belongs to, ascending from 0. Stalls
-   * that come together are one event ({@link ExtremalIndex}).
+   * Returns the event index of each stall, ascending from 0. Stalls close together form one event ({@link ExtremalIndex}).
    */
   public int[] events() {
     if (spells.isEmpty()) {

@@ -8,22 +8,29 @@ import java.util.function.LongToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** How the lengths of the stalls go on beyond the longest that was seen. */
+/**
+ * Extrapolates the distribution of stall lengths beyond the longest observed stall.
+ */
 final class StallTail {
 
   /**
-   * With fewer events a fit is a guess: the standard deviation of its shape is (1 + shape) / root
-   * of n (Smith, Biometrika 72, 1985), 0.18 and more for 30.
+   * The minimum number of events for a reliable fit. The standard deviation of the shape is (1 + shape) / sqrt(n), which is at least 0.18 for n = 30 (Smith, Biometrika 72, 1985).
    */
   private static final int ENOUGH = 30;
 
-  /** A heavier tail cannot be trusted (Vehtari, Gelman and Gabry, Statistics and Computing 27). */
+  /**
+   * The largest shape parameter to accept. A fit with a heavier tail is unreliable (Vehtari, Gelman and Gabry, Statistics and Computing 27).
+   */
   private static final double HEAVIEST = 0.7;
 
-  /** Nothing is forecast for stalls longer than so many times the longest. */
+  /**
+   * The forecast extrapolates to at most this multiple of the longest observed stall.
+   */
   static final int REACH = 3;
 
-  /** Of each of the two uncertain things, so that both together keep 95 %. */
+  /**
+   * The confidence level for the event rate and for the fit, so that their combined level is 95%.
+   */
   private static final double CONFIDENCE_OF_EACH = 0.975;
 
   private static final int STEPS = 40;
@@ -41,9 +48,9 @@ final class StallTail {
   }
 
   /**
-   * Fits the lengths; null if the fit cannot be trusted.
+   * Fits a distribution to the stall lengths. Returns null if the fit is unreliable.
    *
-   * @param events how many independent events the stalls make
+   * @param events the number of independent events among the stalls
    */
   static @Nullable StallTail of(StallHistory history, ElectionTiming timing, int events) {
     if (events < ENOUGH || timing.leadershipAtRiskNanos() > REACH * history.longestNanos()) {
@@ -60,11 +67,11 @@ final class StallTail {
   }
 
   /**
-   * Returns what to expect of a day.
+   * Returns the expected leadership losses per day.
    *
-   * @param loss the probability that a stall of so many nanoseconds costs the leadership
-   * @param days how many days were watched
-   * @param members voting members of the cluster
+   * @param loss maps a stall length in nanoseconds to the probability of losing the leadership
+   * @param days the observation time in days
+   * @param members the number of voting members
    */
   PerDay perDay(LongToDoubleFunction loss, double days, int members) {
     double[] losses = new double[STEPS];
@@ -83,7 +90,9 @@ final class StallTail {
         seen.high(CONFIDENCE_OF_EACH) * perEvent * fit.quantile(mean, 1 - beyond));
   }
 
-  /** How often stalls of the lengths in {@link #lengths} come, if so many come in all. */
+  /**
+   * Returns the expected number of stalls for each entry of {@link #lengths}, given the total number of stalls.
+   */
   private double[] times(double shape, double scale, double stalls) {
     double[] times = new double[STEPS + 1];
     for (int i = 0; i < STEPS; i++) {
@@ -93,7 +102,9 @@ final class StallTail {
     return times;
   }
 
-  /** Lengths from the shortest that can cost a leadership to the shortest that surely does. */
+  /**
+   * Returns stall lengths from the shortest that can lose the leadership to the shortest that always does.
+   */
   private long[] lengths() {
     long[] lengths = new long[STEPS + 1];
     for (int i = 0; i < STEPS; i++) {
@@ -103,7 +114,9 @@ final class StallTail {
     return lengths;
   }
 
-  /** Mean probability of a loss over all stalls. */
+  /**
+   * Returns the mean probability that a stall loses the leadership.
+   */
   private double mean(double[] losses, double shape, double scale) {
     double mean = beyond(timing.leadershipLostNanos(), shape, scale);
     for (int i = 0; i < STEPS; i++) {
@@ -121,7 +134,9 @@ final class StallTail {
     return from + (timing.leadershipLostNanos() - from) * step / STEPS;
   }
 
-  /** The length that one stall in so many exceeds, nanoseconds. */
+  /**
+   * Returns the length, in nanoseconds, that one in {@code stalls} stalls exceeds.
+   */
   double exceededOnceIn(double stalls) {
     return timing.heartbeatNanos() + fit.exceededBy(1 / Math.max(1, stalls));
   }

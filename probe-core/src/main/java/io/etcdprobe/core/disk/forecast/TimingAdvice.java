@@ -4,10 +4,10 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heartbeat interval and the election timeout that a disk needs.
+ * The heartbeat interval and election timeout that a disk needs.
  *
- * @param timing the timing; null if etcd accepts none that would do
- * @param changes whether it differs from the timing that was asked about
- * @param reason why, one sentence without a full stop
+ * @param timing the recommended timing; null if no timing that etcd accepts is sufficient
+ * @param changes whether the recommendation differs from the current timing
+ * @param reason the explanation, as one sentence without a final period
  */
 public record TimingAdvice(@Nullable ElectionTiming timing, boolean changes, String reason) {}

@@ -6,10 +6,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Advises a timing. Nothing between the stalls seen and the ones to come is known, so the timing
- * leaves room: a leader keeps its leadership in a stall of twice the longest that was seen, or in
- * one that comes once a month, if a fit predicts one. The election timeout is ten heartbeat
- * intervals or more, as etcd's tuning guide has it.
+ * Recommends a heartbeat interval and election timeout. Future stalls are unknown, so the recommendation includes a margin. The leader must survive twice the longest observed stall, and also a once-a-month stall if a fitted distribution predicts one. The election timeout is about ten heartbeat intervals or more, as etcd's tuning guide recommends.
  */
 final class TimingAdvisor {
 
@@ -54,7 +51,9 @@ final class TimingAdvisor {
             + " or more");
   }
 
-  /** The shortest timing, no shorter than the present one, that carries a stall. */
+  /**
+   * Returns the shortest timing that tolerates a stall and is no shorter than the current timing, or null if there is none.
+   */
   private static @Nullable ElectionTiming carrying(double nanos, ElectionTiming present) {
     long least = Math.max(present.election().toMillis(), roundedUp(nanos, ELECTION_STEP_MILLIS));
     for (long election = least;

@@ -1,8 +1,5 @@
 /**
- * What the stalls of a disk mean for a cluster whose leader lives on it: late heartbeats, lost
- * leaderships and lost time for writes, each per day and with an interval, and the timing that the
- * disk needs. {@link io.etcdprobe.core.disk.forecast.StallForecaster} computes it from a {@link
- * io.etcdprobe.core.disk.forecast.StallHistory}.
+ * Forecasts how the stalls of a disk affect a cluster whose leader uses it. The forecast gives late heartbeats, leadership losses and time without writes per day, each with a confidence interval, and the timing that the disk needs. {@link io.etcdprobe.core.disk.forecast.StallForecaster} computes it from a {@link io.etcdprobe.core.disk.forecast.StallHistory}.
  */
 @NullMarked
 package io.etcdprobe.core.disk.forecast;

@@ -1,23 +1,37 @@
 package io.etcdprobe.core.disk.ioping;
 
-/** What is remarkable about a request. */
+/**
+ * A label for an unusual request.
+ */
 public enum Notice {
-  /** One of the first requests, which do not count. */
+  /**
+   * A warm-up request, which is excluded from the statistics.
+   */
   WARMUP("warmup"),
 
-  /** Shorter than the shortest valid time; does not count. */
+  /**
+   * A request faster than the minimum valid time, which is excluded from the statistics.
+   */
   TOO_FAST("too fast"),
 
-  /** Longer than the longest valid time; does not count. */
+  /**
+   * A request slower than the maximum valid time, which is excluded from the statistics.
+   */
   TOO_SLOW("too slow"),
 
-  /** Less than half the average so far. */
+  /**
+   * A request that took less than half the average so far.
+   */
   FAST("fast"),
 
-  /** More than twice the average so far. */
+  /**
+   * A request that took more than twice the average so far.
+   */
   SLOW("slow"),
 
-  /** It would have had to wait, which its flag forbids (RWF_NOWAIT). */
+  /**
+   * A request that would have blocked, which RWF_NOWAIT forbids.
+   */
   WOULD_WAIT("EAGAIN");
 
   private final String text;
@@ -26,7 +40,9 @@ public enum Notice {
     this.text = text;
   }
 
-  /** The text next to the request. */
+  /**
+   * Returns the label that is printed next to the request.
+   */
   public String text() {
     return text;
   }

@@ -2,11 +2,15 @@ package io.etcdprobe.core.disk.ioping;
 
 import io.etcdprobe.core.common.json.Keyed;
 
-/** What a request does. */
+/**
+ * The type of an I/O request.
+ */
 public enum Operation implements Keyed {
   /** Reads from the target. */
   READ,
 
-  /** Writes to the target, and makes the data durable unless the user asked for the cache. */
+  /**
+   * Writes to the target and makes the data durable, unless the user chose cached I/O.
+   */
   WRITE
 }

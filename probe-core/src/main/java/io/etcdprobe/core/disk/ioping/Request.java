@@ -3,15 +3,15 @@ package io.etcdprobe.core.disk.ioping;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request that was made.
+ * A completed I/O request.
  *
- * @param index from 1
- * @param operation what it did
- * @param bytes bytes moved, 0 if the request moved none
- * @param nanos how long it took, nanoseconds
- * @param valid whether it counts in the statistics
- * @param notice what is remarkable about it, or null
- * @param endsBurst whether the pause after a burst follows
+ * @param index the position in the run, from 1
+ * @param operation the type of the request
+ * @param bytes the number of bytes transferred, which may be 0
+ * @param nanos the latency, in nanoseconds
+ * @param valid whether the request counts in the statistics
+ * @param notice a label if the request was unusual, otherwise null
+ * @param endsBurst whether this is the last request of a burst, so that a pause follows
  */
 public record Request(
     long index,

@@ -1,14 +1,16 @@
 package io.etcdprobe.core.disk.ioping;
 
 /**
- * Which requests count.
+ * Selects the requests that count in the statistics.
  *
- * @param warmup how many of the first requests do not count
- * @param minNanos shortest valid time, nanoseconds
- * @param maxNanos longest valid time, nanoseconds
+ * @param warmup the number of initial requests to exclude
+ * @param minNanos the minimum valid latency, in nanoseconds
+ * @param maxNanos the maximum valid latency, in nanoseconds
  */
 public record RequestFilter(long warmup, long minNanos, long maxNanos) {
 
-  /** ioping's own filter: all requests but the first. */
+  /**
+   * The default filter of ioping, which excludes only the first request.
+   */
   public static final RequestFilter DEFAULT = new RequestFilter(1, 0, Long.MAX_VALUE);
 }

@@ -6,31 +6,34 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives requests as they are made. It is called between two requests, on the thread that makes
- * them.
+ * Receives I/O requests as they complete. It is called between requests, on the thread that issues them.
  */
 public interface RequestObserver {
 
   /** Called before the first request. */
   void begin(RequestTarget target);
 
-  /** A request was made. Not called if the user asked only for the summary figures. */
+  /**
+   * Receives a completed request. It is not called if the user asked for only the summary.
+   */
   void request(Request request);
 
   /**
-   * A period ended.
+   * Receives the statistics of a period that has ended.
    *
-   * @param latencies of its valid requests, or null if nobody asked for quantiles
+   * @param latencies the latencies of the valid requests, or null if quantiles were not requested
    */
   void period(RequestStatistics statistics, @Nullable LatencyProfile latencies);
 
   /**
-   * About a second of valid requests of one kind. Called only if intervals were asked for.
+   * Receives about one second of valid requests of one type. It is called only if intervals were requested.
    *
-   * @param latencies nanoseconds; the histogram is reused: copy it to keep it
+   * @param latencies the latencies in nanoseconds. The histogram is reused, so copy it to keep it
    */
   default void interval(Operation operation, Instant start, Instant end, Histogram latencies) {}
 
-  /** Nothing will happen for a while. */
+  /**
+   * Signals that no requests will follow for a while.
+   */
   void idle();
 }

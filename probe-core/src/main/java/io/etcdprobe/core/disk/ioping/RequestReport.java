@@ -4,12 +4,12 @@ import io.etcdprobe.core.common.latency.LatencyProfile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a run.
+ * The result of an ioping run.
  *
- * @param target where the requests went
- * @param statistics of all requests
- * @param latencies of the valid ones, or null if nobody asked for quantiles
- * @param verdict on the slow ones, or null if nobody asked for it
+ * @param target the target of the requests
+ * @param statistics the statistics of all requests
+ * @param latencies the latencies of the valid requests; null if quantiles were not requested
+ * @param verdict the verdict on slow requests; null if it was not requested
  */
 public record RequestReport(
     RequestTarget target,

@@ -1,19 +1,19 @@
 package io.etcdprobe.core.disk.ioping;
 
 /**
- * The figures of a series of requests. Times are nanoseconds. All are 0 if no request was valid.
+ * The statistics of a series of requests. Times are in nanoseconds. The latency values are 0 if no request was valid.
  *
- * @param count requests made, valid or not
- * @param valid requests that count
- * @param tooFast requests shorter than the shortest valid time
- * @param tooSlow requests longer than the longest valid time
- * @param requestBytes size of one request
- * @param minNanos shortest valid request
- * @param maxNanos longest valid request
- * @param sumNanos total time of the valid requests
- * @param averageNanos mean of the valid requests
- * @param deviationNanos their standard deviation
- * @param loadNanos from the start of the series to its end, pauses included
+ * @param count the number of requests, valid or not
+ * @param valid the number of requests that count in the statistics
+ * @param tooFast the number of requests faster than the minimum valid time
+ * @param tooSlow the number of requests slower than the maximum valid time
+ * @param requestBytes the size of one request, in bytes
+ * @param minNanos the lowest latency of a valid request
+ * @param maxNanos the highest latency of a valid request
+ * @param sumNanos the total latency of the valid requests
+ * @param averageNanos the mean latency of the valid requests
+ * @param deviationNanos the standard deviation of their latency
+ * @param loadNanos the duration of the series, including pauses
  */
 public record RequestStatistics(
     long count,
@@ -30,32 +30,44 @@ public record RequestStatistics(
 
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /** Requests per second of request time: what the target could do without pauses. */
+  /**
+   * Returns the requests per second that the target could serve without pauses between requests.
+   */
   public double iops() {
     return sumNanos == 0 ? 0 : NANOS_PER_SECOND * valid / sumNanos;
   }
 
-  /** Requests per second that were actually made. */
+  /**
+   * Returns the requests per second that were actually issued.
+   */
   public double loadIops() {
     return loadNanos == 0 ? 0 : NANOS_PER_SECOND * count / loadNanos;
   }
 
-  /** Bytes per second of request time. */
+  /**
+   * Returns the bytes per second that the target could transfer without pauses between requests.
+   */
   public double speed() {
     return iops() * requestBytes;
   }
 
-  /** Bytes per second that were actually moved. */
+  /**
+   * Returns the bytes per second that were actually transferred.
+   */
   public double loadSpeed() {
     return loadIops() * requestBytes;
   }
 
-  /** Bytes of the valid requests. */
+  /**
+   * Returns the total size of the valid requests.
+   */
   public long bytes() {
     return valid * requestBytes;
   }
 
-  /** Bytes of all requests. */
+  /**
+   * Returns the total size of all requests.
+   */
   public long loadBytes() {
     return count * requestBytes;
   }

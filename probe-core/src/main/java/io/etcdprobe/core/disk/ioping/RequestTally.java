@@ -3,10 +3,9 @@ package io.etcdprobe.core.disk.ioping;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts a series of requests. Used by one thread; {@link #add} allocates nothing.
+ * Accumulates the statistics of a series of requests. This class is not thread-safe, and {@link #add} does not allocate.
  *
- * <p>The notices {@link Notice#FAST} and {@link Notice#SLOW} are given only if there are more than
- * five valid requests to compare with.
+ * <p>A request is labeled {@link Notice#FAST} or {@link Notice#SLOW} only when there are more than five valid requests to compare it with.
  */
 public final class RequestTally {
 
@@ -24,7 +23,9 @@ public final class RequestTally {
   private double squares;
 
   /**
-   * @param startNanos when the series began, nanoTime
+   * Creates an empty tally.
+   *
+   * @param startNanos the start of the series, from {@code System.nanoTime}
    */
   public RequestTally(RequestFilter filter, long startNanos) {
     this.filter = filter;
@@ -32,12 +33,11 @@ public final class RequestTally {
   }
 
   /**
-   * Counts a request.
+   * Records a request.
    *
-   * @param index of the request in the whole run, from 1: the first ones are the warm-up
-   * @param nanos how long it took
-   * @return what is remarkable about it, or null; {@link #counts} returns whether the request is
-   *     valid
+   * @param index the position of the request in the whole run, from 1. The first requests are the warm-up
+   * @param nanos the latency
+   * @return a label if the request is unusual, otherwise null. Pass it to {@link #counts} to find out whether the request is valid
    */
   public @Nullable Notice add(long index, long nanos) {
     count++;
@@ -68,12 +68,16 @@ public final class RequestTally {
     return nanos - average > average ? Notice.SLOW : null;
   }
 
-  /** Whether a request with this notice is a valid one. */
+  /**
+   * Returns whether a request with this notice counts in the statistics.
+   */
   public static boolean counts(@Nullable Notice notice) {
     return notice == null || notice == Notice.FAST || notice == Notice.SLOW;
   }
 
-  /** Valid requests so far. */
+  /**
+   * Returns the number of valid requests so far.
+   */
   public long valid() {
     return valid;
   }
@@ -93,14 +97,14 @@ public final class RequestTally {
   }
 
   /**
-   * The figures of the series so far.
+   * Returns the statistics of the series so far.
    *
-   * @param finishNanos when it ended, nanoTime
-   * @param requestBytes size of one request
+   * @param finishNanos the end of the series, from {@code System.nanoTime}
+   * @param requestBytes the size of one request
    */
   public RequestStatistics finish(long finishNanos, long requestBytes) {
     double average = valid == 0 ? 0 : sum / valid;
-    // If all times are equal, rounding may make the difference less than zero.
+    // If all latencies are equal, rounding can make the variance negative.
     double variance = valid == 0 ? 0 : Math.max(0, squares / valid - average * average);
     return new RequestStatistics(
         count,

@@ -5,30 +5,32 @@ import io.etcdprobe.core.common.limit.Status;
 import java.util.List;
 
 /**
- * The rule of thumb for operators of etcd: run ioping; a request over 10 ms means trouble.
+ * Applies a rule of thumb for etcd operators, which says that any ioping request over 10ms means trouble.
  *
- * <p>A request over the threshold is a failure unless the probe itself paused. If only requests of
- * the warm-up are slow, that is a warning. If only pauses of the probe are, or no request counts,
- * the result is open. If nothing was slow, the verdict estimates how rare a slow request must be.
- * Of {@code n} independent requests, none is over the threshold with a probability of at least 5 %,
- * as long as no more than {@code 1 - 0.05^(1/n)} of all requests are.
+ * <p>A request over the threshold is a failure, unless etcd-probe itself paused. If only warm-up requests are slow, the result is a warning. If all slow requests were pauses of etcd-probe, or no request counts, the result is unknown.
+ *
+ * <p>If no request was slow, the verdict gives a 95% upper limit on the fraction of slow requests. For {@code n} independent requests, this limit is {@code 1 - 0.05^(1/n)}.
  *
  * @param status the outcome
- * @param text one line with its reason
- * @param thresholdNanos the longest a request may take
- * @param requests how many requests were judged
- * @param over how many took longer than the threshold
- * @param spikes those of them that are remembered, in their order
+ * @param text a one-line explanation
+ * @param thresholdNanos the maximum acceptable latency, in nanoseconds
+ * @param requests the number of requests judged
+ * @param over the number of requests over the threshold
+ * @param spikes the slow requests that were recorded, in order
  */
 public record SpikeVerdict(
     Status status, String text, long thresholdNanos, long requests, long over, List<Spike> spikes) {
 
-  /** The default of the rule: the limit that etcd's documents set for fdatasync's p99 (faq.md). */
+  /**
+   * The default threshold, which is the limit for the fdatasync p99 in etcd's FAQ (faq.md).
+   */
   public static final long DEFAULT_THRESHOLD_NANOS = 10_000_000;
 
   private static final double ALPHA = 0.05;
 
-  /** Takes a copy of the list. */
+  /**
+   * Copies the list.
+   */
   public SpikeVerdict {
     spikes = List.copyOf(spikes);
   }
@@ -36,11 +38,11 @@ public record SpikeVerdict(
   /**
    * Judges a series of requests.
    *
-   * @param thresholdNanos the longest a request may take, nanoseconds
-   * @param requests how many requests moved data, warm-up included
-   * @param warmup how many of them belong to the warm-up
-   * @param over how many took longer than the threshold
-   * @param spikes those of them that are remembered
+   * @param thresholdNanos the maximum acceptable latency, in nanoseconds
+   * @param requests the number of requests that transferred data, including the warm-up
+   * @param warmup the number of warm-up requests among them
+   * @param over the number of requests over the threshold
+   * @param spikes the slow requests that were recorded
    */
   public static SpikeVerdict of(
       long thresholdNanos, long requests, long warmup, long over, List<Spike> spikes) {
@@ -78,7 +80,9 @@ public record SpikeVerdict(
     return new SpikeVerdict(status, text, thresholdNanos, requests, over, spikes);
   }
 
-  /** What part of all requests may be slow if none of {@code n} was, 95 % sure. */
+  /**
+   * Returns the 95% upper limit on the fraction of slow requests, given that none of {@code n} was slow.
+   */
   static double rarest(long n) {
     return 1 - Math.pow(ALPHA, 1.0 / n);
   }

@@ -1,9 +1,7 @@
 /**
- * Single requests as ioping makes and counts them: what a request was, which requests count, and
- * the figures of a series.
+ * Models I/O requests as ioping issues and counts them, including filters and statistics.
  *
- * <p>The arithmetic is that of ioping 1.3 (sums in double precision, {@code mdev} as the square
- * root of the mean square less the squared mean), so that equal requests give equal output.
+ * <p>The arithmetic matches ioping 1.3, so the same requests give the same output. Sums use double precision, and {@code mdev} is the square root of the mean square minus the squared mean.
  */
 @NullMarked
 package io.etcdprobe.core.disk.ioping;

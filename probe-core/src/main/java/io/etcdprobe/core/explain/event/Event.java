@@ -18,19 +18,16 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a member's log or metrics show, or several equal things that came close together.
+ * An event from a member's log or metrics, or several identical events close together.
  *
- * @param type what it is
- * @param member whose log or metrics show it
- * @param about the other member that it is about, for {@link EventType#WARNED_OF} the cause's key;
- *     null if none
- * @param time when it was; of metrics, the scrapes before and after it
- * @param count how many there were
- * @param durationNanos how long the worst of them took: at least and at most; null if it has no
- *     duration
- * @param origin where it stands
- * @param requests of slow requests, what they read or wrote, as far as lines state it: groups with
- *     a notable part of their number or bytes, the most bytes first
+ * @param type the event type
+ * @param member the member whose log or metrics show the event
+ * @param about the other member involved, or the key of the cause for {@link EventType#WARNED_OF}; null if there is none
+ * @param time when the event happened; for metrics, the scrapes before and after it
+ * @param count the number of occurrences
+ * @param durationNanos the lower and upper limit on the duration of the slowest occurrence, in nanoseconds; null if the event has no duration
+ * @param origin the log line or metric that shows the event
+ * @param requests for slow requests, the data that they read or wrote, if the log states it. Lists the groups with a significant share of the requests or bytes, most bytes first
  */
 @JsonPropertyOrder("text")
 public record Event(
@@ -43,22 +40,26 @@ public record Event(
     Origin origin,
     List<SlowRequestGroup> requests) {
 
-  /** A request that takes this long is felt by all who wait for the API. */
+  /**
+   * The request latency that API clients notice.
+   */
   public static final double FELT_SECONDS = 1;
 
-  /** Takes a copy of the list. */
+  /**
+   * Copies the list.
+   */
   public Event {
     requests = List.copyOf(requests);
   }
 
   /**
-   * Where a figure comes from.
+   * The log line or metric that an event comes from.
    *
-   * @param source the file, or the metrics' source, as the user named it
-   * @param line the number of the line in the file, 1 or more; null if it is a series
-   * @param series the metric's name; null if it is a line
-   * @param quote the error that the line states; null if the event's type is enough
-   * @param error what the quote means; null if it is not a known error
+   * @param source the file or metrics source, as the user specified it
+   * @param line the line number in the file, 1 or more; null for a metric
+   * @param series the name of the metric; null for a log line
+   * @param quote the error text from the line; null if the event type says enough
+   * @param error the meaning of the quote; null if it is not a known error
    */
   public record Origin(
       String source,
@@ -78,22 +79,30 @@ public record Event(
       quote = quote == null ? null : SecretNames.hideInText(quote);
     }
 
-    /** A line of a log. */
+    /**
+     * Creates the origin for a log line.
+     */
     public static Origin line(String source, long line) {
       return new Origin(source, line, null, null);
     }
 
-    /** A series of a metrics source. */
+    /**
+     * Creates the origin for a metric.
+     */
     public static Origin series(String source, String series) {
       return new Origin(source, null, series, null);
     }
 
-    /** Whether it is from metrics. */
+    /**
+     * Returns whether the origin is a metric rather than a log line.
+     */
     public boolean metrics() {
       return series != null;
     }
 
-    /** For people: FILE:LINE, or SERIES. */
+    /**
+     * Formats the origin as FILE:LINE or as the name of the metric.
+     */
     public String text() {
       return series == null ? source + ":" + line : series;
     }
@@ -102,11 +111,11 @@ public record Event(
   /**
    * Creates an event.
    *
-   * @param peer empty if it is about no other member
-   * @param fromNanos the earliest time at which it may have happened, since the epoch
-   * @param toNanos the latest time at which it may have happened, since the epoch
-   * @param atLeastSeconds how long the worst took at least; NaN if it has no duration
-   * @param atMostSeconds how long the worst took at most; infinite if nothing bounds it
+   * @param peer the other member involved, or empty if there is none
+   * @param fromNanos the earliest possible time of the event, since the epoch
+   * @param toNanos the latest possible time of the event, since the epoch
+   * @param atLeastSeconds the lower limit on the longest duration, or NaN if the event has no duration
+   * @param atMostSeconds the upper limit on the longest duration, or infinity if there is none
    */
   public static Event of(
       EventType type,
@@ -132,10 +141,9 @@ public record Event(
   }
 
   /**
-   * Joins the events of one kind: the same type, of the same member, about the same peer, both of
-   * logs or both of metrics. The worst one has the duration and the origin.
+   * Merges events that have the same type, member, peer and kind of source (logs or metrics). The slowest event provides the duration and the origin.
    *
-   * @return one event for each kind, in the order in which the kinds come
+   * @return one event per group, in order of first appearance
    */
   public static List<Event> joined(List<Event> events) {
     Map<List<Object>, List<Event>> kinds = new LinkedHashMap<>();
@@ -146,7 +154,9 @@ public record Event(
     return kinds.values().stream().map(same -> sum(same).summed()).toList();
   }
 
-  /** The same with what its requests read or wrote. */
+  /**
+   * Returns a copy with the given groups of slow requests.
+   */
   public Event withRequests(List<SlowRequestGroup> read) {
     return new Event(type, member, about, time, count, durationNanos, origin, read);
   }
@@ -162,19 +172,25 @@ public record Event(
     return Optional.ofNullable(origin.error);
   }
 
-  /** The same with the largest groups of its requests only. */
+  /**
+   * Returns a copy that keeps only the largest groups of slow requests.
+   */
   public Event summed() {
     return requests.isEmpty() ? this : withRequests(SlowRequests.largest(requests, count));
   }
 
-  /** The same with other names of the members. */
+  /**
+   * Returns a copy with the members renamed.
+   */
   Event named(UnaryOperator<String> names) {
     String named = about == null || type == EventType.WARNED_OF ? about : names.apply(about);
     return new Event(
         type, names.apply(member), named, time, count, durationNanos, origin, requests);
   }
 
-  /** Returns whether it shows the same lines as an event from another file. */
+  /**
+   * Returns whether this event duplicates an event from another log file.
+   */
   boolean copyOf(Event other) {
     return type == other.type
         && count == other.count
@@ -187,9 +203,9 @@ public record Event(
   }
 
   /**
-   * Events of one kind as one. The worst has the duration and the origin.
+   * Merges events of one kind. The slowest event provides the duration and the origin.
    *
-   * @param events one or more
+   * @param events one or more events
    */
   public static Event sum(List<Event> events) {
     Event worst = events.getFirst();
@@ -223,33 +239,45 @@ public record Event(
         requests.groups());
   }
 
-  /** All in words, without the member. */
+  /**
+   * Describes the event in full, without the member's name.
+   */
   @JsonProperty(access = READ_ONLY)
   public String text() {
     return EventText.stated(this);
   }
 
-  /** The other member that it is about; empty if none. */
+  /**
+   * Returns the other member involved, or an empty string if there is none.
+   */
   public String peer() {
     return about == null ? "" : about;
   }
 
-  /** The error that the line states; empty if it states none. */
+  /**
+   * Returns the error text from the log line, or an empty string if there is none.
+   */
   public String quote() {
     return origin.quote == null ? "" : origin.quote;
   }
 
-  /** The earliest time at which it may have happened, since the epoch. */
+  /**
+   * Returns the earliest possible time of the event, in nanoseconds since the epoch.
+   */
   public long fromNanos() {
     return time.fromNanos();
   }
 
-  /** The latest time at which it may have happened, since the epoch. */
+  /**
+   * Returns the latest possible time of the event, in nanoseconds since the epoch.
+   */
   public long toNanos() {
     return time.toNanos();
   }
 
-  /** Whether it is of one of these types. */
+  /**
+   * Returns whether the event has one of the given types.
+   */
   public boolean is(EventType... types) {
     for (EventType each : types) {
       if (each == type) {
@@ -259,39 +287,51 @@ public record Event(
     return false;
   }
 
-  /** Whether it is trouble by itself, with any timing and in logs of any length. */
+  /**
+   * Returns whether the event is a problem on its own, regardless of the cluster's timing and the length of the log.
+   */
   public boolean trouble() {
     return switch (type) {
       case SLOW_REQUEST, SLOW_APPLY -> atLeastSeconds() >= FELT_SECONDS;
-      // Metrics also count single messages that were lost.
+      // Metrics also count individual lost messages, which are not a problem on their own.
       case UNREACHABLE -> !origin.metrics();
       default -> type.anchors();
     };
   }
 
-  /** Whether it has a duration. */
+  /**
+   * Returns whether the event has a duration.
+   */
   public boolean timed() {
     return durationNanos != null;
   }
 
-  /** How long the worst took at least; NaN if it has no duration. */
+  /**
+   * Returns the lower limit on the longest duration, or NaN if the event has no duration.
+   */
   public double atLeastSeconds() {
     return durationNanos == null ? Double.NaN : durationNanos.low() / 1e9;
   }
 
-  /** How long the worst took at most; infinite if nothing bounds it, NaN if it has no duration. */
+  /**
+   * Returns the upper limit on the longest duration, which may be infinite, or NaN if the event has no duration.
+   */
   public double atMostSeconds() {
     return durationNanos == null ? Double.NaN : durationNanos.high() / 1e9;
   }
 
-  /** When it began at the earliest: a line is written at the end of what it is about. */
+  /**
+   * Returns the earliest start of the event. A log line is written when an operation ends, so its duration is subtracted.
+   */
   public long begunNanos() {
     return durationNanos != null && !origin.metrics()
         ? fromNanos() - Math.round(durationNanos.low())
         : fromNanos();
   }
 
-  /** Whether it may have happened between the two times. */
+  /**
+   * Returns whether the event may have happened between the two times.
+   */
   public boolean within(long from, long to) {
     return time.overlaps(from, to);
   }

@@ -12,29 +12,31 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All events of a time, however long and in whatever order they come. Equal events that are close
- * together are kept as one with their number, the first and the last time, and the worst duration.
- * If there are too many, those that are near each other are joined more coarsely: first the kind
- * that has the most. So its memory is bounded. Use from one thread.
+ * Stores events in limited memory, for any length of time and in any input order. Identical events close together are merged into one with their count, first and last time, and longest duration. When the store is full, it merges over wider time spans, starting with the most numerous kind. This class is not thread-safe.
  */
 public final class EventStore {
 
   /**
-   * Enough for a month of a troubled cluster, and about 25 MB. Each group of slow requests in an
-   * event counts as one more.
+   * The event limit, which is enough for a month of an unhealthy cluster and uses about 25 MB. Each group of slow requests in an event counts as an extra event.
    */
   static final int MAX_EVENTS = 100_000;
 
-  /** More kinds than 20 members can have with each other. More come from garbage only. */
+  /**
+   * The limit on distinct kinds, which is more than 20 members can produce. Only garbage input exceeds it.
+   */
   static final int MAX_KINDS = 10_000;
 
   private static final long FINE_NANOS = 100_000_000;
   private static final long COARSE_NANOS = 1_000_000_000;
 
-  /** So many events wait at most until they are joined. */
+  /**
+   * The maximum number of events to buffer before merging them.
+   */
   private static final int BATCH = 1024;
 
-  /** Logs and metrics count the same events, so their events are kept apart. */
+  /**
+   * The key for merging events. Logs and metrics are kept separate, because they count the same events.
+   */
   private record Kind(EventType type, String member, @Nullable String about, boolean metrics) {
 
     private boolean includes(Event event) {
@@ -45,11 +47,15 @@ public final class EventStore {
     }
   }
 
-  /** The events of one kind. Those that began in the same span of time are one. */
+  /**
+   * The events of one kind. Events that start in the same time span are merged.
+   */
   private final class Joined {
     private final Kind kind;
 
-    /** The latest events, all of one span. To join them at once is cheaper than one by one. */
+    /**
+     * The most recent events, all from one time span. Merging them together is cheaper than one by one.
+     */
     private final List<Event> batch = new ArrayList<>();
 
     private long batchSpan;
@@ -90,7 +96,9 @@ public final class EventStore {
       kept += by;
     }
 
-    /** An event needs more memory with what its requests read or wrote. */
+    /**
+     * Returns the memory cost of an event, which grows with its groups of slow requests.
+     */
     private static int size(Event event) {
       return 1 + event.requests().size();
     }
@@ -109,8 +117,7 @@ public final class EventStore {
     }
 
     /**
-     * Returns the next width, doubled as often as needed to leave at most this many spans. Counting
-     * spans is much cheaper than joining the events at every width on the way.
+     * Returns the next span width, doubled until at most {@code maxSpans} spans remain. Counting spans is much cheaper than merging the events at every intermediate width.
      */
     private long widthFor(int maxSpans) {
       long[] spans = events.keySet().stream().mapToLong(Long::longValue).sorted().toArray();
@@ -121,7 +128,9 @@ public final class EventStore {
       return width << shift;
     }
 
-    /** Counts the different values of sorted spans at a width that is doubled so many times. */
+    /**
+     * Counts the distinct spans that remain after the width is doubled {@code shift} times. The input must be sorted.
+     */
     private static int distinct(long[] spans, int shift) {
       int count = 0;
       for (int i = 0; i < spans.length; i++) {
@@ -133,10 +142,14 @@ public final class EventStore {
 
   private final Map<Kind, Joined> kinds = new LinkedHashMap<>();
 
-  /** The kind of the last event of each type. Only these have a batch. */
+  /**
+   * The most recently used group for each event type. Only these groups have a pending batch.
+   */
   private final Map<EventType, Joined> latest = new EnumMap<>(EventType.class);
 
-  /** The result of {@link #events}, until the next event is added. */
+  /**
+   * The cached result of {@link #events}, which is cleared when an event is added.
+   */
   private @Nullable List<Event> sorted;
 
   private final int maxEvents;
@@ -152,7 +165,9 @@ public final class EventStore {
     this.maxEvents = maxEvents;
   }
 
-  /** Returns an empty store that shares the usual memory with others, {@code stores} in all. */
+  /**
+   * Returns an empty store with {@code 1 / stores} of the usual memory limit.
+   */
   public static EventStore oneOf(int stores) {
     return new EventStore(MAX_EVENTS / stores);
   }
@@ -194,16 +209,17 @@ public final class EventStore {
     }
   }
 
-  /** How many events were not kept because there were too many kinds. */
+  /**
+   * Returns the number of events dropped because there were too many kinds.
+   */
   public long dropped() {
     return dropped;
   }
 
   /**
-   * Returns the same events with other names of members. An event that several files of one member
-   * have counts once, because bundles often contain a log twice.
+   * Returns a store with the same events and renamed members. An event that appears in several files of one member counts once, because support bundles often contain a log twice.
    *
-   * @param names returns an empty name for a member whose events are left out
+   * @param names maps a member to its new name, or to an empty string to drop its events
    */
   public EventStore named(UnaryOperator<String> names) {
     EventStore named = new EventStore();
@@ -235,7 +251,9 @@ public final class EventStore {
     return this;
   }
 
-  /** All events, the earliest first. */
+  /**
+   * Returns all events, oldest first.
+   */
   public List<Event> events() {
     if (sorted == null) {
       sorted = List.copyOf(sort());

@@ -5,7 +5,9 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Cause;
 import java.util.regex.Pattern;
 
-/** Events in words, by the texts of their {@linkplain EventType types}. */
+/**
+ * Describes events using the text templates of their {@linkplain EventType types}.
+ */
 public final class EventText {
 
   private static final Pattern PEER_AS_OBJECT = Pattern.compile("(?<!leader|client)\\{peer}");
@@ -13,8 +15,7 @@ public final class EventText {
   private EventText() {}
 
   /**
-   * The same with the error that the line states, or with what slow requests read or wrote: {@code
-   * exited with an error: crc mismatch}.
+   * Describes an event, followed by its error text or the data that its slow requests accessed. An example is {@code exited with an error: crc mismatch}.
    */
   public static String stated(Event event) {
     String quote = event.quote();
@@ -23,7 +24,7 @@ public final class EventText {
   }
 
   /**
-   * What happened, without the member that it is of: {@code had 2 slow fdatasyncs of up to 1 s}.
+   * Describes an event without the member's name, such as {@code had 2 slow fdatasyncs of up to 1s}.
    */
   public static String of(Event event) {
     String peer = event.peer();
@@ -46,7 +47,7 @@ public final class EventText {
     }
     long count = event.count();
     double most = event.atMostSeconds();
-    // Names come last, as they may contain anything.
+    // Insert names last, because they may contain text that looks like a placeholder.
     return text.replace("{n}", Long.toString(count))
         .replace("{s}", count == 1 ? "" : "s")
         .replace("{times}", count == 1 ? "" : ", " + count + " times")
@@ -57,12 +58,12 @@ public final class EventText {
   }
 
   /**
-   * How long it took: a line has the figure itself, a histogram two bounds.
+   * Formats the duration of an event. A log line gives an exact value, and a histogram gives a range.
    *
-   * @param one stands before the figure of one event
-   * @param several stands before the largest figure of several
-   * @param oneBetween stands before the bounds of one event
-   * @param severalBetween stands before the bounds of the longest
+   * @param one the prefix for the exact duration of one event
+   * @param several the prefix for the longest exact duration of several events
+   * @param oneBetween the prefix for the range of one event
+   * @param severalBetween the prefix for the range of the longest of several events
    */
   private static String duration(
       Event event, String one, String several, String oneBetween, String severalBetween) {

@@ -6,101 +6,187 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What a line of a log, or a step between two scrapes, can show of a member. */
+/**
+ * The types of event that a log line, or the change between two scrapes, can show for a member.
+ */
 public enum EventType implements Keyed {
-  /** An fdatasync of the WAL took long. etcd logs those over 1 s (wal.go: warnSyncDuration). */
+  /**
+   * A WAL fdatasync was slow. etcd logs calls that take over 1s (warnSyncDuration in wal.go).
+   */
   SLOW_FDATASYNC(Weight.ANCHOR, "had {n} slow fdatasync{s}{up to}"),
-  /** A commit of the database took long. */
+  /**
+   * A database commit was slow.
+   */
   SLOW_COMMIT(Weight.HINT, "had {n} slow database commit{s}{up to}"),
-  /** As leader, it sent a heartbeat later than 2H after the one before (raft.go). */
+  /**
+   * The leader sent a heartbeat more than two heartbeat intervals after the previous one (raft.go).
+   */
   LATE_HEARTBEAT(Weight.ANCHOR, "sent {n} heartbeat{s} late{by}"),
-  /** A request took longer than 100 ms. */
+  /**
+   * A request took longer than 100ms.
+   */
   SLOW_REQUEST(Weight.FREQUENT, "had {n} slow request{s}{took}"),
-  /** It took long to apply a change to its database. */
+  /**
+   * The member was slow to apply a change to its database.
+   */
   SLOW_APPLY(Weight.FREQUENT, "applied {n} change{s} too slowly{took}"),
-  /** It waited for the leader's confirmation of a read, in vain or for long. */
+  /**
+   * The leader's confirmation of a read was slow or never arrived.
+   */
   SLOW_READ_INDEX(Weight.ANCHOR, "waited for the leader to confirm reads{times}"),
-  /** It started an election. */
+  /**
+   * The member started an election.
+   */
   CAMPAIGN(Weight.LEADERSHIP, "started {n} election{s}"),
-  /** It was elected. */
+  /**
+   * The member was elected leader.
+   */
   BECAME_LEADER(Weight.LEADERSHIP, "became the leader{times}"),
-  /** The leader asked it to take over: a leadership that is moved on purpose. */
+  /**
+   * The leader asked the member to take over in a planned leadership transfer.
+   */
   HANDED_OVER(Weight.HINT, "was asked by the leader{peer} to take over"),
-  /** As leader, it started a transfer, which may still fail. */
+  /**
+   * The leader started a leadership transfer, which may still fail.
+   */
   HANDING_OVER(Weight.HINT, "started to hand the leadership to{peer}"),
-  /** It completed a requested transfer. This event replaces those of the transfer's election. */
+  /**
+   * The member completed a requested leadership transfer. This event replaces the events of the transfer's election.
+   */
   LEADER_MOVED(Weight.HINT, "moved the leadership to{peer} on request"),
-  /** It knows no leader any more. */
+  /**
+   * The member no longer has a leader.
+   */
   LEADER_LOST(Weight.LEADERSHIP, "lost its leader{peer}{times}"),
-  /** It follows this leader from now on. */
+  /**
+   * The member started to follow a leader.
+   */
   LEADER_FOUND(Weight.HINT, "follows{peer}"),
-  /** As leader, it stepped down because too few members answered. */
+  /**
+   * The leader stepped down because too few members responded.
+   */
   QUORUM_INACTIVE(Weight.LEADERSHIP, "stepped down because too few members responded{times}"),
-  /** As leader, it stepped down because this peer answered with a higher term. */
+  /**
+   * The leader stepped down because a peer responded with a higher term.
+   */
   HIGHER_TERM(Weight.LEADERSHIP, "stepped down because{peer} had a higher term"),
-  /** It ignored that a peer stands for election, as the leader was active just before. */
+  /**
+   * The member ignored a peer's vote request because the leader was recently active.
+   */
   VOTE_IGNORED(Weight.ANCHOR, "refused{peer} a vote because the leader was active{times}"),
-  /** It is the cluster's only voter, and so elects itself whenever it starts. */
+  /**
+   * The member is the only voter, so it elects itself whenever it starts.
+   */
   LEADS_ALONE(Weight.HINT, "leads as the only voter{times}"),
-  /** It could not publish its addresses after its start: it found no quorum. */
+  /**
+   * The member could not publish its addresses after starting, because there was no quorum.
+   */
   NOT_PUBLISHED(Weight.ANCHOR, "found no quorum after starting{times}"),
-  /** It saw another leader than before. */
+  /**
+   * The member saw a leader change.
+   */
   LEADER_CHANGE(Weight.LEADERSHIP, "saw {n} leader change{s}"),
-  /** It had no leader when it was scraped. */
+  /**
+   * The member had no leader when it was scraped.
+   */
   NO_LEADER(Weight.LEADERSHIP, "had no leader when it was scraped{times}"),
-  /** It dropped a request or failed a health check, as it knew no leader. */
+  /**
+   * The member dropped a request or failed a health check because it had no leader.
+   */
   REQUEST_WITHOUT_LEADER(Weight.ANCHOR, "had no leader for {n} request{s}"),
-  /** A connection to or from a peer ended. */
+  /**
+   * A connection to or from a peer was lost.
+   */
   STREAM_LOST(Weight.ANCHOR, "lost {n} connection{s} with{peer}"),
-  /** A peer closed the connection: its process ended, or was ended. */
+  /**
+   * A peer closed the connection because its process exited or was killed.
+   */
   CONNECTION_CLOSED(Weight.ANCHOR, "had {n} connection{s} closed by{peer}"),
-  /** It considers a peer inactive. */
+  /**
+   * The member marked a peer as inactive.
+   */
   PEER_INACTIVE(Weight.ANCHOR, "found{peer} inactive"),
-  /** A peer was active in none of its scrapes so far. They do not show when it was lost. */
+  /**
+   * A peer was inactive in all of the member's scrapes so far, so the time of the disconnect is unknown.
+   */
   PEER_OUT(Weight.ANCHOR, "had no connection with{peer}{times}"),
-  /** It considers a peer active again. */
+  /**
+   * The member marked a peer as active again.
+   */
   PEER_ACTIVE(Weight.HINT, "found{peer} active again"),
-  /** It could not reach a peer. */
+  /**
+   * The member could not reach a peer.
+   */
   UNREACHABLE(Weight.FREQUENT, "could not reach{peer}{times}"),
-  /** A peer's host refused the connection: no process listens there. */
+  /**
+   * A peer's host refused the connection because no process listens on the port.
+   */
   REFUSED(Weight.ANCHOR, "was refused by the host of{peer}{times}"),
-  /** No TLS came about between it and a peer, or an address. */
+  /**
+   * The TLS handshake with a peer or an address failed.
+   */
   CERTIFICATE_REFUSED(Weight.ANCHOR, "failed the TLS handshake with{peer}{times}"),
-  /** Clients refuse the certificate that it shows, or use no TLS. */
+  /**
+   * Clients rejected the member's certificate or did not use TLS.
+   */
   DISTRUSTED(Weight.HINT, "failed the TLS handshake with the client{peer}{times}"),
   /** A peer belongs to another cluster. */
   OTHER_CLUSTER(Weight.ANCHOR, "found{peer} in another cluster{times}"),
-  /** It was removed from the cluster; with a peer: that one was, and still sends messages. */
+  /**
+   * The member was removed from the cluster. If the event names a peer, that peer was removed and still sends messages.
+   */
   REMOVED(Weight.ANCHOR, "refused{peer}, which was removed from the cluster{times}"),
-  /** It went on refusing a peer: the two have different lists of the members. */
+  /**
+   * The member repeatedly rejected a peer because their member lists differ.
+   */
   UNKNOWN_PEER(Weight.ANCHOR, "refused{peer}, which has a different member list{times}"),
   /** A member was added to the cluster. */
   MEMBER_ADDED(Weight.HINT, "learned that{peer} was added to the cluster"),
-  /** It was added and connected in the usual time. This event replaces those of the wait. */
+  /**
+   * The member was added and connected within the usual time. This event replaces the events logged while the cluster waited for it.
+   */
   JOINED(Weight.HINT, "joined the cluster{took} after it was added"),
 
-  /** As leader, it dropped heartbeats to a peer that had been inactive for a while. */
+  /**
+   * The leader dropped heartbeats to a peer that had been inactive for a while.
+   */
   HEARTBEAT_DROPPED(Weight.ANCHOR, "was the leader and could not send heartbeats to{peer}{times}"),
 
-  /** It dropped messages to a peer, since they piled up. */
+  /**
+   * The member dropped messages to a peer because the send queue was full.
+   */
   QUEUE_FULL(Weight.FREQUENT, "dropped messages to{peer}{times}"),
-  /** Its round trips to a peer, as etcd measures them, took long. */
+  /**
+   * The round-trip time to a peer, as measured by etcd, was high.
+   */
   SLOW_ROUND_TRIP(Weight.HINT, "had slow round trips to{peer}{up to}"),
-  /** It sent its database to a peer. */
+  /**
+   * The member sent a database snapshot to a peer.
+   */
   SNAPSHOT_SENT(Weight.HINT, "sent its database to{peer}"),
-  /** It could not send its database to a peer. */
+  /**
+   * The member could not send a database snapshot to a peer.
+   */
   SNAPSHOT_FAILED(Weight.ANCHOR, "could not send its database to{peer}{times}"),
-  /** It took over the database of the leader. */
+  /**
+   * The member received a database snapshot from the leader.
+   */
   SNAPSHOT_RECEIVED(Weight.HINT, "received a database snapshot"),
-  /** A client took a snapshot of its database ({@code etcdctl snapshot save}). */
+  /**
+   * A client took a snapshot of the member's database ({@code etcdctl snapshot save}).
+   */
   SNAPSHOT_SAVED(Weight.HINT, "sent a snapshot to a client"),
   /** An API server responded with status 500, because its request to etcd failed. */
   API_REQUEST_FAILED(Weight.CONTROL_PLANE, "failed {n} request{s}"),
   /** A request to an API server reached its deadline, or the client stopped waiting. */
   API_REQUEST_TIMED_OUT(Weight.CONTROL_PLANE, "had {n} request{s} time out"),
-  /** A request to an API server took at least 1 s. */
+  /**
+   * A request to an API server took at least 1s.
+   */
   API_REQUEST_SLOW(Weight.CONTROL_PLANE, "had {n} slow request{s}{took}"),
-  /** An API server logged an error from etcd. It may have retried the request with success. */
+  /**
+   * An API server logged an error from etcd. A retry of the request may have succeeded.
+   */
   API_ETCD_ERROR(Weight.CONTROL_PLANE, "logged {n} etcd error{s}"),
   /** A controller could not read or renew its leader election lease. */
   LEASE_REQUEST_FAILED(Weight.CONTROL_PLANE, "had {n} failed lease request{s}"),
@@ -108,69 +194,126 @@ public enum EventType implements Keyed {
   LEASE_LOST(Weight.CONTROL_PLANE, "lost its lease{times}"),
   /** A controller acquired its leader election lease and resumed its work. */
   LEASE_ACQUIRED(Weight.CONTROL_PLANE, "acquired its lease{times}"),
-  /** The alarm NOSPACE was raised: the database reached its quota. */
+  /**
+   * The database reached its quota, which raised the NOSPACE alarm.
+   */
   QUOTA_REACHED(Weight.ANCHOR, "reached its database quota (NOSPACE)"),
-  /** Its volume is full. */
+  /**
+   * The member's volume is full.
+   */
   VOLUME_FULL(Weight.ANCHOR, "has a full volume (no space left on device)"),
   /**
-   * Its volume had no room for the next segment of the WAL. The member goes on until the one under
-   * way is full, often for hours.
+   * The volume had no space for the next WAL segment. The member keeps running until the current segment is full, often for hours.
    */
   NO_SEGMENT(Weight.ANCHOR, "had no room for the next WAL segment (64 MB){times}"),
-  /** It defragmented its database. */
+  /**
+   * The member defragmented its database.
+   */
   DEFRAGMENTATION(Weight.HINT, "defragmented its database{took}"),
-  /** It compacted its database. */
+  /**
+   * The member compacted its database.
+   */
   COMPACTION(Weight.HINT, "compacted its database{took}"),
-  /** Its process began. */
+  /**
+   * The member's process started.
+   */
   STARTED(Weight.ANCHOR, "started{times}"),
-  /** It started from a restored snapshot. It is dropped if {@link #REVISION_BUMPED} follows. */
+  /**
+   * The member started from a restored snapshot. This event is dropped if {@link #REVISION_BUMPED} follows.
+   */
   RESTORED(Weight.ANCHOR, "was restored without a revision bump"),
-  /** Its restored data is marked as compacted, which {@code --bump-revision} requires. */
+  /**
+   * The restored data is marked as compacted, which {@code --bump-revision} requires.
+   */
   REVISION_BUMPED(Weight.HINT, "was restored with a revision bump"),
-  /** It found no data at its start and created a new WAL, as every new member does. */
+  /**
+   * The member found no data at startup and created a new WAL, as every new member does.
+   */
   STARTED_EMPTY(Weight.HINT, "started without data{times}"),
-  /** It started without data although it had run before, and its peers had kept theirs. */
+  /**
+   * The member started without data although it had run before, and its peers still had their data.
+   */
   DATA_LOST(Weight.ANCHOR, "had run before, but started without data{times}"),
-  /** Its process was asked to end. */
+  /**
+   * The member's process received a signal to stop.
+   */
   STOPPED(Weight.ANCHOR, "was stopped by a signal"),
-  /** Its process exited with an error of its own. */
+  /**
+   * The member's process exited with an error.
+   */
   DIED(Weight.ANCHOR, "exited with an error{times}"),
-  /** It had no file descriptor left for a file or a connection. */
+  /**
+   * The member ran out of file descriptors.
+   */
   DESCRIPTORS_EXHAUSTED(Weight.ANCHOR, "ran out of file descriptors{times}"),
-  /** It could not find the address of a name in its settings. */
+  /**
+   * The member could not resolve a host name from its configuration.
+   */
   NAME_UNRESOLVED(Weight.ANCHOR, "could not resolve a name{times}"),
-  /** It waited for more than 10 s for its database file. */
+  /**
+   * The member waited more than 10s to open its database file.
+   */
   DATABASE_LOCKED(Weight.ANCHOR, "could not open its database file within 10s{times}"),
-  /** It refused to add, promote or remove a member. */
+  /**
+   * The member rejected a request to add, promote or remove a member.
+   */
   CHANGE_REFUSED(Weight.HINT, "refused a membership change{times}"),
-  /** The kernel killed a container on its host; the lines do not name the process. */
+  /**
+   * The kernel killed a container on the member's host. The log does not name the process.
+   */
   CONTAINER_KILLED(Weight.ANCHOR, "had a container killed at its memory limit{times}"),
-  /** The kernel killed its process, as there was no memory left. */
+  /**
+   * The kernel killed the member's process because it ran out of memory.
+   */
   OUT_OF_MEMORY(Weight.ANCHOR, "was killed by the kernel for lack of memory"),
-  /** The kernel of its host logged an error of a disk or a file system, which may not be etcd's. */
+  /**
+   * The kernel on the member's host logged a disk or file system error, possibly for storage that etcd does not use.
+   */
   STORAGE_ERROR(Weight.HINT, "had {n} storage error{s} in the kernel log"),
-  /** Its data differ from those of its peers, or cannot be read. */
+  /**
+   * The member's data is unreadable or differs from that of its peers.
+   */
   DATA_DAMAGED(Weight.ANCHOR, "has damaged data{times}"),
-  /** A scrape got nothing from it. */
+  /**
+   * The member did not respond to a scrape.
+   */
   UNANSWERED(Weight.ANCHOR, "did not respond to a scrape{times}"),
-  /** It read a message of a peer long after that was sent: it stood still, or the path did. */
+  /**
+   * The member read a peer's message long after it was sent, because the member or the network was blocked.
+   */
   LATE_MESSAGE(Weight.HINT, "read a request from{peer} late{took} after it was sent"),
-  /** Its clock and a peer's differ by more than a second. */
+  /**
+   * The clocks of the member and a peer differ by more than 1s.
+   */
   CLOCK_DIFFERENCE(Weight.ANCHOR, "had clock skew with{peer}{took}"),
-  /** A watch of etcd-probe warned of it at that time. */
+  /**
+   * The {@code watch} command of etcd-probe raised a warning for the member.
+   */
   WARNED_OF(Weight.ANCHOR, "etcd-probe warned:{peer}{times}");
 
-  /** What a type is for when incidents are looked for. */
+  /**
+   * The role of an event type in incident detection.
+   */
   private enum Weight {
-    /** Shows more about what was wrong, but does not make an incident. */
+    /**
+     * Adds detail to an incident, but does not start one.
+     */
     HINT,
-    /** Makes an incident only if it is bad. A busy cluster has many of them. */
+    /**
+     * Starts an incident only if it is severe, because a busy cluster has many such events.
+     */
     FREQUENT,
-    /** Makes an incident. */
+    /**
+     * Starts an incident.
+     */
     ANCHOR,
-    /** Comes from Kubernetes, not from a member. It shows impact and never counts for a cause. */
+    /**
+     * Comes from Kubernetes rather than a member. It shows impact, but is never evidence for a cause.
+     */
     CONTROL_PLANE,
-    /** Makes an incident in which the leadership was at stake. */
+    /**
+     * Starts an incident in which the leadership was at risk.
+     */
     LEADERSHIP
   }
 
@@ -192,7 +335,9 @@ public enum EventType implements Keyed {
               NO_SEGMENT,
               CLOCK_DIFFERENCE));
 
-  /** Those that show most of an incident's course first. */
+  /**
+   * Orders event types by their relevance to an incident's timeline, most relevant first.
+   */
   public static final Comparator<EventType> MOST_TELLING =
       Comparator.<EventType, Weight>comparing(type -> type.weight).reversed();
 
@@ -204,12 +349,16 @@ public enum EventType implements Keyed {
     this.text = text;
   }
 
-  /** What the member did, with places that {@link EventText} fills. */
+  /**
+   * Returns the description template, with placeholders that {@link EventText} fills in.
+   */
   String text() {
     return text;
   }
 
-  /** Whether it means that the leadership was at stake. */
+  /**
+   * Returns whether this type means that the leadership was at risk.
+   */
   public boolean ofLeadership() {
     return weight == Weight.LEADERSHIP;
   }
@@ -219,17 +368,23 @@ public enum EventType implements Keyed {
     return weight == Weight.CONTROL_PLANE;
   }
 
-  /** Whether it makes an incident by itself. */
+  /**
+   * Returns whether an event of this type starts an incident on its own.
+   */
   public boolean anchors() {
     return weight == Weight.ANCHOR || weight == Weight.LEADERSHIP;
   }
 
-  /** Whether it is trouble by itself, even while a cluster begins. */
+  /**
+   * Returns whether an event of this type is a problem even while a cluster is starting.
+   */
   public boolean stated() {
     return STATED.contains(this);
   }
 
-  /** Whether there may be so many of them that single ones are not kept. */
+  /**
+   * Returns whether events of this type can be too numerous to store individually.
+   */
   boolean frequent() {
     return weight == Weight.FREQUENT
         || this == SLOW_COMMIT

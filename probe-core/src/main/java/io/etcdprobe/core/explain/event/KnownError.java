@@ -5,20 +5,22 @@ import io.etcdprobe.core.finding.Cause;
 /**
  * An error whose cause and fix are known.
  *
- * @param cause the cause that the error shows
- * @param meaning one sentence, in which {@code %} stands for the member
- * @param fix what to do, in the form of {@link Cause#advice}; empty if the cause's advice applies
+ * @param cause the cause that the error indicates
+ * @param meaning a one-sentence explanation, in which {@code %} is a placeholder for the member
+ * @param fix the fix, in the format of {@link Cause#advice}; empty if the advice for the cause applies
  */
 public record KnownError(Cause cause, String meaning, String fix) {
 
   /**
-   * Returns whether its advice fits a cause. Expired certificates on all members have their own.
+   * Returns whether the advice for this error applies to a cause. A certificate error also matches the separate cause for certificates that expired on all members.
    */
   public boolean explains(Cause other) {
     return other == cause || (other == Cause.CERTIFICATE_EXPIRY && cause == Cause.CERTIFICATE);
   }
 
-  /** Returns what the error means and what to do about it on a member, in sentences. */
+  /**
+   * Returns the meaning of the error and its fix for the given member, in full sentences.
+   */
   public String advice(String member) {
     return Cause.forMember(meaning, member)
         + " "

@@ -13,13 +13,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the scrapes of one member, one after the other, into events: what happened between two of
- * them. A histogram shows between which bounds the slowest event was, and no more. Use from one
- * thread.
+ * Converts consecutive scrapes of one member into the events that happened between them. A histogram shows only which bucket the slowest event fell into. This class is not thread-safe.
  */
 public final class ScrapeEvents {
 
-  /** The metrics that are read, besides the process's start. */
+  /**
+   * The metric families that this class reads, in addition to the process start time.
+   */
   public static final Set<String> FAMILIES =
       Set.of(
           EtcdMetric.SERVER_ID,
@@ -40,7 +40,9 @@ public final class ScrapeEvents {
           EtcdMetric.ACTIVE_PEERS,
           EtcdMetric.DEFRAG);
 
-  /** Counters, and what their growth shows. */
+  /**
+   * Maps each counter to the event that an increase indicates.
+   */
   private static final Map<String, EventType> COUNTERS =
       Map.of(
           EtcdMetric.HEARTBEAT_SEND_FAILURES, EventType.LATE_HEARTBEAT,
@@ -48,38 +50,46 @@ public final class ScrapeEvents {
           EtcdMetric.SLOW_APPLY, EventType.SLOW_REQUEST,
           EtcdMetric.SLOW_READ_INDEXES, EventType.SLOW_READ_INDEX);
 
-  /** The same of counters for each peer. */
+  /**
+   * Maps each per-peer counter to the event that an increase indicates.
+   */
   private static final Map<String, EventType> PEER_COUNTERS =
       Map.of(
           EtcdMetric.PEER_SENT_FAILURES, EventType.UNREACHABLE,
           EtcdMetric.SNAPSHOT_SENT, EventType.SNAPSHOT_SENT);
 
-  /** How often the same source scraped other members. */
+  /**
+   * Reports how often the same source scraped other members.
+   */
   public interface Others {
 
     /**
-     * How many scrapes the source made of one other member, of that with the most.
+     * Returns the highest number of scrapes of any other member in a time range.
      *
-     * @param fromNanos since the epoch, inclusive
-     * @param toNanos exclusive
+     * @param fromNanos the inclusive start, since the epoch
+     * @param toNanos the exclusive end, since the epoch
      */
     long scrapes(long fromNanos, long toNanos);
   }
 
-  /** A gap this many times the usual step is a scrape that failed. */
+  /**
+   * A gap longer than this many scrape intervals indicates a failed scrape.
+   */
   private static final double GAP_STEPS = 1.9;
 
   /**
-   * etcd records the smoothed round trip to a peer twice in this time, as it probes each peer in
-   * two ways. While a probe fails, it records the last value again every 5 s
-   * (rafthttp/probing_status.go).
+   * The interval in which etcd records the smoothed round-trip time to a peer twice, once for each of its two probes. While a probe fails, etcd repeats the last value every 5s (rafthttp/probing_status.go).
    */
   private static final long RECORDED_NANOS = 30_000_000_000L;
 
-  /** So many fdatasyncs over half a heartbeat interval between two scrapes are a slow disk. */
+  /**
+   * The disk counts as slow if this many fdatasync calls between two scrapes exceed half the heartbeat interval.
+   */
   private static final long SEVERAL = 5;
 
-  /** A member that was added may take this long to start. */
+  /**
+   * The time that a newly added member may take to start.
+   */
   private static final long JOINING_NANOS = 120_000_000_000L;
 
   private final EventStore events;
@@ -95,10 +105,12 @@ public final class ScrapeEvents {
   private TimeRange time = new TimeRange(0, 0);
 
   /**
-   * @param member the key under which the events stand in the store
-   * @param source where the scrapes come from, for people
-   * @param stepNanos the usual time between two scrapes
-   * @param others shows whether a gap is this member's, or the source's
+   * Creates a converter for the scrapes of one member.
+   *
+   * @param member the key of the member's events in the store
+   * @param source the display name of the metrics source
+   * @param stepNanos the usual scrape interval
+   * @param others shows whether a gap affects only this member or the whole source
    */
   public ScrapeEvents(
       EventStore events,
@@ -116,9 +128,9 @@ public final class ScrapeEvents {
   }
 
   /**
-   * Takes the next scrape.
+   * Processes the next scrape.
    *
-   * @param nanos when it was made, since the epoch, later than the one before
+   * @param nanos the time of the scrape since the epoch, which must be later than the previous scrape
    */
   public void take(long nanos, MetricsReading reading) {
     MetricsReading earlier = before;
@@ -132,24 +144,29 @@ public final class ScrapeEvents {
       step(earlier, reading);
     } else if (earlier != null) {
       long start = Math.round(reading.value(EtcdMetric.PROCESS_START) * 1e9);
-      // The process before it may have ended right after its last scrape.
+      // The previous process may have exited right after its last scrape.
       long end = Math.clamp(start, time.fromNanos(), nanos);
       add(EventType.STARTED, new TimeRange(time.fromNanos(), end), EtcdMetric.PROCESS_START);
     }
     before = reading;
   }
 
-  /** Whether the member did not answer a scrape, and the source went on scraping others. */
+  /**
+   * Returns whether the member missed a scrape while the source kept scraping other members.
+   */
   private boolean unanswered() {
     if (stepNanos <= 0 || time.nanos() <= GAP_STEPS * stepNanos) {
       return false;
     }
-    // Before and after a gap of its own, a source scrapes each member once, at most twice.
+    // If the source itself had a gap, it scraped each other member at most twice in this range, at
+    // its start and end.
     long expected = Math.min(3, Math.round(time.nanos() / stepNanos));
     return others.scrapes(time.fromNanos(), time.toNanos()) >= expected;
   }
 
-  /** What the member's gauges show at the time of a scrape. */
+  /**
+   * Adds the events that the member's gauges show in this scrape.
+   */
   private void state(@Nullable MetricsReading earlier, MetricsReading now) {
     boolean led = earlier != null && earlier.value(EtcdMetric.IS_LEADER) == 1;
     if (now.value(EtcdMetric.IS_LEADER) == 1 && !led) {
@@ -169,7 +186,9 @@ public final class ScrapeEvents {
     }
   }
 
-  /** What happened between two scrapes of one process. */
+  /**
+   * Adds the events that happened between two scrapes of the same process.
+   */
   private void step(MetricsReading earlier, MetricsReading now) {
     slow(EventType.SLOW_FDATASYNC, EtcdMetric.WAL_FSYNC, earlier, now);
     slow(EventType.SLOW_COMMIT, EtcdMetric.BACKEND_COMMIT, earlier, now);
@@ -204,8 +223,7 @@ public final class ScrapeEvents {
   }
 
   /**
-   * Peers that were active in no scrape. The gauge has 0 for a removed peer too, and no series for
-   * one that was never reached. But only to a member does etcd go on sending messages and probes.
+   * Adds events for peers that were never active in any scrape. The gauge is not enough, because it is also 0 for a removed peer and is missing for a peer that was never reached. However, etcd keeps sending messages and probes only to current members.
    */
   private void outSinceFirstScrape(MetricsReading earlier, MetricsReading now) {
     if (now.byLabel(EtcdMetric.ACTIVE_PEERS).keySet().stream().allMatch(String::isEmpty)) {
@@ -237,7 +255,9 @@ public final class ScrapeEvents {
     }
   }
 
-  /** Round trips of which at least half took longer than half a heartbeat interval. */
+  /**
+   * Adds an event if at least half of the round trips to a peer took longer than half the heartbeat interval.
+   */
   private void roundTrips(String peer, MetricsReading now, MetricsReading earlier) {
     Buckets growth = now.histogramGrowth(EtcdMetric.PEER_RTT, peer, earlier);
     if (growth != null
@@ -256,11 +276,9 @@ public final class ScrapeEvents {
   }
 
   /**
-   * Whether a peer answered all the time between two scrapes, as far as they show it. Otherwise its
-   * round trips are of the time before. The gauge shows a peer as active for minutes if its host
-   * vanished.
+   * Returns whether a peer appears to have responded throughout the scrape interval. If not, its round-trip times are stale. The gauge alone is not enough, because it shows a peer as active for minutes after its host disappears.
    *
-   * @param roundTrips how many were recorded
+   * @param roundTrips the number of round trips recorded in the interval
    */
   private boolean answered(
       String peer, long roundTrips, MetricsReading now, MetricsReading earlier) {
@@ -274,7 +292,9 @@ public final class ScrapeEvents {
     return now.growthByLabel(EtcdMetric.PEER_SENT_FAILURES, earlier).getOrDefault(peer, 0.0) == 0;
   }
 
-  /** Adds so many events; none if the number is below 1 or unknown. */
+  /**
+   * Adds an event with the given count, unless the count is below 1 or NaN.
+   */
   private void counted(EventType type, String peer, double count, String family) {
     if (count >= 1) {
       add(type, peer, time, (long) count, Double.NaN, Double.NaN, family);

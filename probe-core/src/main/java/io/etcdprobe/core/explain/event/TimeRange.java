@@ -6,31 +6,34 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time from one moment to another. Lines without times have their order instead ({@link
- * LineOrder}).
+ * A time range. For log lines without timestamps, it holds line positions instead ({@link LineOrder}).
  *
- * @param fromNanos when it begins, since the epoch
- * @param toNanos when it ends, since the epoch
+ * @param fromNanos the start, in nanoseconds since the epoch
+ * @param toNanos the end, in nanoseconds since the epoch
  */
 public record TimeRange(long fromNanos, long toNanos) {
 
   private static final long SECOND = 1_000_000_000L;
 
   /**
-   * From when to when something was.
+   * The start and end of a time range.
    *
-   * @param from its beginning; null if the lines have no times
-   * @param to its end; null if the lines have no times
+   * @param from the start; null if the log lines have no timestamps
+   * @param to the end; null if the log lines have no timestamps
    */
   public record Moments(@Nullable Instant from, @Nullable Instant to) {}
 
-  /** Returns the form that JSON has. */
+  /**
+   * Returns the JSON form of this range.
+   */
   @JsonValue
   public Moments summary() {
     return new Moments(moment(fromNanos), moment(toNanos));
   }
 
-  /** Restores a time. What is hundreds of years away becomes the first or last possible moment. */
+  /**
+   * Creates a range from its JSON form. Times that are centuries away are clamped to the range of a long.
+   */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static TimeRange of(Moments moments) {
     return new TimeRange(nanos(moments.from), nanos(moments.to));
@@ -52,22 +55,30 @@ public record TimeRange(long fromNanos, long toNanos) {
         : seconds < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
   }
 
-  /** How long it is. */
+  /**
+   * Returns the length of the range in nanoseconds.
+   */
   public double nanos() {
     return (double) toNanos - fromNanos;
   }
 
-  /** Whether both have a moment in common. */
+  /**
+   * Returns whether this range overlaps the given one, including its endpoints.
+   */
   public boolean overlaps(long from, long to) {
     return toNanos >= from && fromNanos <= to;
   }
 
-  /** From the earlier beginning to the later end. */
+  /**
+   * Returns the smallest range that contains both ranges.
+   */
   public TimeRange and(TimeRange other) {
     return new TimeRange(Math.min(fromNanos, other.fromNanos), Math.max(toNanos, other.toNanos));
   }
 
-  /** The part of it that is between two moments, of which it has some. */
+  /**
+   * Returns the intersection with the given range, which must overlap this one.
+   */
   public TimeRange between(long from, long to) {
     long end = Math.min(toNanos, to);
     return new TimeRange(Math.min(end, Math.max(fromNanos, from)), end);

@@ -10,16 +10,16 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Counts slow requests by client, member and time. They are no events: etcd has another line of
- * most of them. If there are too many sums, the smaller half is dropped. So memory is bounded, and
- * no count is too high. Use from one thread.
+ * Counts slow requests by client, member and time. They are not stored as events, because etcd logs most of them in a second line as well. When there are too many sums, the smaller half is dropped, so memory is limited and counts are never too high. This class is not thread-safe.
  */
 public final class ClientCounter {
 
   private static final long SLOT_NANOS = 10_000_000_000L;
   private static final int MOST_SUMS = 20_000;
 
-  /** The smallest part of all requests, or of all bytes, that deserves a name. */
+  /**
+   * The minimum share of all requests, or of all bytes, for a client to be listed.
+   */
   private static final double NAMED = 0.2;
 
   private static final Comparator<ClientRequests> LARGEST_FIRST =
@@ -29,16 +29,18 @@ public final class ClientCounter {
           .thenComparing(ClientRequests::address)
           .thenComparing(ClientRequests::member);
 
-  /** By time, then by address and member. */
+  /**
+   * The sums, keyed by time slot and then by client address and member.
+   */
   private final NavigableMap<Long, Map<Map.Entry<String, String>, ClientRequests>> slots =
       new TreeMap<>();
 
   private int sums;
 
   /**
-   * Adds requests.
+   * Records slow requests of one client.
    *
-   * @param atNanos when they ended, since the epoch
+   * @param atNanos the completion time, since the epoch
    */
   public void add(long atNanos, ClientRequests requests) {
     Map<Map.Entry<String, String>, ClientRequests> slot =
@@ -75,10 +77,10 @@ public final class ClientCounter {
   }
 
   /**
-   * The clients with a notable part of the requests or bytes, the most bytes first.
+   * Returns the clients with a significant share of the requests or bytes, most bytes first.
    *
-   * @param time is extended to whole 10 s
-   * @param names gives the name for the key of a member; empty to leave it out
+   * @param time the time range, which is widened to whole 10s slots
+   * @param names maps a member's key to its name, or to an empty string to skip the member
    */
   public List<ClientRequests> largest(TimeRange time, UnaryOperator<String> names) {
     long first = Math.floorDiv(time.fromNanos(), SLOT_NANOS);
@@ -86,7 +88,7 @@ public final class ClientCounter {
     Map<Map.Entry<String, String>, ClientRequests> all = new HashMap<>();
     for (Map<Map.Entry<String, String>, ClientRequests> slot :
         slots.subMap(first, true, last, true).values()) {
-      // Equal sums of one member come from copies of its log.
+      // Identical sums for one member come from duplicate copies of its log.
       slot.values().stream()
           .map(sum ->
               new ClientRequests(

@@ -13,52 +13,59 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client of etcd, such as kube-apiserver, kubeadm, k3s or Patroni, complained of in its own
- * log. It shows nothing of a member but what the client saw of it.
+ * An error from the log of an etcd client, such as kube-apiserver, kubeadm, k3s or Patroni. It shows only the client's view of a member.
  *
- * @param line where it stands, from 1
- * @param address that the client could not use; null if the line names none
- * @param error in the words of Go, of Python, of the kernel, or of etcd's answer
+ * @param line the line number, from 1
+ * @param address the address that the client could not use; null if the line has none
+ * @param error the error text from Go, Python, the kernel or etcd's response
  */
 @JsonPropertyOrder({"text", "advice"})
 public record ClientLogError(long line, @Nullable String address, String error) {
 
   private static final int LONGEST = 160;
 
-  /** gRPC: {@code dial tcp 10.0.0.1:2379: connect: no route to host}. */
+  /**
+   * Matches a gRPC dial error, such as {@code dial tcp 10.0.0.1:2379: connect: no route to host}.
+   */
   private static final Pattern DIALLED =
       Pattern.compile("dial tcp(?: (\\S{1,200}?:\\d+))?: (?:connect: )?([^\"\\\\}]{1,200})");
 
-  /** gRPC: {@code transport: authentication handshake failed: ...}. */
+  /**
+   * Matches a gRPC TLS error, such as {@code transport: authentication handshake failed: ...}.
+   */
   private static final Pattern HANDSHAKE =
       Pattern.compile("transport: (authentication handshake failed[^\"\\\\}]{0,200})");
 
-  /** Go's crypto/x509 on the server's certificate: {@code current time NOW is after END}. */
+  /**
+   * Matches Go's crypto/x509 error for a server certificate outside its validity period, such as {@code current time NOW is after END}.
+   */
   private static final Pattern VALIDITY =
       Pattern.compile("x509: certificate has expired.{0,80}? is (after|before) ([\\w:+-]{1,30})");
 
   private static final String CERTIFICATE = "the server's certificate ";
 
-  /** A client cancels its spare connection attempts, also when etcd is healthy. */
+  /**
+   * Matches a canceled connection attempt. Clients cancel spare attempts even when etcd is healthy.
+   */
   private static final Pattern CANCELED = Pattern.compile("(operation was|context) canceled");
 
   /**
-   * An answer: {@code rpc error: code = Unavailable desc = etcdserver: leader changed}. Programs
-   * pass its second part on in many ways.
+   * Matches an error response, such as {@code rpc error: code = Unavailable desc = etcdserver: leader changed}. Programs wrap the description in many different ways.
    */
   private static final Pattern ANSWERED =
       Pattern.compile(
           "(etcdserver: [^\"\\\\}]{1,200})|(?:desc = |etcd status: )(context deadline exceeded)");
 
-  /** urllib3, as Patroni uses it: {@code HTTPSConnectionPool(host='m1', port=2379): ...}. */
+  /**
+   * Matches an error from urllib3, which Patroni uses, such as {@code HTTPSConnectionPool(host='m1', port=2379): ...}.
+   */
   private static final Pattern POOL =
       Pattern.compile(
           "host='([^']{1,200})', port=(\\d+)\\).{0,400}?(Read timed out|timed out|Connection"
               + " refused|No route to host|Name or service not known|certificate verify failed)");
 
   /**
-   * k3s and RKE2, whose server has another name or address than before: {@code this server is a not
-   * a member of the etcd cluster. Found [m1=https://10.0.0.1:2380], expect: m1=https://...}.
+   * Matches the error that k3s and RKE2 log after a server's name or address changes: {@code this server is a not a member of the etcd cluster. Found [m1=https://10.0.0.1:2380], expect: m1=https://...}.
    */
   private static final Pattern STRANGER =
       Pattern.compile("not a member of the etcd cluster.{1,2000}expect: ([^\\s\"\\\\]{1,200})");
@@ -67,7 +74,9 @@ public record ClientLogError(long line, @Nullable String address, String error) 
 
   private record Rule(Pattern words, String advice) {}
 
-  /** The first that fits holds. */
+  /**
+   * The advice for each error. The first matching rule applies.
+   */
   private static final List<Rule> RULES =
       List.of(
           rule(
@@ -131,10 +140,10 @@ public record ClientLogError(long line, @Nullable String address, String error) 
   }
 
   /**
-   * The complaint in a line that is not etcd's own; empty if it has none.
+   * Parses a log line that does not come from etcd itself. Returns empty if it contains no client error.
    *
-   * @param line at most some thousand characters
-   * @param number of the line, from 1
+   * @param line the text, at most a few thousand characters
+   * @param number the line number, from 1
    */
   public static Optional<ClientLogError> of(String line, long number) {
     Matcher dialled = DIALLED.matcher(line);
@@ -160,7 +169,8 @@ public record ClientLogError(long line, @Nullable String address, String error) 
     if (!answered.find()) {
       return Optional.empty();
     }
-    // The line's "target" is the client's first endpoint, whichever member got the request.
+    // Ignore the line's "target", because it is always the client's first endpoint and not the
+    // member that got the request.
     String answer = answered.group(1) == null ? answered.group(2) : answered.group(1);
     return Optional.of(new ClientLogError(number, null, shortened(answer)));
   }
@@ -185,7 +195,9 @@ public record ClientLogError(long line, @Nullable String address, String error) 
     return !error.startsWith("etcdserver: ") && !error.equals("context deadline exceeded");
   }
 
-  /** For people: {@code a client could not reach 10.0.0.1:2379: no route to host}. */
+  /**
+   * Describes the error, such as {@code a client could not reach 10.0.0.1:2379: no route to host}.
+   */
   @JsonProperty(access = READ_ONLY)
   public String text() {
     if (error.equals(NO_MEMBER)) {
@@ -200,7 +212,9 @@ public record ClientLogError(long line, @Nullable String address, String error) 
         : "a client could not reach " + where + ": " + error;
   }
 
-  /** What to do next, as sentences. */
+  /**
+   * Returns the recommended next steps, in full sentences.
+   */
   @JsonProperty(access = READ_ONLY)
   public String advice() {
     String advice =

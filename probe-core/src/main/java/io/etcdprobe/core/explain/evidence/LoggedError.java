@@ -3,10 +3,10 @@ package io.etcdprobe.core.explain.evidence;
 import io.etcdprobe.core.common.text.SecretNames;
 
 /**
- * An error in a line of etcd that is no part of an incident.
+ * An error in etcd's log that is not part of any incident.
  *
- * @param line where it stands, from 1
- * @param text in etcd's words, shortened
+ * @param line the line number, from 1
+ * @param text etcd's error message, shortened
  */
 public record LoggedError(long line, String text) {
 

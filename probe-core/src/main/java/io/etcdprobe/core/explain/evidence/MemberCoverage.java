@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was read of a member, and from which time.
+ * The logs and metrics available for a member, and the time ranges that they cover.
  *
- * @param member its name
- * @param id its identifier in the cluster, lower-case hexadecimal; null if unknown
- * @param log from the first line of its log to the last; null if there is no log
- * @param metrics its scrapes; null if there are none
- * @param absences times in which it had no process, as far as its log shows
+ * @param member the member's name
+ * @param id the member ID in lowercase hexadecimal; null if unknown
+ * @param log the time from the first to the last log line; null if there is no log
+ * @param metrics the member's scrapes; null if there are none
+ * @param absences the periods in which the member's process was not running, according to its log
  */
 public record MemberCoverage(
     String member,
@@ -23,21 +23,27 @@ public record MemberCoverage(
     @Nullable Scrapes metrics,
     List<TimeRange> absences) {
 
-  /** Stands for the member of a line that does not name it, in a log of several members. */
+  /**
+   * The placeholder name for a line that does not identify its member, in a log that mixes several members.
+   */
   public static final String UNKNOWN = "unknown member";
 
-  /** The name of the only member that has a log, if nothing identifies it. */
+  /**
+   * The placeholder name for the only member with a log, if nothing identifies that member.
+   */
   public static final String THIS = "this member";
 
-  /** A log is quiet while nothing happens. After so long it may as well have ended before. */
+  /**
+   * How long a log is assumed to cover after its last line, because etcd logs nothing while it is idle.
+   */
   private static final long QUIET_NANOS = 3_600_000_000_000L;
 
   /**
-   * Scrapes of a member.
+   * The scrapes of one member.
    *
-   * @param time from the first to the last
-   * @param stepNanos the usual time between two of them
-   * @param disk whether they have the histogram of fdatasyncs; some Prometheus servers drop it
+   * @param time the time from the first to the last scrape
+   * @param stepNanos the usual scrape interval, in nanoseconds
+   * @param disk whether the scrapes include the fdatasync histogram, which some Prometheus servers drop
    */
   public record Scrapes(TimeRange time, long stepNanos, boolean disk) {
 
@@ -51,17 +57,23 @@ public record MemberCoverage(
     }
   }
 
-  /** Takes a copy of the list. */
+  /**
+   * Copies the list.
+   */
   public MemberCoverage {
     absences = List.copyOf(absences);
   }
 
-  /** A member of which only a log is known. */
+  /**
+   * Creates the coverage for a member that has only a log.
+   */
   public static MemberCoverage ofLog(String member, @Nullable String id, long from, long to) {
     return new MemberCoverage(member, id, new TimeRange(from, to), null, List.of());
   }
 
-  /** A member of which only metrics are known. */
+  /**
+   * Creates the coverage for a member that has only metrics.
+   */
   public static MemberCoverage ofMetrics(
       String member, @Nullable String id, long from, long to, long step) {
     return new MemberCoverage(
@@ -69,8 +81,7 @@ public record MemberCoverage(
   }
 
   /**
-   * These members, and {@link #UNKNOWN} if there are events of it. No further source would show
-   * more of it, so it counts as covered by a log and by metrics.
+   * Returns the members, plus {@link #UNKNOWN} if any event belongs to it. That placeholder counts as covered by both logs and metrics, because no additional source could say more about it.
    */
   public static List<MemberCoverage> withUnknown(List<MemberCoverage> members, List<Event> events) {
     LongSummaryStatistics times =
@@ -87,12 +98,16 @@ public record MemberCoverage(
     return Stream.concat(members.stream(), Stream.of(unknown)).toList();
   }
 
-  /** The same member, which had no process at these times. */
+  /**
+   * Returns a copy with the periods in which the member's process was not running.
+   */
   public MemberCoverage absent(List<TimeRange> times) {
     return new MemberCoverage(member, id, log, metrics, times);
   }
 
-  /** The same member, whose metrics do not have how long its fdatasyncs took. */
+  /**
+   * Returns a copy whose metrics are marked as lacking the fdatasync histogram.
+   */
   public MemberCoverage withoutDisk() {
     return metrics == null
         ? this
@@ -100,7 +115,9 @@ public record MemberCoverage(
             member, id, log, new Scrapes(metrics.time, metrics.stepNanos, false), absences);
   }
 
-  /** What both know of the same member. */
+  /**
+   * Merges this coverage with another one for the same member.
+   */
   public MemberCoverage and(MemberCoverage other) {
     return new MemberCoverage(
         member,
@@ -110,7 +127,9 @@ public record MemberCoverage(
         Stream.concat(absences.stream(), other.absences.stream()).toList());
   }
 
-  /** What is known of it from the time between the two. */
+  /**
+   * Returns a copy limited to the given time range.
+   */
   public MemberCoverage between(long from, long to) {
     return new MemberCoverage(
         member,
@@ -122,7 +141,9 @@ public record MemberCoverage(
         absences);
   }
 
-  /** From the first thing known of it to the last. */
+  /**
+   * Returns the total time range that the log and metrics cover.
+   */
   public TimeRange time() {
     return Stream.concat(Stream.ofNullable(log), Stream.ofNullable(metrics).map(Scrapes::time))
         .reduce(TimeRange::and)
@@ -130,26 +151,28 @@ public record MemberCoverage(
   }
 
   /**
-   * Whether its log covers the time. A log is quiet while nothing happens, so it may end somewhat
-   * before.
+   * Returns whether the member's log covers a time. The last line may be up to an hour earlier, because etcd logs nothing while it is idle.
    */
   public boolean logs(long at) {
     return log != null && log.fromNanos() <= at && at - QUIET_NANOS <= log.toNanos();
   }
 
-  /** Whether its log has a line of this time or a later one. */
+  /**
+   * Returns whether the member's log has a line at or after the given time.
+   */
   public boolean logsAfter(long at) {
     return log != null && log.toNanos() >= at;
   }
 
-  /** Whether its log covers the beginning of a time, or has lines of it. */
+  /**
+   * Returns whether the member's log covers the start of a time range or overlaps the range.
+   */
   public boolean logs(long from, long to) {
     return logs(from) || (log != null && log.overlaps(from, to));
   }
 
   /**
-   * Whether its log covers the time, and has no line behind it but those of a process that began
-   * later.
+   * Returns whether the member's log stops shortly before the given time, and continues only after a restart or not at all.
    */
   public boolean endsBefore(long at) {
     return logs(at)
@@ -158,7 +181,9 @@ public record MemberCoverage(
                 .anyMatch(absence -> absence.fromNanos() < at && at <= absence.toNanos()));
   }
 
-  /** Whether its metrics cover the time, but for a scrape at each end. */
+  /**
+   * Returns whether the member's metrics cover a time range, with a tolerance of one scrape interval at each end.
+   */
   public boolean measured(long from, long to) {
     return metrics != null
         && metrics.time.fromNanos() - metrics.stepNanos <= from

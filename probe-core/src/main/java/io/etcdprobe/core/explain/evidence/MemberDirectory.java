@@ -15,12 +15,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which member each source belongs to. Several sources may be about one member: rotated logs, a log
- * and metrics. Members know each other by identifiers, people know them by names.
+ * Maps each source to its member. One member can have several sources, such as rotated logs, or a log and metrics. This class also translates the member IDs that etcd uses into names.
  */
 public final class MemberDirectory {
 
-  /** Enough to distinguish identifiers, and short enough to read. */
+  /**
+   * The length of a shortened member ID, which is still enough to tell members apart.
+   */
   private static final int SHORT_ID = 8;
 
   private static final String POD = "etcd-";
@@ -33,7 +34,7 @@ public final class MemberDirectory {
   /**
    * Finds the member of each source.
    *
-   * @param peers what the members' lines have on each other
+   * @param peers the IDs, addresses and names that the members logged about each other
    */
   public MemberDirectory(List<SourceSummary> sources, PeerNames peers) {
     Map<String, String> byId = new HashMap<>();
@@ -55,7 +56,7 @@ public final class MemberDirectory {
         String known = byId.computeIfAbsent(id, _ -> called(source));
         name = shared.contains(known) ? known + " " + brief(id) : known;
         names.put(id, name);
-        // A rejected connection has only the address that it came from.
+        // A log line about a rejected connection identifies the peer only by its address.
         if (!peers.node(id).isEmpty()) {
           names.put(peers.node(id), name);
         }
@@ -73,12 +74,16 @@ public final class MemberDirectory {
     return source.name().isEmpty() ? source.label() : source.name();
   }
 
-  /** Returns a member's name, or else its pod or node, its address, or the start of its ID. */
+  /**
+   * Returns a member's name, falling back to its pod or node, its address, or the start of its ID.
+   */
   private static String bestName(String id, List<SourceSummary> sources, PeerNames peers) {
     return aliases(id, sources, peers).findFirst().orElse(brief(id));
   }
 
-  /** Returns what a member is called, the best first, in an order that no file order changes. */
+  /**
+   * Returns the possible names of a member, best first. The order does not depend on the order of the files.
+   */
   private static Stream<String> aliases(String id, List<SourceSummary> sources, PeerNames peers) {
     List<SourceSummary> own = sources.stream().filter(source -> source.id().equals(id)).toList();
     return Stream.of(
@@ -91,7 +96,9 @@ public final class MemberDirectory {
         .filter(alias -> !alias.isEmpty());
   }
 
-  /** Returns the ID of the only member on a node; empty if there is none, or several. */
+  /**
+   * Returns the ID of the only member on a node, or an empty string if there are none or several.
+   */
   private static String idOnNode(String node, List<SourceSummary> sources, PeerNames peers) {
     List<String> ids =
         Stream.concat(sources.stream().map(SourceSummary::id), peers.addresses().keySet().stream())
@@ -113,8 +120,7 @@ public final class MemberDirectory {
   }
 
   /**
-   * Returns whether two names are of one node. A static pod is called {@code etcd-NODE}, and syslog
-   * may leave out the domain.
+   * Returns whether two names refer to the same node. A static pod is named {@code etcd-NODE}, and syslog may omit the domain.
    */
   public static boolean sameNode(String one, String other) {
     String first = one.startsWith(POD) ? one.substring(POD.length()) : one;
@@ -127,8 +133,7 @@ public final class MemberDirectory {
   }
 
   /**
-   * Returns the names that several members have. A member that replaced another one has its name,
-   * and an agent on each member's host may scrape it as 127.0.0.1.
+   * Returns the names that several members share. A replacement member reuses the old name, and a local agent on each host may scrape its member as 127.0.0.1.
    */
   private static Set<String> shared(List<SourceSummary> sources, Map<String, String> byId) {
     Map<String, Set<String>> ids = new HashMap<>();
@@ -143,8 +148,7 @@ public final class MemberDirectory {
   }
 
   /**
-   * Returns the nodes, by ID, of members that ran with the same name at the same time, as they do
-   * if all hosts are called localhost. It is empty unless each has a node of its own.
+   * Returns the node of each member ID, for members that used the same name at the same time (for example, when all hosts are named localhost). The map is empty unless each member has a distinct node.
    */
   private static Map<String, String> byNode(
       String name, List<SourceSummary> sources, Map<String, String> byId) {
@@ -165,7 +169,9 @@ public final class MemberDirectory {
     return together && distinct ? nodes : Map.of();
   }
 
-  /** A member that replaced another one has its name and its address. */
+  /**
+   * Names a member that has no source of its own. The ID is appended if the name is taken, because a replacement member reuses the old name and address.
+   */
   private void unread(String id, String address, PeerNames peers) {
     if (names.containsKey(id)) {
       return;
@@ -188,7 +194,9 @@ public final class MemberDirectory {
         : MemberCoverage.ofMetrics(name, id, from, to, source.stepNanos());
   }
 
-  /** The name of the member that has this key, ID or address. */
+  /**
+   * Returns the name of the member with the given key, ID or address.
+   */
   public String name(String keyOrId) {
     String name = names.get(keyOrId);
     return name == null ? brief(keyOrId) : name;
@@ -199,17 +207,23 @@ public final class MemberDirectory {
     return hexadecimal && id.length() > SHORT_ID ? id.substring(0, SHORT_ID) : id;
   }
 
-  /** The members, in the order in which the sources came. */
+  /**
+   * Returns the members, in the order of their sources.
+   */
   public List<MemberCoverage> members() {
     return List.copyOf(members.values());
   }
 
-  /** The members of which nothing was read, but which others name. */
+  /**
+   * Returns the members that have no source of their own but are mentioned by others.
+   */
   public List<UnreadMember> others() {
     return List.copyOf(others);
   }
 
-  /** The timing that the members run with, null if no source has it. */
+  /**
+   * Returns the cluster's timing, or null if no source states it.
+   */
   public @Nullable ElectionTiming timing() {
     return timing;
   }

@@ -9,19 +9,22 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The identifiers, addresses and names of members, as the lines of others have them. etcd's lines
- * name peers by their identifiers, people know them by names.
+ * Collects the IDs, addresses and names that members log about their peers. etcd's log lines identify peers by ID, but users know them by name.
  */
 public final class PeerNames {
 
-  /** More come from garbage only. */
+  /**
+   * The maximum number of peers to track. Only garbage input has more.
+   */
   private static final int MOST = 64;
 
   private final Map<String, String> addresses = new LinkedHashMap<>();
   private final Map<String, String> names = new LinkedHashMap<>();
   private final Set<String> removed = new HashSet<>();
 
-  /** The keys of the logs that name each member. */
+  /**
+   * The keys of the logs that mention each member, by member ID.
+   */
   private final Map<String, Set<String>> writers = new HashMap<>();
 
   private String writer = "";
@@ -48,7 +51,9 @@ public final class PeerNames {
     return ids;
   }
 
-  /** Adds what later logs show. */
+  /**
+   * Adds the peers found in later logs.
+   */
   public void merge(PeerNames later) {
     later.addresses.forEach((id, address) -> {
       for (String log : later.writers.getOrDefault(id, Set.of())) {
@@ -60,15 +65,17 @@ public final class PeerNames {
     later.removed.forEach(this::remove);
   }
 
-  /** A peer with this identifier exists. */
+  /**
+   * Records that a peer with this ID exists.
+   */
   public void peer(String id) {
     address(id, "");
   }
 
   /**
-   * A peer has this address.
+   * Records the address of a peer.
    *
-   * @param url such as {@code https://10.0.0.3:2380}; empty if unknown
+   * @param url a URL such as {@code https://10.0.0.3:2380}, or empty if unknown
    */
   public void address(String id, String url) {
     if (!id.isEmpty() && (addresses.size() < MOST || addresses.containsKey(id))) {
@@ -77,19 +84,25 @@ public final class PeerNames {
     }
   }
 
-  /** The member was removed from the cluster. */
+  /**
+   * Records that a member was removed from the cluster.
+   */
   public void remove(String id) {
     if (removed.size() < MOST) {
       removed.add(id);
     }
   }
 
-  /** Whether a member was removed from the cluster. */
+  /**
+   * Returns whether a member was removed from the cluster.
+   */
   boolean removed(String id) {
     return removed.contains(id);
   }
 
-  /** The member at this address has this name. */
+  /**
+   * Records the name of the member at an address.
+   */
   public void name(String name, String url) {
     if (!name.isEmpty() && names.size() < MOST) {
       names.putIfAbsent(host(url), name);
@@ -104,7 +117,9 @@ public final class PeerNames {
     return bare.endsWith(":") ? bare.substring(0, bare.length() - 1) : bare;
   }
 
-  /** The addresses by identifier, also of members that were removed; empty where none is known. */
+  /**
+   * Returns the address for each member ID, including removed members. An unknown address is an empty string.
+   */
   Map<String, String> addresses() {
     return addresses;
   }
@@ -117,7 +132,9 @@ public final class PeerNames {
     return members > 1 || node.equals("localhost") || node.startsWith("127.") ? "" : node;
   }
 
-  /** Returns whether a line gives this name or address to a member. */
+  /**
+   * Returns whether any log line shows a member with this node name or address.
+   */
   public boolean hasMemberOn(String node) {
     return Stream.concat(
             names.values().stream(), addresses.values().stream().map(PeerNames::withoutPort))
@@ -128,7 +145,9 @@ public final class PeerNames {
     return address.replaceFirst(":\\d+$", "");
   }
 
-  /** The name of the member with this identifier; empty if no line has it. */
+  /**
+   * Returns the name of the member with this ID, or an empty string if no log line has it.
+   */
   String name(String id) {
     String address = addresses.getOrDefault(id, "");
     return address.isEmpty() ? "" : names.getOrDefault(address, "");

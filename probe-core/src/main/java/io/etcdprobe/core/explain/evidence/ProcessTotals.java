@@ -15,17 +15,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the counters of a member held when they were read once: all since its process began. They
- * show how much there was, and not when.
+ * The counters of a member from a single scrape. They are totals since the process started, so they do not show when anything happened.
  *
- * @param member its name
- * @param since when its process began; null if unknown
- * @param fdatasyncs of the WAL; null if unknown
- * @param commits of the database; null if unknown
- * @param leaderChanges that it saw; null if unknown
- * @param failedProposals writes that it could not get through; null if unknown
- * @param lateHeartbeats that it sent as leader; null if unknown
- * @param slowApplies requests that took longer than 100 ms; null if unknown
+ * @param member the member's name
+ * @param since when the process started; null if unknown
+ * @param fdatasyncs the slow and total WAL fdatasync calls; null if unknown
+ * @param commits the slow and total database commits; null if unknown
+ * @param leaderChanges the number of leader changes that the member saw; null if unknown
+ * @param failedProposals the number of failed proposals (writes); null if unknown
+ * @param lateHeartbeats the number of heartbeats sent late as leader; null if unknown
+ * @param slowApplies the number of requests that took longer than 100ms; null if unknown
  */
 @JsonPropertyOrder("text")
 public record ProcessTotals(
@@ -39,12 +38,11 @@ public record ProcessTotals(
     @Nullable Long slowApplies) {
 
   /**
-   * How many of all were slow.
+   * The number of slow operations and of all operations.
    *
-   * @param slow how many took longer
-   * @param all how many there were
-   * @param overNanos how long a slow one took at least: the first bound of the histogram from a
-   *     heartbeat interval on
+   * @param slow the number of operations that took longer than the threshold
+   * @param all the total number of operations
+   * @param overNanos the threshold in nanoseconds, which is the first histogram bucket bound at or above the heartbeat interval
    */
   public record Share(long slow, long all, double overNanos) {
 
@@ -59,7 +57,9 @@ public record ProcessTotals(
     }
   }
 
-  /** Reads them from a page. */
+  /**
+   * Reads the totals from one scrape.
+   */
   public static ProcessTotals of(String member, MetricsReading page, ElectionTiming timing) {
     double limit = timing.heartbeatNanos() / 1e9;
     Long start = whole(page.value(EtcdMetric.PROCESS_START));
@@ -78,7 +78,9 @@ public record ProcessTotals(
     return Double.isNaN(value) ? null : (Long) Math.round(value);
   }
 
-  /** All in words: {@code 354 of 12000 fdatasyncs took over 128 ms; 3 leader changes}. */
+  /**
+   * Describes the totals, such as {@code 354 of 12000 fdatasyncs took over 128ms; 3 leader changes}.
+   */
   @JsonProperty(access = READ_ONLY)
   public String text() {
     List<String> parts = new ArrayList<>();

@@ -4,16 +4,15 @@ import io.etcdprobe.core.common.json.Keyed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was read of one source.
+ * The result of reading one source.
  *
- * @param name as the user gave it, or the file within a folder
- * @param kind what it is
- * @param lines how many lines it has, or scrapes
- * @param understood how many of them were etcd's
- * @param problem why it, or its rest, could not be read; null if it could
- * @param client what a client of etcd complained of; null if nothing, or if any line is etcd's own
- * @param error the first error in lines of etcd that is no part of an incident; null if there is
- *     none
+ * @param name the source as the user specified it, or the file within a directory
+ * @param kind the type of the source
+ * @param lines the number of lines or scrapes
+ * @param understood the number of lines or scrapes that came from etcd
+ * @param problem why the source could not be read completely; null if it could
+ * @param client an error logged by an etcd client; null if there is none, or if any line comes from etcd itself
+ * @param error the first error in etcd's log that is not part of an incident; null if there is none
  */
 public record SourceFacts(
     String name,
@@ -24,28 +23,42 @@ public record SourceFacts(
     @Nullable ClientLogError client,
     @Nullable LoggedError error) {
 
-  /** What a source is. */
+  /**
+   * The type of a source.
+   */
   public enum Kind implements Keyed {
-    /** A log. */
+    /**
+     * A log file.
+     */
     LOG,
-    /** Metrics that were saved, or a Prometheus. */
+    /**
+     * Saved metrics or a Prometheus server.
+     */
     METRICS,
-    /** Something else, which is passed over. */
+    /**
+     * Unrecognized input, which is skipped.
+     */
     OTHER
   }
 
-  /** A source that has neither a client's complaint nor an error. */
+  /**
+   * Creates the result for a source without client errors or etcd errors.
+   */
   public SourceFacts(
       String name, Kind kind, long lines, long understood, @Nullable String problem) {
     this(name, kind, lines, understood, problem, null, null);
   }
 
-  /** A source of which nothing was read. */
+  /**
+   * Creates the result for a source that was not read.
+   */
   public static SourceFacts unread(String name, @Nullable String problem) {
     return new SourceFacts(name, Kind.OTHER, 0, 0, problem);
   }
 
-  /** Whether anything in it was understood. */
+  /**
+   * Returns whether the source has any data from etcd.
+   */
   public boolean useful() {
     return understood > 0;
   }

@@ -7,20 +7,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one source, a log or metrics, has on its member.
+ * The information that one log or metrics source has about its member.
  *
- * @param key the key of its events in the {@code EventStore}
- * @param label the pod, node or address that it is from; may be empty if the ID or name is known
- * @param id the member's identifier, lower-case hexadecimal; empty if unknown
+ * @param key the key of the source's events in the {@code EventStore}
+ * @param label the pod, node or address that the source comes from; may be empty if the ID or name is known
+ * @param id the member ID in lowercase hexadecimal; empty if unknown
  * @param name the member's name; empty if unknown
- * @param time from the first thing that it has to the last
- * @param stepNanos the usual time between two scrapes; 0 if the source is a log
- * @param timing that the member runs with; null if unknown
- * @param zoned whether its times name their zone
- * @param present whether it has anything of the time that was asked for; if not, it only shows
- *     whose identifier and name belong together
- * @param worked whether it has, of that time, what only a member of a cluster with a leader writes
- * @param absences times from the last line of a process to the first one of the next
+ * @param time the time from the first to the last line or scrape
+ * @param stepNanos the usual scrape interval; 0 for a log
+ * @param timing the member's timing; null if unknown
+ * @param zoned whether the timestamps include a time zone
+ * @param present whether the source has data in the requested time range. If not, it is used only to match an ID to a name
+ * @param worked whether the source has output in that range that only a member with a leader produces
+ * @param absences the periods between the last line of one process and the first line of the next
  */
 public record SourceSummary(
     String key,
@@ -38,18 +37,24 @@ public record SourceSummary(
   private static final long BEGINS_NANOS = 10 * 60_000_000_000L;
   private static final long ENDS_NANOS = 60 * 60_000_000_000L;
 
-  /** Takes a copy of the list. */
+  /**
+   * Copies the list.
+   */
   public SourceSummary {
     absences = List.copyOf(absences);
   }
 
-  /** The same source of a member that had its place before, only to show who that was. */
+  /**
+   * Returns a copy for an earlier member that this one replaced. The copy is used only to name that member.
+   */
   public SourceSummary formerly(String formerId) {
     return new SourceSummary(
         key, label, formerId, name, time, stepNanos, timing, zoned, false, false, List.of());
   }
 
-  /** Returns the same source with another identity of its member. */
+  /**
+   * Returns a copy with a different member ID, name and label.
+   */
   public SourceSummary withMember(String memberId, String memberName, String memberLabel) {
     return new SourceSummary(
         key,
@@ -65,17 +70,18 @@ public record SourceSummary(
         absences);
   }
 
-  /** Whether the source is a log, not metrics. */
+  /**
+   * Returns whether the source is a log rather than metrics.
+   */
   public boolean log() {
     return stepNanos == 0;
   }
 
   /**
-   * Whether it goes on over a time. A healthy member of a Kubernetes cluster writes a line each 5
-   * minutes, when it compacts; one that has little to do writes less.
+   * Returns whether the source covers a time range. Some slack is allowed, because a healthy member of a Kubernetes cluster logs only a compaction every 5 minutes, and an idle member logs even less.
    *
-   * @param from {@link Long#MIN_VALUE} if the time has no beginning
-   * @param to {@link Long#MAX_VALUE} if it has no end
+   * @param from the start, or {@link Long#MIN_VALUE} if there is none
+   * @param to the end, or {@link Long#MAX_VALUE} if there is none
    */
   public boolean covers(long from, long to) {
     return !LineOrder.is(time.toNanos())

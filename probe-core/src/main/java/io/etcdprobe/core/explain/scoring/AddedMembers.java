@@ -9,15 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Members that were added to a cluster while the sources were written. */
+/**
+ * Analyzes the members that were added to the cluster during the time that the sources cover.
+ */
 final class AddedMembers {
 
   private AddedMembers() {}
 
   /**
-   * Those that never started: since they were added, there was no sign of them.
+   * Returns the added members that showed no sign of life after they were added.
    *
-   * @param members whose logs or metrics were read
+   * @param members the members whose logs or metrics were read
    */
   static Set<String> neverStarted(List<Event> events, List<MemberCoverage> members) {
     Map<String, Long> added = new HashMap<>();

@@ -21,12 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Weighs what speaks for and against each explanation of one incident. Each piece of evidence adds
- * to the logarithm of the odds of the explanations that it fits; the share of an explanation is its
- * part of all odds, with "nothing that the sources show" as one more explanation. The weights are
- * round numbers: they show which evidence is strong (a logged fdatasync of 1 s and more, a process
- * that ended) and which is weak (a slow request). Plays of real clusters set them (the lab in
- * {@code examples}).
+ * Scores the possible explanations of one incident. Each piece of evidence adds to the log odds of the explanations that it fits. An explanation's share is its fraction of the total odds, which include one extra explanation for "not shown by the sources".
+ *
+ * <p>The weights are round numbers that separate strong evidence (a logged fdatasync of 1s or more, or a process exit) from weak evidence (a slow request). They were tuned with scenario runs on real clusters (the lab in {@code examples}).
  */
 final class CauseScorer {
 
@@ -36,21 +33,29 @@ final class CauseScorer {
   private static final double MEDIUM = 2;
   private static final double WEAK = 1;
 
-  /** Shares below this are not worth showing. */
+  /**
+   * The minimum share for an explanation to be shown.
+   */
   private static final double SHOWN = 0.05;
 
   private static final int SUSPECTS = 5;
   private static final int OVERLOAD_REQUESTS = 20;
 
-  /** Each client lists what it watches once when it starts. */
+  /**
+   * The minimum number of large lists that indicates overload. A few are normal, because each client lists its watched resources at startup.
+   */
   private static final int OVERLOAD_LISTS = 5;
 
-  /** What a member suffers from, whoever caused it. */
+  /**
+   * Symptoms that a member can have even when another member is the cause.
+   */
   private static final Set<Cause> EFFECTS =
       EnumSet.of(
           Cause.NO_LEADER, Cause.LEADER_FLAPPING, Cause.FOLLOWER_LAGGING, Cause.NOT_REACHABLE);
 
-  /** Why processes end or do not begin. Several may be true, each for a reason of its own. */
+  /**
+   * Reasons for a process to exit or fail to start. Several of them can be true at the same time.
+   */
   static final Set<Cause> ENDS =
       Collections.unmodifiableSet(
           EnumSet.of(
@@ -71,13 +76,17 @@ final class CauseScorer {
               Cause.CHANGE_REFUSED,
               Cause.CRASHED));
 
-  /** Why a running member is slow. */
+  /**
+   * Reasons for a running member to be slow.
+   */
   private static final Set<Cause> STALLS =
       EnumSet.of(Cause.DISK_STALL, Cause.SHARED_STALL, Cause.CPU_STARVED);
 
   private record Explanation(String member, Cause cause) {}
 
-  /** The events that count for one explanation, and their weight. */
+  /**
+   * The evidence for one explanation, and its total weight.
+   */
   private static final class Case {
     private double odds;
     private final Set<Event> evidence = new LinkedHashSet<>();
@@ -107,7 +116,9 @@ final class CauseScorer {
     rankStallBeforeDeadFollower();
   }
 
-  /** Some more for several of them, but a hundred are not a hundred times as sure. */
+  /**
+   * Returns a small bonus for repeated events. It is capped, because 100 events are not 100 times stronger evidence.
+   */
   private static double several(List<Event> events) {
     return several(IncidentEvidence.count(events));
   }
@@ -126,8 +137,7 @@ final class CauseScorer {
   }
 
   /**
-   * A watch saw each second what logs and scrapes only hint at. It repeats itself while the trouble
-   * lasts: that is one piece of evidence.
+   * Scores the warnings from {@code watch}, which observes every second what logs and scrapes only suggest. A warning repeats while the problem lasts, so its repetitions count as one piece of evidence.
    */
   private void warned(String member) {
     Map<String, List<Event>> warnings =
@@ -233,7 +243,7 @@ final class CauseScorer {
     // A link that drops large packets has the same effect, so this is not strong.
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : MEDIUM + WEAK, incident.acceptedOnly(member));
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, incident.ledOn(member));
-    // It stood still, and its log has no fdatasync of a second.
+    // The process was paused, and its log shows no fdatasync of 1s or more.
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, incident.readLate(member));
     add(member, Cause.CPU_STARVED, WEAK / 2, incident.of(member, EventType.UNANSWERED));
   }
@@ -260,8 +270,7 @@ final class CauseScorer {
   }
 
   /**
-   * Changes that wait for nobody but this member: they are applied in one loop, after the cluster
-   * has agreed on them.
+   * Scores slow applies. They depend only on this member, because it applies changes in a single loop after the cluster has committed them.
    */
   private void applying(String member) {
     List<Event> slow =
@@ -277,7 +286,7 @@ final class CauseScorer {
         add(member, Cause.OVERLOAD, disk ? WEAK + WEAK / 2 : MEDIUM, slow);
         add(member, Cause.DISK_STALL, disk ? MEDIUM : WEAK + WEAK / 2, slow);
       }
-      // It has much to remove, or its commits are slow.
+      // A long compaction means either many revisions to remove or slow commits.
       List<Event> compactions =
           IncidentEvents.where(
               incident.of(member, EventType.COMPACTION),
@@ -299,7 +308,9 @@ final class CauseScorer {
     largeAnswers(requests);
   }
 
-  /** Many slow lists of megabytes are an overload, unless the disk or the process was slow too. */
+  /**
+   * Scores many slow multi-megabyte list responses as overload, unless the disk or the process was also slow.
+   */
   private void largeAnswers(List<Event> requests) {
     long large =
         requests.stream().mapToLong(event -> SlowRequests.largeLists(event.requests())).sum();
@@ -310,13 +321,15 @@ final class CauseScorer {
     }
   }
 
-  /** Disks that stall in the same seconds are one problem, whichever member felt it most. */
+  /**
+   * Combines disk stalls that hit several members in the same seconds into one explanation.
+   */
   private void sharedStorage() {
     List<Event> shared = incident.history().sharedStalls(incident.time());
     Set<String> members = shared.stream().map(Event::member).collect(Collectors.toSet());
     pool(
         Cause.SHARED_STALL,
-        // The leader's stalls come first, because they cost the most.
+        // List the leader's stalls first, because they have the most impact.
         shared.stream()
             .sorted(Comparator.comparing((Event stall) -> !incident.led(stall.member())))
             .toList(),
@@ -326,7 +339,9 @@ final class CauseScorer {
                 && !incident.slowSyncs(key.member).isEmpty());
   }
 
-  /** Certificates that were issued together expire together, and then no connection works. */
+  /**
+   * Combines expired certificates on several members into one explanation. Certificates issued together expire together, which breaks all connections.
+   */
   private void expiredCertificates() {
     List<Event> expired = StatedCauses.expiredOnSeveral(incident);
     if (!expired.isEmpty()) {
@@ -353,7 +368,9 @@ final class CauseScorer {
     }
   }
 
-  /** Replaces explanations by one for the cluster, which is as strong as the strongest of them. */
+  /**
+   * Replaces the matching explanations with a single cluster-wide one that has the highest of their weights.
+   */
   private void pool(Cause cause, List<Event> evidence, Predicate<Explanation> replaced) {
     List<Case> parts =
         cases.entrySet().stream()
@@ -371,7 +388,9 @@ final class CauseScorer {
     }
   }
 
-  /** A dead follower alone costs no leadership, so a member that stalled ranks before it. */
+  /**
+   * Ranks a stalled member above a dead follower, because a dead follower alone does not cause a leader change.
+   */
   private void rankStallBeforeDeadFollower() {
     boolean stalled =
         cases.entrySet().stream()
@@ -390,12 +409,16 @@ final class CauseScorer {
     return ENDS.contains(key.cause) && incident.absentFollowers().contains(key.member);
   }
 
-  /** Returns whether one member can be dead and another one slow at the same time. */
+  /**
+   * Returns whether two explanations describe a dead follower and a different, slow member. Both can be true at once.
+   */
   private boolean deadAndSlow(Explanation dead, Explanation slow) {
     return deadFollower(dead) && STALLS.contains(slow.cause) && !dead.member.equals(slow.member);
   }
 
-  /** The suspects, the likeliest first. */
+  /**
+   * Returns the suspects, most likely first.
+   */
   List<Candidate> suspects() {
     List<Candidate> suspects = new ArrayList<>();
     for (Map.Entry<Explanation, Case> each : cases.entrySet()) {
@@ -418,8 +441,7 @@ final class CauseScorer {
   }
 
   /**
-   * The odds of all other explanations. What is seen directly of two members may be true of both,
-   * so these are no rivals.
+   * Returns the total odds of the competing explanations. Compatible explanations with strong evidence can both be true, so they do not compete.
    */
   private double rivals(Explanation explanation, Case itself) {
     double rivals = Math.exp(NOTHING);

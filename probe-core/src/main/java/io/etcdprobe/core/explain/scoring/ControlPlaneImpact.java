@@ -25,10 +25,14 @@ public final class ControlPlaneImpact {
   /** Requests can fail before etcd logs its first sign of trouble. */
   private static final long BEFORE_NANOS = 20 * SECOND;
 
-  /** An API server takes up to 16 s to reconnect, and a lease takes 15 s more to change hands. */
+  /**
+   * An API server takes up to 16s to reconnect, and a lease takes another 15s to move to a new holder.
+   */
   private static final long AFTER_NANOS = 45 * SECOND;
 
-  /** An idle API server may log only one error a minute while etcd is down. */
+  /**
+   * The longest gap within one group of errors. An idle API server may log only one error per minute while etcd is down.
+   */
   private static final long GAP_NANOS = 120 * SECOND;
 
   /** A planned leader transfer or restart fails fewer requests than this. */
@@ -37,12 +41,11 @@ public final class ControlPlaneImpact {
   private ControlPlaneImpact() {}
 
   /**
-   * Returns the incidents with the control plane's events, the earliest first. Serious trouble
-   * outside all incidents becomes an incident with an unknown cause.
+   * Returns the incidents with the control plane's events added, oldest first. Serious errors outside all incidents become a new incident with an unknown cause.
    *
-   * @param incidents found in etcd's logs and metrics, the earliest first
-   * @param events of the control plane, the earliest first
-   * @param members whose logs or metrics were read
+   * @param incidents the incidents found in etcd's logs and metrics, oldest first
+   * @param events the control plane's events, oldest first
+   * @param members the members whose logs or metrics were read
    */
   public static List<Incident> add(
       List<Incident> incidents, List<Event> events, List<MemberCoverage> members) {
@@ -87,7 +90,9 @@ public final class ControlPlaneImpact {
     return result;
   }
 
-  /** Returns the incident's time including its stalls, which can outlast an election by far. */
+  /**
+   * Returns the incident's time range including its stalls, which can last much longer than an election.
+   */
   private static TimeRange extent(Incident incident) {
     return incident.course().stream()
         .filter(event -> event.timed() && !event.origin().metrics())
@@ -114,7 +119,9 @@ public final class ControlPlaneImpact {
             .toList());
   }
 
-  /** Groups the errors by time. Healthy clusters have timeouts and slow requests too. */
+  /**
+   * Groups the errors by time. Timeouts and slow requests are ignored, because healthy clusters have them too.
+   */
   private static List<List<Event>> bursts(List<Event> events) {
     List<List<Event>> bursts = new ArrayList<>();
     for (Event event : events) {
@@ -134,8 +141,7 @@ public final class ControlPlaneImpact {
   }
 
   /**
-   * Returns whether errors make an incident. If etcd's own sources show none, a lost lease isn't
-   * enough, because a restart of the API server has the same effect.
+   * Returns whether a group of errors is an incident. If etcd's own sources show no incident, a lost lease is not enough, because an API server restart has the same effect.
    */
   private static boolean serious(List<Event> burst, boolean etcdRead) {
     long failed = count(burst, EventType.API_REQUEST_FAILED);

@@ -19,9 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Merges the episodes of one incident: the rounds of a crash loop, and an election in the middle of
- * a slow time. Episodes are judged first and merged only if they have the same culprit, so a long
- * crash loop does not hide another member's problem.
+ * Merges the episodes of one incident, such as the rounds of a crash loop or an election during a slow period. Episodes are judged first and merged only if they have the same culprit, so a long crash loop does not hide another member's problem.
  */
 final class Episodes {
 
@@ -41,9 +39,9 @@ final class Episodes {
   }
 
   /**
-   * Returns the merged incidents, the earliest first.
+   * Returns the merged incidents, oldest first.
    *
-   * @param episodes the earliest first
+   * @param episodes the episodes, oldest first
    */
   static List<Incident> merge(List<Incident> episodes) {
     List<Incident> incidents = new ArrayList<>();
@@ -67,10 +65,12 @@ final class Episodes {
     return incidents;
   }
 
-  /** Adds an episode if it continues this incident, and returns whether it does. */
+  /**
+   * Adds an episode if it continues this incident, and returns whether it was added.
+   */
   private boolean take(Incident episode, Cause next) {
     boolean exits = CauseScorer.ENDS.contains(cause) && CauseScorer.ENDS.contains(next);
-    // An episode that has only the restart does not show why the process exited.
+    // An episode that contains only the restart does not show why the process exited.
     boolean same =
         next == cause || (exits && (next == Cause.MEMBER_DOWN || cause == Cause.MEMBER_DOWN));
     boolean loops = exits || episode.course().stream().anyMatch(each -> each.is(EventType.DIED));
@@ -83,7 +83,9 @@ final class Episodes {
     return true;
   }
 
-  /** Returns the judgment of the worst episode that shows the cause, with the events of all. */
+  /**
+   * Returns one incident with the events of all episodes and the suspects of the worst episode that shows the cause.
+   */
   private Incident merged() {
     if (parts.size() == 1) {
       return parts.getFirst();

@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Holds what the sources show before and after an incident, where that helps to judge it. */
+/**
+ * Provides context from before and after an incident to help find its cause.
+ */
 final class EventHistory {
 
   private static final long MINUTE = 60_000_000_000L;
 
-  /** Connections that drop this long before or after an incident may have the same cause. */
+  /**
+   * Connections that drop within this time of an incident may have the same cause.
+   */
   private static final long NEARBY_NANOS = 15 * MINUTE;
 
   /** Fewer drops may be a coincidence. */
@@ -25,7 +29,7 @@ final class EventHistory {
   /**
    * Indexes all events.
    *
-   * @param events in order of time
+   * @param events the events in time order
    */
   EventHistory(List<Event> events) {
     this.sharedDisks = new SharedDisks(events);
@@ -43,7 +47,9 @@ final class EventHistory {
                         EventType.PEER_INACTIVE, EventType.CONNECTION_CLOSED, EventType.REFUSED)));
   }
 
-  /** Returns the stalls around an incident of the members that stalled together. */
+  /**
+   * Returns the disk stalls near an incident for the members that stalled at the same time.
+   */
   List<Event> sharedStalls(TimeRange incident) {
     return sharedDisks.around(incident);
   }
@@ -54,8 +60,7 @@ final class EventHistory {
   }
 
   /**
-   * Returns the connections that a member lost repeatedly around an incident, if they were to
-   * different peers and none of these peers exited. The member is then their only common end.
+   * Returns a member's repeated connection drops near an incident, if they involve different peers and none of those peers exited. The member is then the only endpoint that the connections have in common.
    */
   List<Event> repeatedDrops(String member, TimeRange incident) {
     List<Event> own =

@@ -5,16 +5,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/** Events in order of time, to be asked for those of a short time out of a long one. */
+/**
+ * A time-ordered list of events with fast lookup by time range.
+ */
 final class EventTimeline {
 
   private final List<Event> events;
 
-  /** The latest end of each event and those before it. */
+  /**
+   * For each index, the latest end time of all events up to and including that index.
+   */
   private final long[] ends;
 
   /**
-   * @param events in the order of their beginnings
+   * Creates a timeline.
+   *
+   * @param events the events, sorted by start time
    */
   EventTimeline(List<Event> events) {
     this.events = List.copyOf(events);
@@ -26,7 +32,9 @@ final class EventTimeline {
     return events;
   }
 
-  /** The events that may have happened between the two times. */
+  /**
+   * Returns the events that may have happened between the two times.
+   */
   List<Event> within(long from, long to) {
     int first = first(ends.length, index -> ends[index] >= from);
     int behind = first(ends.length, index -> events.get(index).fromNanos() > to);
@@ -36,8 +44,7 @@ final class EventTimeline {
   }
 
   /**
-   * The first index for which a condition holds; the size if there is none. If it holds for an
-   * index, it must for all later ones.
+   * Returns the first index that meets a condition, or {@code size} if none does. This is a binary search, so the condition must also hold for all later indexes.
    */
   static int first(int size, IntPredicate condition) {
     int low = 0;

@@ -18,12 +18,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The events of one incident, by the member whose sources have them and the one they are about. */
+/**
+ * The events of one incident, indexed by the member that reported them and by the peer that they refer to.
+ */
 class IncidentEvents {
 
   private static final int MOST_MEMBERS = 20;
 
-  /** etcd gives a silent connection up after 5 s, and tries again to reach a peer as often. */
+  /**
+   * Events within this time count as simultaneous. etcd closes a silent connection after 5s and retries a peer every 5s.
+   */
   static final long AT_ONCE_NANOS = 10_000_000_000L;
 
   private final List<Event> course;
@@ -31,22 +35,23 @@ class IncidentEvents {
   private final Map<String, List<Event>> byMember;
   private final Map<String, List<Event>> byPeer;
 
-  // A long log has thousands of incidents, and each needs these hundreds of times.
+  // These values are cached, because a long log has thousands of incidents and each reads them
+  // hundreds of times.
   private final Set<EventType> present = EnumSet.noneOf(EventType.class);
   private final Set<String> members;
   private final long from;
   private final long to;
 
   /**
-   * What is known of the cluster at the time of an incident.
+   * The known state of the cluster at the time of an incident.
    *
-   * @param members whose logs or metrics were read
-   * @param voters how many members the sources name
-   * @param neverStarted members that were added, and of which no source has a type of life
-   * @param joining members that had been added and connected only after the incident began
-   * @param history what happened at other times
-   * @param leader the leader before; empty if unknown
-   * @param time of the incident: what came later did not cause it
+   * @param members the members whose logs or metrics were read
+   * @param voters the number of members that the sources mention
+   * @param neverStarted members that were added but showed no sign of life in any source
+   * @param joining members that had been added but connected only after the incident started
+   * @param history events from other times
+   * @param leader the leader before the incident; empty if unknown
+   * @param time the time range of the incident. Later events cannot be its cause
    * @param quorumLost whether too few members were left to elect a leader
    */
   record Surroundings(
@@ -91,12 +96,16 @@ class IncidentEvents {
     return surroundings.kind;
   }
 
-  /** Whether any source shows the leader before the incident. */
+  /**
+   * Returns whether any source shows who was the leader before the incident.
+   */
   boolean leaderKnown() {
     return !surroundings.leader.isEmpty();
   }
 
-  /** What the sources show of these types. */
+  /**
+   * Returns the events of the given types from all sources.
+   */
   List<Event> course(EventType... types) {
     return ofTypes(course, types);
   }
@@ -127,7 +136,9 @@ class IncidentEvents {
     return found;
   }
 
-  /** When the first of them was at the earliest; {@link Long#MAX_VALUE} if there is none. */
+  /**
+   * Returns the earliest start time of the events, or {@link Long#MAX_VALUE} if there are none.
+   */
   static long first(List<Event> events) {
     long first = Long.MAX_VALUE;
     for (Event event : events) {
@@ -136,7 +147,9 @@ class IncidentEvents {
     return first;
   }
 
-  /** When the first of them was at the latest; {@link Long#MAX_VALUE} if there is none. */
+  /**
+   * Returns the earliest end time of the events, or {@link Long#MAX_VALUE} if there are none.
+   */
   static long firstEnd(List<Event> events) {
     long first = Long.MAX_VALUE;
     for (Event event : events) {
@@ -145,17 +158,23 @@ class IncidentEvents {
     return first;
   }
 
-  /** The leader before the incident; empty if unknown. */
+  /**
+   * Returns the leader before the incident, or an empty string if unknown.
+   */
   String leader() {
     return surroundings.leader;
   }
 
-  /** Whether a member led before the incident. */
+  /**
+   * Returns whether a member was the leader before the incident.
+   */
   boolean led(String member) {
     return member.equals(surroundings.leader);
   }
 
-  /** The members that are known, and those that these name most. Garbage may name thousands. */
+  /**
+   * Returns the members that have sources, plus the peers mentioned most often. The set is capped, because garbage input can mention thousands.
+   */
   Set<String> members() {
     return members;
   }
@@ -174,17 +193,23 @@ class IncidentEvents {
     return Collections.unmodifiableSet(members);
   }
 
-  /** What a member's sources show of these types. */
+  /**
+   * Returns the events of the given types from a member's own sources.
+   */
   List<Event> of(String member, EventType... types) {
     return ofTypes(all(member), types);
   }
 
-  /** What others' sources show of these types about a member. */
+  /**
+   * Returns the events of the given types that other members reported about a peer.
+   */
   List<Event> about(String peer, EventType... types) {
     return ofTypes(byPeer.getOrDefault(peer, List.of()), types);
   }
 
-  /** How long the worst of them took, in seconds; 0 if none has a duration. */
+  /**
+   * Returns the longest duration among the events in seconds, or 0 if none has a duration.
+   */
   static double worst(List<Event> events) {
     double worst = 0;
     for (Event event : events) {
@@ -193,7 +218,9 @@ class IncidentEvents {
     return worst;
   }
 
-  /** Logs and metrics count the same events. */
+  /**
+   * Returns the higher of the counts from logs and from metrics, because both count the same events.
+   */
   static long count(List<Event> events) {
     long all = 0;
     long measured = 0;
@@ -204,7 +231,9 @@ class IncidentEvents {
     return Math.max(measured, all - measured);
   }
 
-  /** Those that began before the incident was over. */
+  /**
+   * Returns the events that started before the incident ended.
+   */
   List<Event> inTime(List<Event> events) {
     long end = surroundings.time.toNanos();
     return where(events, event -> event.begunNanos() < end || event.toNanos() <= end);
@@ -214,7 +243,9 @@ class IncidentEvents {
     return other.within(event.fromNanos() - nanos, event.toNanos() + nanos);
   }
 
-  /** Whether all peers that these are about were lost within some seconds. */
+  /**
+   * Returns whether all peers in these events were lost within a few seconds of each other.
+   */
   static boolean atOnce(List<Event> lost) {
     if (lost.isEmpty()) {
       return true;
@@ -229,17 +260,23 @@ class IncidentEvents {
     return first.getMax() - first.getMin() <= AT_ONCE_NANOS;
   }
 
-  /** Whether the sources of several members have them. */
+  /**
+   * Returns whether the events come from more than one member.
+   */
   static boolean several(List<Event> events) {
     return events.size() > 1 && events.stream().map(Event::member).distinct().count() > 1;
   }
 
-  /** Whether only the sources of this member have something of the incident. */
+  /**
+   * Returns whether all events of the incident come from this member.
+   */
   boolean onlySource(String member) {
     return course.stream().allMatch(event -> event.member().equals(member));
   }
 
-  /** Whether the logs of all members cover the incident. */
+  /**
+   * Returns whether the logs of all members cover the incident.
+   */
   boolean allLog() {
     return coverage().stream().allMatch(covered -> covered.logs(from));
   }
@@ -252,7 +289,9 @@ class IncidentEvents {
     return covered(member, coverage -> coverage.measured(from, to));
   }
 
-  /** Whether what was read of a member fulfils a condition. */
+  /**
+   * Returns whether a member's coverage meets a condition.
+   */
   boolean covered(String member, Predicate<MemberCoverage> condition) {
     for (MemberCoverage coverage : coverage()) {
       if (coverage.member().equals(member) && condition.test(coverage)) {
@@ -274,34 +313,43 @@ class IncidentEvents {
     return where(events, event -> !event.origin().metrics());
   }
 
-  /** All that a member's sources have. */
+  /**
+   * Returns all events from a member's own sources.
+   */
   List<Event> all(String member) {
     return byMember.getOrDefault(member, List.of());
   }
 
-  /** Whether too few members were left to elect a leader. */
+  /**
+   * Returns whether too few members were left to elect a leader.
+   */
   boolean quorumLost() {
     return surroundings.quorumLost;
   }
 
-  /** When the incident began, since the epoch. */
+  /**
+   * Returns the start of the incident, in nanoseconds since the epoch.
+   */
   long began() {
     return surroundings.time.fromNanos();
   }
 
-  /** When it ended, since the epoch. */
+  /**
+   * Returns the end of the incident, in nanoseconds since the epoch.
+   */
   long ended() {
     return surroundings.time.toNanos();
   }
 
-  /** Whether a member was added, and no source has a type of life of it. */
+  /**
+   * Returns whether a member was added but showed no sign of life in any source.
+   */
   boolean neverStarted(String member) {
     return surroundings.neverStarted.contains(member);
   }
 
   /**
-   * Whether a member still reached some of its peers when it lost others: then its own network
-   * worked.
+   * Returns whether a member lost only some of its peers, which shows that its own network worked.
    */
   boolean keptPeers(Set<String> lost) {
     return !lost.isEmpty() && lost.size() < surroundings.voters - 1;

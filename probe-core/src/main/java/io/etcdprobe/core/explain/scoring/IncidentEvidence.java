@@ -8,18 +8,26 @@ import io.etcdprobe.core.watch.fact.SavedSnapshot;
 import java.util.Comparator;
 import java.util.List;
 
-/** Facts read from the events of one incident, without an opinion. */
+/**
+ * Extracts facts from the events of one incident, without scoring them.
+ */
 final class IncidentEvidence extends ProcessEvidence {
 
-  /** So many late heartbeats are a type, however little late each one was. */
+  /**
+   * This many late heartbeats count as evidence, even if each was only slightly late.
+   */
   static final int MANY_HEARTBEATS = 10;
 
   private static final long UNAWARE_NANOS = 1_000_000_000L;
 
-  /** A single read may wait for a moment in which everybody was busy. */
+  /**
+   * The minimum number of slow reads that counts as evidence. A single read can be slow because all members were briefly busy.
+   */
   private static final int SEVERAL_READS = 3;
 
-  /** Members reach each other within this time, and their clocks differ by less. */
+  /**
+   * An upper limit on both the network delay and the clock skew between members.
+   */
   private static final long TOGETHER_NANOS = 250_000_000L;
 
   IncidentEvidence(List<Event> course, Surroundings surroundings) {
@@ -27,12 +35,11 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * How a leader that was replaced went on leading, as its process stood still. A leader that runs
-   * and reaches too few of the others steps down within an election timeout (raft's CheckQuorum).
-   * One whose disk hangs learns of its successor at once, as only the loop that writes waits for
-   * the disk. So one that learns of it later, and just when an fdatasync ends, stood still as well.
+   * Returns evidence that a replaced leader noticed its replacement late because its process was paused.
    *
-   * @return what it noticed first; empty if it noticed in time, or if nothing shows it
+   * <p>A running leader that loses its quorum steps down within one election timeout (Raft's CheckQuorum). A leader with a hung disk learns of its successor immediately, because only the write loop waits for the disk. A leader that learns of it later, just as an fdatasync ends, was therefore also paused.
+   *
+   * @return the first event in which the leader noticed the change; empty if it noticed in time or nothing shows it
    */
   List<Event> ledOn(String member) {
     boolean clocksDiffer =
@@ -55,7 +62,9 @@ final class IncidentEvidence extends ProcessEvidence {
         .toList();
   }
 
-  /** From when on it is late that a member notices something. */
+  /**
+   * Returns the delay after which a member counts as late in noticing an event.
+   */
   private long surelyLate(String member, Event noticed) {
     boolean together =
         of(member, EventType.SLOW_FDATASYNC).stream()
@@ -64,9 +73,7 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Heartbeats that were late before the incident was over. Later ones are no cause of it. Metrics
-   * do not show whether a new leader was late before it led or after. A few that were only a little
-   * late are nothing, and cost no leadership.
+   * Returns the member's late heartbeats that may have caused the incident. It ignores those after the incident, and those from a new leader's metrics, which do not show whether they came before or after its election. It also ignores a few slightly late heartbeats, which cannot trigger an election.
    */
   List<Event> late(String member) {
     boolean elected = !of(member, EventType.BECAME_LEADER).isEmpty();
@@ -78,15 +85,14 @@ final class IncidentEvidence extends ProcessEvidence {
         count(late) < MANY_HEARTBEATS
             && (kind() == Kind.SLOW
                 ? 2 * nanos < timing().heartbeatNanos()
-                // etcd writes by how much they were later than two heartbeat intervals.
+                // etcd logs only the delay beyond two heartbeat intervals.
                 : nanos > 0
                     && nanos + 2 * timing().heartbeatNanos() < timing().leadershipAtRiskNanos());
     return little ? List.of() : late;
   }
 
   /**
-   * The member's slow fdatasyncs, without one that was under way while the whole process stood
-   * still: the process notices its end only when it goes on.
+   * Returns the member's slow fdatasync calls, except those in progress while the whole process was paused. Such a call looks slow only because the process sees its end after resuming.
    */
   List<Event> slowSyncs(String member) {
     List<Event> goesOn = ledOn(member);
@@ -96,7 +102,7 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * The snapshot that a client saved, if all of these delays of the disk began after it, and soon.
+   * Returns the snapshots that a client saved, if all of the given disk delays started soon afterward.
    */
   List<Event> savedBefore(String member, List<Event> delays) {
     List<Event> saved = of(member, EventType.SNAPSHOT_SAVED);
@@ -111,9 +117,7 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Those of the disk's delays that can have done it. The loop that sends heartbeats waits for one
-   * fdatasync, or for two in a row; a leadership is lost only to delays that come to an election
-   * timeout.
+   * Returns the disk delays that are long enough to explain the incident. The heartbeat loop waits for at most two consecutive fdatasync calls, and the leadership is lost only if the delays add up to about an election timeout.
    */
   List<Event> longEnough(List<Event> delays, List<Event> late) {
     double each = worst(late) / 2;
@@ -125,8 +129,7 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Those of the disk's delays that can have cost a leadership: the leader's. Other members' disks
-   * matter only if the leader is unknown, or if it needed them for its quorum.
+   * Returns the disk delays that could have caused a leader change, which are those during the member's leadership. A follower's disk matters only if the leader is unknown or needed that follower for its quorum.
    */
   List<Event> whileItLed(String member, List<Event> delays) {
     if (kind() != Kind.LEADERSHIP || !leaderKnown() || led(member) || neededByLeader(member)) {
@@ -137,37 +140,36 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Whether a slow fdatasync that held up these heartbeats would be known. etcd logs each one over
-   * 1 s, and metrics count all.
+   * Returns whether the sources would show a slow fdatasync that delayed these heartbeats. etcd logs every call over 1s, and metrics count all calls.
    */
   boolean diskWouldTell(String member, List<Event> late) {
     return (logs(member) && worst(late) >= 1) || (measured(member) && !diskUnmeasured(member));
   }
 
-  /** Whether its metrics lack the histogram of fdatasyncs: then nothing shows a slow disk. */
+  /**
+   * Returns whether the member's metrics lack the fdatasync histogram, so that they cannot show a slow disk.
+   */
   private boolean diskUnmeasured(String member) {
     return covered(member, coverage -> coverage.metrics() != null && !coverage.metrics().disk());
   }
 
-  /** Whether enough members ran for a quorum: one that found none then was cut off. */
+  /**
+   * Returns whether enough members were running for a quorum. If so, a member that found no quorum was partitioned.
+   */
   boolean quorumRan() {
     long ended = coverage().stream().filter(covered -> ended(covered.member())).count();
     return !quorumLost() && ended * 2 < coverage().size();
   }
 
   /**
-   * Whether its own round trips to several peers were slow as well as its disk. A slow disk holds
-   * up the loop that writes, and nothing else; a process without processor time is late in all it
-   * does.
+   * Returns whether the member's round trips to several peers were slow. This points to CPU starvation, which delays everything, whereas a slow disk delays only the write loop.
    */
   boolean alsoRoundTrips(String member) {
     return of(member, EventType.SLOW_ROUND_TRIP).stream().map(Event::peer).distinct().count() > 1;
   }
 
   /**
-   * How others lost a leader that did not hand over: it fell silent. The reason is only in its own
-   * sources, and only if they would show a slow disk. If another member always reached it, it did
-   * not fall silent.
+   * Returns the events in which other members lost a leader that stopped responding without a transfer. The list is empty if another member still heard from the leader. It is also empty if the leader has no sources that could show a slow disk, because only those can reveal the reason.
    */
   List<Event> silent(String member) {
     if (diskUnmeasured(member) && !logs(member)) {
@@ -188,10 +190,9 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * How others lost a member that logged nothing of it then: several of them, or the leader, which
-   * alone is in touch with each follower. A member cut off misses the others as soon as they miss
-   * it, steps down or campaigns; a paused one notices nothing until it goes on. One that never goes
-   * on is {@link #gone}.
+   * Returns the events in which others lost a member that logged nothing about it at the time. This requires several members, or the leader, which is the only member in contact with every follower.
+   *
+   * <p>A partitioned member notices the loss as soon as the others do, and steps down or campaigns. A paused member notices nothing until it resumes. For a member that never resumes, see {@link #gone}.
    */
   List<Event> unaware(String member) {
     List<Event> lostBy = lostBy(member);
@@ -230,8 +231,7 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Reads of a follower that waited for the leader, though the leader was not late at that time, as
-   * its own log has it. Then the follower was slow itself, or its path to the leader.
+   * Returns a follower's slow reads from a time when the leader's own log shows no delays. The follower itself, or its link to the leader, was then slow.
    */
   List<Event> waitedAlone(String member) {
     boolean leaderWell =
@@ -249,9 +249,7 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * The events without those of a time in which the member stood still. Its late heartbeats show
-   * that time. Nobody reaches it then, and it misses the others when it goes on. A broken path does
-   * not make heartbeats late: etcd counts them when it hands them over, not when they arrive.
+   * Removes the events from periods in which the member was paused, as its late heartbeats show. A paused member is unreachable and reports lost peers when it resumes. A network fault does not make heartbeats late, because etcd measures them when it sends them and not when they arrive.
    */
   List<Event> whileItRan(String member, List<Event> events) {
     List<Event> standstills =
@@ -267,16 +265,14 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Requests that the member read late, as it stood still. If others read requests of the same
-   * sender late, too, it was the sender's path that held them.
+   * Returns the requests that the member read late because it was paused. It excludes requests that the sender's network link delayed.
    */
   List<Event> readLate(String member) {
     return where(of(member, EventType.LATE_MESSAGE), event -> !held(event.peer()));
   }
 
   /**
-   * Whether the path of a sender held its requests: several members read them late, or a leader
-   * that did not stand still, or else its heartbeats would have been late.
+   * Returns whether a sender's network link delayed its requests. This is the case if several members read them late, or if a leader read them late while its own heartbeats were on time.
    */
   boolean held(String sender) {
     List<Event> late = about(sender, EventType.LATE_MESSAGE);
@@ -293,7 +289,9 @@ final class IncidentEvidence extends ProcessEvidence {
                         .isEmpty());
   }
 
-  /** Whether no two members but this one lost each other. */
+  /**
+   * Returns whether every lost connection involves this member.
+   */
   boolean othersAreTogether(String member) {
     return course(EventType.STREAM_LOST, EventType.PEER_INACTIVE).stream()
         .allMatch(event -> event.member().equals(member) || event.peer().equals(member));

@@ -31,42 +31,54 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the incidents among the events of a cluster. An incident is a time in which the leadership
- * was at stake, or in which members were slow or absent. Signs that are close together belong to
- * one incident.
+ * Finds the incidents in the events of a cluster. An incident is a period in which the leadership was at risk, or in which members were slow or absent. Symptoms close together belong to the same incident.
  */
 public final class IncidentJudge {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** Elections this close together are one incident. */
+  /**
+   * Elections within this time of each other belong to the same incident.
+   */
   private static final long LEADERSHIP_GAP_NANOS = 30 * SECOND;
 
-  /** A cause is felt this long before the election at most, and its line comes this much later. */
+  /**
+   * How far before an election to look for its cause. The cause may also be logged this long afterward.
+   */
   private static final long BEFORE_NANOS = 20 * SECOND;
 
   private static final long AFTER_NANOS = 20 * SECOND;
 
   private static final long LONGEST_SYNC_NANOS = 600 * SECOND;
 
-  /** Signs of slowness this close together are one incident. */
+  /**
+   * Signs of slowness within this time of each other belong to the same incident.
+   */
   static final long SLOW_GAP_NANOS = 60 * SECOND;
 
-  /** Members that begin within this time are a cluster that begins. */
+  /**
+   * Members that start within this time of each other count as a cluster startup.
+   */
   private static final long BIRTH_NANOS = 30 * SECOND;
 
-  /** Members that follow their first leader still connect to each other for a moment. */
+  /**
+   * The time after the first election in which members are still connecting to each other.
+   */
   private static final long SETTLED_NANOS = 2 * SECOND;
 
-  /** More than anybody reads of one incident. */
+  /**
+   * The maximum number of events in an incident's timeline, which is more than anyone will read.
+   */
   private static final int LONGEST_COURSE = 400;
 
   private final ElectionTiming timing;
   private final boolean excerpt;
 
   /**
-   * @param timing that the cluster runs with
-   * @param excerpt whether the sources are a few lines about trouble: then mild signs count, too
+   * Creates a judge for one cluster.
+   *
+   * @param timing the cluster's timing
+   * @param excerpt whether the sources are only a few lines about a problem, in which case mild symptoms count too
    */
   public IncidentJudge(ElectionTiming timing, boolean excerpt) {
     this.timing = timing;
@@ -80,11 +92,11 @@ public final class IncidentJudge {
   }
 
   /**
-   * The incidents, the earliest first.
+   * Returns the incidents, oldest first.
    *
-   * @param store with the members' names
-   * @param members the members, and what is known of them
-   * @param others members that only these name
+   * @param store the events, with members identified by name
+   * @param members the members whose logs or metrics were read
+   * @param others the members that are only mentioned by those members
    * @param controlPlane the events of API servers and controllers, which can confirm a restore
    */
   public List<Incident> judge(
@@ -125,7 +137,8 @@ public final class IncidentJudge {
       List<Event> course =
           new ArrayList<>(
               timeline.within(span.fromNanos() - BEFORE_NANOS, span.toNanos() + AFTER_NANOS));
-      // A line comes when an fdatasync ends. The longest began before the election.
+      // etcd logs an fdatasync when it ends, so a very long one that started before the election is
+      // logged much later.
       timeline
           .within(span.toNanos() + AFTER_NANOS + 1, span.toNanos() + LONGEST_SYNC_NANOS)
           .stream()
@@ -153,8 +166,8 @@ public final class IncidentJudge {
                 .filter(event -> !goesOn(atStake, event) && !waitedForDisk(syncs, event))
                 .toList());
     for (TimeRange span : spans(slow, List.of(), SLOW_GAP_NANOS)) {
-      // A snapshot that a client saves is over before the disk has written it. A move of
-      // the leadership often comes just after the last sign of the problem that it ends.
+      // Look beyond the span, because a client's snapshot completes before the disk has written it,
+      // and a leadership transfer often follows the last symptom of the problem that it fixes.
       List<Event> course =
           timeline.within(span.fromNanos() - SLOW_GAP_NANOS, span.toNanos() + AFTER_NANOS).stream()
               .filter(event -> !taken.contains(event))
@@ -196,7 +209,9 @@ public final class IncidentJudge {
     return voters;
   }
 
-  /** An election after which no source has a leader goes on for as long as they do. */
+  /**
+   * Extends the last election over the events that soon follow it, if no source shows a leader afterward.
+   */
   private static void undecided(List<TimeRange> atStake, List<Event> events) {
     if (atStake.isEmpty()) {
       return;
@@ -219,7 +234,9 @@ public final class IncidentJudge {
     }
   }
 
-  /** Whether a request only went on waiting after the leadership was lost. */
+  /**
+   * Returns whether the event is only a request that was still waiting after a leadership incident.
+   */
   private static boolean goesOn(List<TimeRange> atStake, Event event) {
     int next =
         EventTimeline.first(atStake.size(), i -> atStake.get(i).toNanos() >= event.fromNanos());
@@ -228,7 +245,9 @@ public final class IncidentJudge {
         && event.toNanos() < atStake.get(next - 1).toNanos() + SLOW_GAP_NANOS;
   }
 
-  /** Whether a request of a member waited for an fdatasync that is part of another incident. */
+  /**
+   * Returns whether a request waited for an fdatasync that belongs to another incident.
+   */
   private static boolean waitedForDisk(Map<String, List<TimeRange>> syncs, Event event) {
     List<TimeRange> times = syncs.getOrDefault(event.member(), List.of());
     int next = EventTimeline.first(times.size(), i -> times.get(i).toNanos() >= event.fromNanos());
@@ -237,7 +256,9 @@ public final class IncidentJudge {
         && times.get(next).fromNanos() <= event.toNanos();
   }
 
-  /** The known members, and the leaders over time. */
+  /**
+   * The known members and the leadership history of the cluster.
+   */
   private record Cluster(
       LeadershipHistory leaders,
       List<MemberCoverage> members,
@@ -248,7 +269,9 @@ public final class IncidentJudge {
       Joins joins,
       EventHistory history) {
 
-    /** The longest time without a leader in an incident. */
+    /**
+     * Returns the longest period without a leader in an incident, or null if there is none.
+     */
     @Nullable LeaderOutage outage(TimeRange span) {
       int first =
           EventTimeline.first(
@@ -260,11 +283,13 @@ public final class IncidentJudge {
     }
   }
 
-  /** Times that are covered by events and outages with at most this gap between them. */
+  /**
+   * Returns the time ranges of the events and outages, merging those that are at most {@code gap} apart.
+   */
   private static List<TimeRange> spans(List<Event> anchors, List<LeaderOutage> outages, long gap) {
     List<TimeRange> parts = new ArrayList<>();
     for (Event anchor : anchors) {
-      // When a process that was gone before its start ended is not known so well.
+      // Use the time of the start itself, because it is unclear when the previous process exited.
       long from = anchor.type() == EventType.STARTED ? anchor.toNanos() : anchor.fromNanos();
       parts.add(new TimeRange(from, anchor.toNanos()));
     }
@@ -272,7 +297,9 @@ public final class IncidentJudge {
     return joined(parts, gap);
   }
 
-  /** Sorts the times, and joins those with at most this gap between them. */
+  /**
+   * Sorts the time ranges and merges those that are at most {@code gap} apart.
+   */
   private static List<TimeRange> joined(List<TimeRange> parts, long gap) {
     parts.sort(Comparator.comparingLong(TimeRange::fromNanos));
     List<TimeRange> spans = new ArrayList<>();
@@ -288,8 +315,7 @@ public final class IncidentJudge {
   }
 
   /**
-   * The events without those of metrics that a log has more exactly: metrics only show between
-   * which two scrapes it was.
+   * Removes events from metrics that a log also shows. The log is more precise, because metrics show only the scrape interval.
    */
   private static List<Event> timed(List<Event> events) {
     NavigableSet<Long> logged = new TreeSet<>();
@@ -304,9 +330,7 @@ public final class IncidentJudge {
   }
 
   /**
-   * The events of a cluster's beginning: most members start at about the same time, one is elected,
-   * and no member has an event before. That is no incident. If the first leader is lost soon, that
-   * is one.
+   * Returns the events of a normal cluster startup, which is not an incident. In a startup, most members start at about the same time with no earlier events, and one is elected. Losing that first leader soon afterward is still an incident.
    */
   private static Set<Event> births(EventTimeline timeline, List<MemberCoverage> members) {
     Set<Event> births = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -335,7 +359,8 @@ public final class IncidentJudge {
               .map(Event::member)
               .distinct()
               .count();
-      // Sources of another time cannot show whether its member started then.
+      // A source that covers a different period cannot show whether its member started at this
+      // time.
       long covered =
           members.stream()
               .filter(member ->
@@ -368,7 +393,9 @@ public final class IncidentJudge {
     return births;
   }
 
-  /** The elections of members that are the only voter: these are starts, and nobody was missed. */
+  /**
+   * Returns the election events of members that are the only voter. These elections are part of a normal start and not a failure.
+   */
   private static Set<Event> lonely(EventTimeline timeline) {
     Set<Event> lonely = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Event alone : timeline.all()) {
@@ -418,8 +445,7 @@ public final class IncidentJudge {
   }
 
   /**
-   * Puts the members first whose exits cost the quorum. Another member's problem in the same minute
-   * matters less, because fixing it does not bring the cluster back.
+   * Moves the members whose exits broke the quorum to the front. Another member's problem in the same minute matters less, because fixing it does not restore the cluster.
    */
   private static List<Suspect> downFirst(List<Suspect> suspects, @Nullable LeaderOutage outage) {
     if (outage == null || !outage.quorumLost()) {
@@ -430,7 +456,8 @@ public final class IncidentJudge {
             .filter(each -> each.confidence() != null && CauseScorer.ENDS.contains(each.cause()))
             .filter(each -> outage.out().contains(each.member()))
             .toList();
-    // A member that exited as well may be the reason why the others are missed.
+    // Keep the order if the first suspect also exited, because it may be the reason why the others
+    // are missing.
     return down.size() < outage.out().size()
             || CauseScorer.ENDS.contains(suspects.getFirst().cause())
         ? suspects
@@ -438,8 +465,7 @@ public final class IncidentJudge {
   }
 
   /**
-   * Puts a member that needs a repair before one that was only down and has started again, because
-   * the next step is about the first suspect.
+   * Moves a member that needs a repair ahead of one that was only down and has restarted, because the advice is about the first suspect.
    */
   private static List<Suspect> brokenFirst(List<Suspect> suspects, IncidentEvidence evidence) {
     if (suspects.isEmpty()
@@ -459,7 +485,9 @@ public final class IncidentJudge {
     return suspect.cause() == Cause.MEMBER_DOWN || suspect.cause() == Cause.STOPPED;
   }
 
-  /** As much of the course as may be shown, in order of time. */
+  /**
+   * Returns the most relevant events that fit into an incident's timeline, in time order.
+   */
   static List<Event> mostTelling(List<Event> all) {
     List<Event> leadership = all.stream().filter(event -> event.type().ofLeadership()).toList();
     Set<Event> vague =
@@ -479,7 +507,9 @@ public final class IncidentJudge {
     return course.stream().filter(kept::contains).toList();
   }
 
-  /** The elections, by the logs or by the metrics: both have the same ones. */
+  /**
+   * Counts the elections in either the logs or the metrics, because both show the same elections.
+   */
   private static int elections(List<Event> course, boolean metrics) {
     return (int)
         course.stream()

@@ -17,9 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds the members that joined the cluster. A member is added before it starts, so its peers miss
- * it for a while. The first member of a cluster also has no quorum until the second one runs. Both
- * are expected if they end soon.
+ * Finds the members that joined the cluster. A member is added before it starts, so its peers cannot reach it for a while. The first member of a cluster also has no quorum until the second one runs. Both situations are normal if they end soon.
  */
 final class Joins {
 
@@ -28,19 +26,29 @@ final class Joins {
   /** The time that a new member may take to connect. */
   private static final long ORDINARY_NANOS = 120 * SECOND;
 
-  /** The same for the second member, without which the cluster has no quorum. */
+  /**
+   * The time that the second member may take to connect. It is shorter, because the cluster has no quorum until then.
+   */
   private static final long SECOND_MEMBER_NANOS = 30 * SECOND;
 
-  /** Peers probe each other every 5s, so they still complain shortly after a connection. */
+  /**
+   * Peers probe each other every 5s, so they may still log errors shortly after connecting.
+   */
   private static final long SETTLED_NANOS = 10 * SECOND;
 
-  /** For this long after its start, a member logs earlier additions again. */
+  /**
+   * For this long after startup, a member replays earlier member additions in its log.
+   */
   private static final long REPLAY_NANOS = 10 * SECOND;
 
-  /** The line that added each new member, in order of time. */
+  /**
+   * The event that added each new member, in time order.
+   */
   private final Map<String, Event> added = new LinkedHashMap<>();
 
-  /** When each of them first connected, since the epoch. */
+  /**
+   * The time at which each new member first connected, since the epoch.
+   */
   private final Map<String, Long> connected = new HashMap<>();
 
   private final List<Event> events;
@@ -48,7 +56,7 @@ final class Joins {
   /**
    * Finds the joins.
    *
-   * @param events in order of time
+   * @param events the events in time order
    */
   Joins(List<Event> events, List<MemberCoverage> members) {
     this.events = events;
@@ -68,7 +76,7 @@ final class Joins {
           }
         }
         default -> {
-          // not about a join
+          // Other events are unrelated to joins.
         }
       }
       seen.add(event.member());
@@ -97,10 +105,9 @@ final class Joins {
   }
 
   /**
-   * Returns the events, in order of time, with one {@link EventType#JOINED} in place of each
-   * ordinary join.
+   * Returns the events in time order, with one {@link EventType#JOINED} replacing the events of each normal join.
    *
-   * @param voters how many members the sources name
+   * @param voters the number of members that the sources mention
    */
   List<Event> replace(int voters) {
     if (connected.isEmpty()) {
@@ -136,7 +143,9 @@ final class Joins {
     return result;
   }
 
-  /** Returns when the first leader after the connection was known; the far future if never. */
+  /**
+   * Returns when the first leader was found after the new member connected, or {@code Long.MAX_VALUE} if none was.
+   */
   private static long elected(List<Event> during, long connected) {
     return IncidentEvents.firstEnd(
         IncidentEvents.where(

@@ -15,26 +15,36 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds the times without a leader in the logs of the members.
+ * Finds the periods without a leader in the members' logs.
  *
  * @param timeline all events
- * @param voters the names of all members that the sources name
+ * @param voters the names of all members that the sources mention
  */
 record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<String> voters) {
 
-  /** Members notice within this time that their leader is gone; clocks may differ a little. */
+  /**
+   * The time within which all members notice that their leader is gone, allowing for some clock skew.
+   */
   private static final long TOGETHER_NANOS = 10_000_000_000L;
 
-  /** A leader that is elected at once was never missed. */
+  /**
+   * The minimum time without a leader that can indicate a lost quorum. A faster election shows that there was one.
+   */
   private static final long QUORUM_MISSED_NANOS = 2_000_000_000L;
 
-  /** More members than a cluster has come from garbage. */
+  /**
+   * The largest realistic cluster size. A higher count comes from garbage input.
+   */
   private static final int MOST_VOTERS = 9;
 
-  /** A time in which one member had no leader. */
+  /**
+   * A period in which one member had no leader.
+   */
   private record Loss(String member, String leader, long from, long to, boolean ended) {}
 
-  /** The outages, the earliest first. */
+  /**
+   * Returns the outages, oldest first.
+   */
   List<LeaderOutage> find() {
     List<Loss> losses = losses();
     Map<String, List<Loss>> byMember = losses.stream().collect(Collectors.groupingBy(Loss::member));
@@ -57,7 +67,9 @@ record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<S
     return outages;
   }
 
-  /** Lines that have seconds only are in the order of the file. */
+  /**
+   * Returns the periods in which individual members had no leader. Lines with equal timestamps, as in logs with whole seconds, keep their file order.
+   */
   private List<Loss> losses() {
     List<Event> ordered =
         timeline.all().stream()
@@ -89,7 +101,7 @@ record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<S
           }
         }
         default -> {
-          // not about a leader
+          // Other events are unrelated to leadership.
         }
       }
     }
@@ -113,7 +125,9 @@ record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<S
         .orElse(lost.toNanos());
   }
 
-  /** Whether another member, whose log covers that time, went on with the same leader. */
+  /**
+   * Returns whether another member, whose log covers that time, kept following the same leader.
+   */
   private boolean alone(Loss loss, Map<String, List<Loss>> byMember) {
     return members.stream()
         .filter(other -> !other.member().equals(loss.member))
@@ -123,13 +137,17 @@ record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<S
         .anyMatch(other -> !anyNear(byMember.getOrDefault(other.member(), List.of()), loss));
   }
 
-  /** Returns whether one of a member's losses, which follow each other, is close to a loss. */
+  /**
+   * Returns whether any of a member's time-ordered leaderless periods is close to the given one.
+   */
   private static boolean anyNear(List<Loss> its, Loss loss) {
     int next = EventTimeline.first(its.size(), i -> its.get(i).to >= loss.from - TOGETHER_NANOS);
     return next < its.size() && its.get(next).from <= loss.to + TOGETHER_NANOS;
   }
 
-  /** Whether a member's process ended before that time or in it: it had no leader, either. */
+  /**
+   * Returns whether a member's process exited shortly before or during the period, so that it had no leader either.
+   */
   private boolean ended(String member, Loss loss) {
     return timeline.within(loss.from - TOGETHER_NANOS, loss.to).stream()
         .anyMatch(event ->
@@ -177,8 +195,7 @@ record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<S
   }
 
   /**
-   * The members that one had lost, if none of the parts into which the cluster fell had a quorum.
-   * Members that were refused run nowhere; others may go on among themselves.
+   * Returns the peers that a member lost, if no part of the split cluster had a quorum. Peers that refused connections are down, but other lost peers may still form a quorum among themselves.
    */
   private List<String> out(Loss loss, long to) {
     Set<String> lost = new LinkedHashSet<>();
@@ -193,12 +210,12 @@ record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<S
             down.add(event.peer());
           }
           default -> {
-            // not about a connection
+            // Other events are unrelated to connections.
           }
         }
       }
     }
-    // A host that loses its power closes no connection, but its log ends.
+    // A host that loses power does not close its connections, but its log ends.
     members.stream()
         .filter(member -> lost.contains(member.member()))
         .filter(member -> member.endsBefore(loss.from + QUORUM_MISSED_NANOS))

@@ -10,19 +10,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The leaders one after the other, as far as the sources show them. */
+/**
+ * The sequence of leaders, as far as the sources show it.
+ */
 final class LeadershipHistory {
 
-  /** In the order in which it was known. */
+  /**
+   * The leadership events, sorted by end time.
+   */
   private final List<Event> told;
 
-  /** The leader after each of them. */
+  /**
+   * The leader after each leadership event.
+   */
   private final String[] after;
 
   private final long gapNanos;
 
   /**
-   * @param gapNanos how long after its beginning the lines of an incident come
+   * Builds the history from all events.
+   *
+   * @param gapNanos how long after the start of an incident to look for its log lines
    */
   LeadershipHistory(List<Event> events, long gapNanos) {
     this.gapNanos = gapNanos;
@@ -47,7 +55,9 @@ final class LeadershipHistory {
     }
   }
 
-  /** The member that led when an incident began; empty if unknown. */
+  /**
+   * Returns the leader at the start of an incident, or an empty string if unknown.
+   */
   String before(long at) {
     int next = EventTimeline.first(after.length, index -> told.get(index).toNanos() >= at);
     int first = next;
@@ -58,7 +68,9 @@ final class LeadershipHistory {
     return leader.isEmpty() ? lost(next, at) : leader;
   }
 
-  /** The leader that the members lost, by the lines of the incident. */
+  /**
+   * Returns the leader that members reported losing during the incident, or an empty string if there is none.
+   */
   private String lost(int next, long at) {
     for (int i = next; i < after.length && told.get(i).fromNanos() <= at + gapNanos; i++) {
       Event event = told.get(i);

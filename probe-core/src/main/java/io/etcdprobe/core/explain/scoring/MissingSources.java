@@ -20,22 +20,30 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which logs and metrics would make the answer to an incident surer.
+ * Determines which additional logs and metrics would help to identify the cause of an incident.
  *
- * @param from when the incident began, with what led to it
+ * @param from the start of the incident, including the events that led to it
  */
 record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, long from, long to) {
 
-  /** Where no line names it. */
+  /**
+   * The placeholder for a leader that no log line names.
+   */
   private static final String THE_LEADER = "the leader";
 
-  /** Nobody fetches more logs at once. */
+  /**
+   * The maximum number of logs to ask for, because users will not fetch more at once.
+   */
   private static final int MOST_LOGS = 2;
 
-  /** Of suspects whose shares differ by less, none is likelier. */
+  /**
+   * Suspects whose shares differ by less than this count as equally likely.
+   */
   private static final double ALIKE = 0.01;
 
-  /** What metrics distinguish. Other causes are stated, and no figure makes them surer. */
+  /**
+   * The causes that metrics can tell apart. Logs state the other causes directly, so metrics add nothing for them.
+   */
   private static final Set<Cause> SLOWNESS =
       Collections.unmodifiableSet(
           EnumSet.of(
@@ -50,10 +58,10 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
               Cause.OVERLOAD));
 
   /**
-   * For people, the most wanted first.
+   * Describes the missing sources, most useful first.
    *
-   * @param course what happened
-   * @param leader the leader before; empty if unknown
+   * @param course the events of the incident
+   * @param leader the leader before the incident; empty if unknown
    */
   List<String> of(
       List<Candidate> suspects, @Nullable LeaderOutage outage, List<Event> course, String leader) {
@@ -104,10 +112,13 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
     return missing;
   }
 
-  /** The leader for which others waited, and members that were missed or stood for election. */
+  /**
+   * Returns the leader that others waited for, and the members that were unreachable or campaigned.
+   */
   private Set<String> concerned(List<Event> course, String leader) {
     SequencedSet<String> concerned = new LinkedHashSet<>();
-    // Only a leader sends heartbeats.
+    // Only a leader sends heartbeats, so a late heartbeat means that the leader's log or metrics
+    // were read.
     boolean leaderRead = course.stream().anyMatch(event -> event.is(EventType.LATE_HEARTBEAT));
     for (Event event : course) {
       switch (event.type()) {
@@ -121,14 +132,14 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
         case VOTE_IGNORED, HIGHER_TERM, UNREACHABLE, REFUSED, PEER_OUT, UNKNOWN_PEER ->
             concerned.add(event.peer());
         default -> {
-          // is about nobody else
+          // Other events do not point to another member.
         }
       }
     }
     if (course.stream().anyMatch(event -> event.is(EventType.CAMPAIGN))
         && course.stream()
             .noneMatch(event -> event.is(EventType.LEADER_FOUND, EventType.BECAME_LEADER))) {
-      // Those whose votes it did not get. There is no leader to ask.
+      // Ask for the logs of the members that did not vote, because there is no leader.
       others.forEach(other -> concerned.add(other.name()));
       if (concerned.remove(THE_LEADER) && others.isEmpty()) {
         concerned.add("another member");
@@ -144,8 +155,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
   }
 
   /**
-   * Returns a request for the name behind an ID, if one of the logs that were read may be that
-   * member's. Such a log has no ID of its own, and does not name the member as a peer.
+   * Asks the user for the name of a member ID, if one of the logs that were read may belong to that member. Such a log has no ID of its own and does not mention the member as a peer.
    */
   private Optional<String> identityOf(String member, List<Event> course) {
     if (others.stream()
@@ -180,7 +190,9 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
     return "the log of " + place + " from that minute";
   }
 
-  /** Adds a sentence with the names of the members that lack something, if any do. */
+  /**
+   * Adds a sentence that names the members that match {@code lacks}, if there are any.
+   */
   private void add(List<String> missing, String sentence, Predicate<MemberCoverage> lacks) {
     String names =
         members.stream()

@@ -10,10 +10,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Weighs what speaks for a cut, slow or lossy network path of a member. */
+/**
+ * Scores the evidence that a member's network link was down, slow or lossy.
+ */
 record PathCauses(IncidentEvidence incident, Taker taker) {
 
-  /** How a member loses a peer. */
+  /**
+   * The event types that show a member losing a peer.
+   */
   private static final EventType[] LOST = {
     EventType.STREAM_LOST, EventType.PEER_INACTIVE, EventType.UNREACHABLE
   };
@@ -22,7 +26,9 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
   private static final double MEDIUM = 2;
   private static final double WEAK = 1;
 
-  /** Adds what the lines of an incident show of the paths between the members. */
+  /**
+   * Adds the network evidence of an incident for every member.
+   */
   static void weigh(IncidentEvidence incident, Taker taker) {
     PathCauses causes = new PathCauses(incident, taker);
     incident.members().forEach(causes::path);
@@ -43,13 +49,15 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
         slow.stream()
             .map(event -> event.member().equals(member) ? event.peer() : event.member())
             .collect(Collectors.toSet());
-    // Once after a time without answers they are its consequence; again and again they are the
-    // path.
+    // Slow round trips right after an outage are only its aftereffect, but repeated ones indicate a
+    // slow link.
     boolean lasting = slow.stream().mapToLong(Event::fromNanos).distinct().count() > 4;
     taker.add(member, Cause.NETWORK_SLOW, (lasting ? MEDIUM : WEAK / 2) * pairs.size(), slow);
   }
 
-  /** Whether it and the others did not reach each other, while its process ran. */
+  /**
+   * Scores the evidence that a running member was partitioned from the others.
+   */
   private void cut(String member) {
     List<Event> lostBy =
         IncidentEvents.where(
@@ -61,9 +69,10 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
             event ->
                 !event.peer().isEmpty()
                     && !incident.ended(event.peer())
-                    // It had lost that peer before, and its network worked without it.
+                    // The member had already lost that peer earlier, while its own network still
+                    // worked.
                     && !incident.absentFollowers().contains(event.peer())
-                    // A peer that closes or refuses a connection is reached.
+                    // A peer that closes or refuses a connection is reachable.
                     && incident
                         .about(
                             event.peer(),
@@ -74,7 +83,7 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
     Set<String> by = lostBy.stream().map(Event::member).collect(Collectors.toSet());
     Set<String> lost = loses.stream().map(Event::peer).collect(Collectors.toSet());
     List<Event> evidence = new ArrayList<>(lostBy);
-    // A member that loses one peer after the other, or keeps some, has a network.
+    // A member that loses its peers one at a time, or keeps some of them, has a working network.
     boolean atOnce = IncidentEvidence.atOnce(loses);
     boolean counts = atOnce && (!by.isEmpty() || !incident.keptPeers(lost));
     evidence.addAll(counts ? loses : List.of());
@@ -82,7 +91,7 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
     boolean alone = !(hadQuorum && counts && lost.size() > 1) && othersMayBeDown(member, lost);
     int sides = by.size() + (alone ? 1 : counts ? lost.size() : 0);
     boolean together = sides > 2 && incident.othersAreTogether(member);
-    // Whoever loses several peers at once, and none of them is down, has lost its own network.
+    // A member that loses several running peers at once has lost its own network.
     boolean ownPath =
         counts && by.isEmpty() && lost.size() > 1 && incident.onlySource(member) && !alone;
     taker.add(
@@ -94,7 +103,8 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
     taker.add(member, Cause.NETWORK_PARTITION, MEDIUM, incident.readLate(member));
     List<Event> held = incident.about(member, EventType.LATE_MESSAGE);
     taker.add(member, Cause.NETWORK_PARTITION, incident.held(member) ? STRONG : 0, held);
-    // In a bare quorum, a slow peer leaves a member without a leader just as its network would.
+    // With a bare quorum, a slow peer leaves a member without a leader, just as a network fault
+    // would.
     if (incident.quorumRan() && !alone && !incident.inBareQuorum(member)) {
       leaderless(member, by.isEmpty() && lost.isEmpty(), incident.keptPeers(lost));
     }
@@ -121,7 +131,9 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
     taker.add(member, Cause.NETWORK_PARTITION, ofLeader.isEmpty() ? MEDIUM : WEAK, missed);
   }
 
-  /** Connections to different peers that drop again and again point to the member's own link. */
+  /**
+   * Scores repeated connection drops to different peers, which point to the member's own network link.
+   */
   private void repeatedDrops(String member) {
     if (incident.kind() == Kind.SLOW
         && incident.onlySource(member)
@@ -136,10 +148,9 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Whether a member that finds no leader may have peers that are down: nothing else was read, and
-   * it had no connection that it could lose.
+   * Returns whether a leaderless member's peers may simply be down. This is the case if no other member has events and the member never had a connection to lose.
    *
-   * @param lost the peers that it did not reach
+   * @param lost the peers that the member could not reach
    */
   private boolean othersMayBeDown(String member, Set<String> lost) {
     boolean neverHadLeader = incident.coverage().size() == 1 && !incident.leaderKnown();
@@ -150,11 +161,10 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * A leader that reaches too few steps down; a member that reaches no leader campaigns, and nobody
-   * answers. Where every connection stands, the path loses or delays, and is not cut.
+   * Scores the evidence from a member without a leader. A leader that reaches too few members steps down, and a member that reaches no leader campaigns without getting a response. If all connections stayed up, the link is lossy or slow rather than down.
    *
    * @param connected whether no connection was lost
-   * @param keptPeers whether some were: then the others may have been silent as well
+   * @param keptPeers whether only some peers were lost, in which case those peers may be at fault
    */
   private void leaderless(String member, boolean connected, boolean keptPeers) {
     List<Event> campaigns = incident.of(member, EventType.CAMPAIGN);
@@ -166,7 +176,7 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
     taker.add(member, Cause.NETWORK_PARTITION, unheard ? STRONG : 0, campaigns);
     List<Event> inactive =
         incident.led(member) ? incident.of(member, EventType.QUORUM_INACTIVE) : List.of();
-    // Once in a while this happens on busy machines, too.
+    // A single step-down is weaker evidence, because it also happens occasionally on busy machines.
     boolean lossy = connected && !unheard && incident.allLog();
     taker.add(
         member,
@@ -174,7 +184,7 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
         keptPeers ? WEAK : lossy && IncidentEvidence.count(inactive) < 2 ? MEDIUM : STRONG,
         inactive);
     List<Event> leaderless = incident.of(member, EventType.NO_LEADER);
-    // The last one of three has no leader either.
+    // Require data from another member, because the last survivor of three also has no leader.
     boolean onlyIt =
         leaderless.size() == incident.course(EventType.NO_LEADER).size()
             && incident.members().stream()

@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the leadership transfers that somebody requested. Raft performs a transfer as an election,
- * so its log lines would otherwise start an incident.
+ * Finds leadership transfers that were requested. Raft performs a transfer as an election, so its log lines would otherwise start an incident.
  *
- * <p>A leader that shuts down also transfers its leadership. Its absence is an incident, but the
- * transfer is not an election.
+ * <p>A leader that shuts down also transfers its leadership. Its absence is an incident, but the transfer does not count as an election.
  */
 final class PlannedMoves {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** The sources report one transfer within this time. Some have whole seconds only, or poll. */
+  /**
+   * All sources report the same transfer within this time. Some sources have only whole seconds, or use polling.
+   */
   private static final long SAME_NANOS = 2 * SECOND;
 
   /** A transfer that takes longer leaves the cluster without a leader for too long to ignore. */
@@ -35,7 +35,9 @@ final class PlannedMoves {
   private final Set<Event> replaced = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<Event> moves = new ArrayList<>();
 
-  /** The latest move away from each member. */
+  /**
+   * The most recent transfer away from each member.
+   */
   private final Map<String, Event> latest = new HashMap<>();
 
   private PlannedMoves(List<Event> events, List<MemberCoverage> members) {
@@ -44,9 +46,9 @@ final class PlannedMoves {
   }
 
   /**
-   * Returns the events with one {@link EventType#LEADER_MOVED} in place of each requested transfer.
+   * Returns the events with one {@link EventType#LEADER_MOVED} replacing the events of each requested transfer.
    *
-   * @param events in the order of their beginnings, which the result keeps
+   * @param events the events sorted by start time, as is the result
    */
   static List<Event> replace(List<Event> events, List<MemberCoverage> members) {
     PlannedMoves found = new PlannedMoves(events, members);
@@ -97,7 +99,9 @@ final class PlannedMoves {
     }
   }
 
-  /** Returns whether an ordinary election decided, because the transfer did not succeed in time. */
+  /**
+   * Returns whether the transfer did not succeed in time, so that a regular election chose the leader.
+   */
   private static boolean contested(List<Event> during, String to) {
     List<Event> campaigns = IncidentEvents.where(during, event -> event.is(EventType.CAMPAIGN));
     return IncidentEvents.count(campaigns) > 1
@@ -108,8 +112,7 @@ final class PlannedMoves {
   }
 
   /**
-   * Returns whether the leader's own log shows that its transfer worked. A leader gives up its term
-   * for a vote request only in a transfer. If the target's log was read, that log decides instead.
+   * Returns whether the leader's own log shows that its transfer worked. A leader gives up its term for a vote request only during a transfer. If the target's log is available, that log is used instead.
    */
   private boolean votedAtOnce(Event start, List<Event> during) {
     boolean targetAsked =

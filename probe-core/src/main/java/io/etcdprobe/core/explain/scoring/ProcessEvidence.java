@@ -11,18 +11,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Whose processes ended around one incident, and how others saw it. */
+/**
+ * Determines which members' processes exited around an incident, and how their peers noticed it.
+ */
 class ProcessEvidence extends IncidentEvents {
 
-  /** A process that goes on after a standstill finds within this time what it missed. */
+  /**
+   * A process that resumes after a pause notices what it missed within this time.
+   */
   static final long WAKING_NANOS = 1_000_000_000L;
 
   /**
-   * A leader that is asked to end hands over first, and closes its connections within this time.
+   * A leader that is asked to stop transfers its leadership first, and closes its connections within this time.
    */
   private static final long HANDOVER_NANOS = 1_000_000_000L;
 
-  /** Members that run find each other again within this time. */
+  /**
+   * Running members reconnect to each other within this time.
+   */
   private static final long AWAY_NANOS = 5_000_000_000L;
 
   private final Map<String, Boolean> exited = new HashMap<>();
@@ -32,7 +38,9 @@ class ProcessEvidence extends IncidentEvents {
     super(course, surroundings);
   }
 
-  /** Whether its process ended before or during the incident. */
+  /**
+   * Returns whether the member's process exited before or during the incident.
+   */
   boolean ended(String member) {
     return exited.computeIfAbsent(member, this::showsExit);
   }
@@ -45,8 +53,7 @@ class ProcessEvidence extends IncidentEvents {
   }
 
   /**
-   * How several others lost a member whose log breaks off there: it ends, or goes on with the start
-   * of a process. A host that loses its power writes no last line.
+   * Returns the events in which peers lost a member whose log stops at that time, or continues only after a restart. A host that loses power writes no final log line.
    */
   List<Event> gone(String member) {
     List<Event> lostBy = inTime(lostBy(member));
@@ -96,7 +103,9 @@ class ProcessEvidence extends IncidentEvents {
         && voters() - absent.size() == voters() / 2 + 1;
   }
 
-  /** How others lost a member, as their logs have it. */
+  /**
+   * Returns the log events in which other members lost this member.
+   */
   List<Event> lostBy(String member) {
     return logged(
         about(
@@ -108,8 +117,7 @@ class ProcessEvidence extends IncidentEvents {
   }
 
   /**
-   * What a member's own lines show of the end and start of its process. A start is over when the
-   * member has a leader again.
+   * Returns the member's own exit and start events. Events are ignored if the member had a leader again before the incident began.
    */
   List<Event> own(String member, EventType... types) {
     List<Event> led = of(member, EventType.LEADER_FOUND, EventType.BECAME_LEADER);
@@ -120,15 +128,15 @@ class ProcessEvidence extends IncidentEvents {
                 .noneMatch(each -> each.fromNanos() > event.toNanos() && each.toNanos() < began()));
   }
 
-  /** How others found that no process of a member listened any more. */
+  /**
+   * Returns the events in which the member's host refused connections because no process was listening.
+   */
   List<Event> refused(String member) {
     return where(inTime(about(member, EventType.REFUSED)), this::lasted);
   }
 
   /**
-   * How others saw that a member closed its connections: its process ended. A process that ends by
-   * itself closes them properly. If all peers of one broke theirs off at once, that one stood still
-   * for so long that they gave it up, or they all died.
+   * Returns the events in which peers saw the member close its connections, which indicates that its process exited. A process that exits on its own closes them cleanly. If all peers of one member abort their connections at once, either that member was paused until they gave up or they all died.
    */
   List<Event> closedBy(String member) {
     boolean ran =
@@ -149,31 +157,41 @@ class ProcessEvidence extends IncidentEvents {
                         || !othersClosedToo(closed)));
   }
 
-  /** Whether another peer closed its connection to the same member at about the same time. */
+  /**
+   * Returns whether another peer closed its connection to the same member at about the same time.
+   */
   private boolean othersClosedToo(Event closed) {
     return of(closed.member(), EventType.CONNECTION_CLOSED).stream()
         .anyMatch(
             other -> !other.peer().equals(closed.peer()) && around(closed, WAKING_NANOS, other));
   }
 
-  /** What a member had to do with the peer that an event of it is about. */
+  /**
+   * Returns the events of the given types that have the same member and peer as {@code event}.
+   */
   private Stream<Event> same(Event event, EventType... types) {
     return of(event.member(), types).stream().filter(other -> other.peer().equals(event.peer()));
   }
 
-  /** Whether the peer was still not reached when a member that stood still would be back. */
+  /**
+   * Returns whether the peer was still unreachable after the time that a paused member needs to reconnect.
+   */
   private boolean stayedAway(Event closed) {
     return same(closed, EventType.UNREACHABLE, EventType.REFUSED)
         .anyMatch(lost -> lost.toNanos() > closed.toNanos() + AWAY_NANOS);
   }
 
-  /** Whether the peer was lost before: then it is back, and ends what is left from before. */
+  /**
+   * Returns whether the peer was lost earlier. If so, it has returned and is only closing stale connections.
+   */
   private boolean wasLost(Event closed) {
     return same(closed, EventType.STREAM_LOST, EventType.PEER_INACTIVE)
         .anyMatch(lost -> lost.toNanos() < closed.fromNanos() - WAKING_NANOS);
   }
 
-  /** Whether the peer was not yet back when the incident began. */
+  /**
+   * Returns whether the peer was still missing when the incident began.
+   */
   private boolean lasted(Event lost) {
     return same(lost, EventType.PEER_ACTIVE)
         .noneMatch(back -> back.fromNanos() > lost.toNanos() && back.toNanos() < began());

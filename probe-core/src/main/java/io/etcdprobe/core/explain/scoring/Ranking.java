@@ -13,19 +13,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which explanations of an incident are named, and with which {@link Confidence}.
+ * Decides which explanations of an incident are reported as causes, and with which {@link Confidence}.
  *
- * @param candidates the heaviest first
+ * @param candidates the explanations, highest weight first
  */
 record Ranking(List<Candidate> candidates) {
 
-  /** Another explanation is close if it has at least this part of the weight. */
+  /**
+   * Another explanation counts as close if it has at least this fraction of the weight.
+   */
   private static final double CLOSE = 0.25;
 
   /**
-   * Returns the suspects, with the culprit first if there is one. The causes of one member add up,
-   * because the member can be clear when the cause is not. Nobody is named if the member of some
-   * events is unknown.
+   * Returns the suspects, with the culprit first if there is one. The weights of one member's causes are added, because the member can be clear even when the cause is not. No culprit is named if any event comes from an unknown member.
    */
   List<Suspect> suspects(List<Event> course) {
     Candidate best =
@@ -85,7 +85,7 @@ record Ranking(List<Candidate> candidates) {
         .anyMatch(event -> cluster || event.member().equals(candidate.member()))) {
       return Confidence.HIGH;
     }
-    // A log line and a metric of the same thing are one sign.
+    // A log line and a metric for the same event count as one symptom.
     long signs =
         candidate.evidence().stream()
             .map(event -> List.of(event.type().key(), event.member()))
@@ -105,7 +105,7 @@ record Ranking(List<Candidate> candidates) {
       case SNAPSHOT_FAILED -> cause == Cause.SNAPSHOT_FAILED;
       case DISTRUSTED -> cause == Cause.CERTIFICATE || cause == Cause.ONE_SIDED_TLS;
       case WARNED_OF -> event.peer().equals(cause.key());
-      // CRASHED stands for an error that is not recognized.
+      // CRASHED means that the error was not recognized, so the event does not state a cause.
       default -> event.type().stated() && cause != Cause.CRASHED;
     };
   }

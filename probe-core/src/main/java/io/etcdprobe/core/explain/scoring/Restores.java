@@ -11,25 +11,29 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides which starts from a restored snapshot set the cluster's revision back. They don't if the
- * revision was bumped, if a single member was restored and catches up with its leader, or if the
- * snapshot is the seed of a new cluster.
+ * Decides which restores from a snapshot moved the cluster's revision back. A restore is harmless if the revision was bumped, if a single member was restored and catches up with its leader, or if the snapshot seeds a new cluster.
  *
- * @param events of the members, the earliest first
+ * @param events the members' events, oldest first
  * @param controlPlane the events of API servers and controllers
- * @param members whose logs or metrics were read
- * @param voters how many members the sources name
+ * @param members the members whose logs or metrics were read
+ * @param voters the number of members that the sources mention
  */
 record Restores(
     List<Event> events, List<Event> controlPlane, List<MemberCoverage> members, int voters) {
 
-  /** Members are restored by hand, one after the other. */
+  /**
+   * The longest gap within one restore. It is long because operators restore members by hand, one at a time.
+   */
   private static final long GAP_NANOS = 600_000_000_000L;
 
-  /** A process writes its first line at most this long before it logs its start. */
+  /**
+   * The maximum time between a process's first log line and its startup message.
+   */
   private static final long OPENING_NANOS = 10_000_000_000L;
 
-  /** The line of a revision bump is the next one after that of the restore. */
+  /**
+   * The maximum time between a restore and its revision bump, which etcd logs on the next line.
+   */
   private static final long BUMP_NANOS = 1_000_000_000L;
 
   /** Returns the {@link EventType#RESTORED} events that don't show that the revision went back. */
@@ -70,7 +74,9 @@ record Restores(
         .anyMatch(event -> soonAfter(restore, event) && event.quote().contains("future revision"));
   }
 
-  /** Returns whether a majority was restored, or the first leader that a restored member found. */
+  /**
+   * Returns whether the restored members form a majority, or the first leader that they found was also restored.
+   */
   private boolean tookOver(List<Event> restore) {
     Set<String> restored = restore.stream().map(Event::member).collect(Collectors.toSet());
     return restored.size() * 2 > voters

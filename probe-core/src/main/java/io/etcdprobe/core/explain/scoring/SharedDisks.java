@@ -36,7 +36,7 @@ final class SharedDisks {
   /**
    * Compares all stalls.
    *
-   * @param events in order of time
+   * @param events the events in time order
    */
   SharedDisks(List<Event> events) {
     this.stalls = new EventTimeline(IncidentEvents.where(events, SharedDisks::comparable));
@@ -64,7 +64,8 @@ final class SharedDisks {
 
   /** Returns whether two overlapping stalls began or ended together on different members. */
   private static boolean together(Event one, Event other) {
-    // One member can have two names: in a log and in metrics, or in two copies of its log.
+    // One member can appear under two names, either in a log and in metrics or in two copies of its
+    // log.
     if (one.member().equals(other.member()) || one.origin().metrics() != other.origin().metrics()) {
       return false;
     }
@@ -76,9 +77,7 @@ final class SharedDisks {
   }
 
   /**
-   * Returns the stalls around an incident of the members that stalled together. The list is empty
-   * if less than a third of all stalls were simultaneous, because a disk that stalls all the time
-   * meets another one by chance.
+   * Returns the stalls near an incident for the members that stalled together. The list is empty if less than a third of all stalls were simultaneous, because a disk that stalls constantly overlaps with others by chance.
    */
   List<Event> around(TimeRange incident) {
     List<Event> all =

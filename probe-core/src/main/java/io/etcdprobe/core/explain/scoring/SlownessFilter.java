@@ -12,13 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The events that make an incident in which the leadership was not at stake. */
+/**
+ * Selects the events that start an incident even though the leadership was not at risk.
+ */
 final class SlownessFilter {
 
   private static final double LONG_DEFRAGMENTATION_SECONDS = 5;
 
   /**
-   * Kubernetes has etcd compact the changes of five minutes, which takes far less than a second.
+   * The duration at which a compaction counts as slow. Kubernetes compacts every five minutes, which normally takes well under 1s.
    */
   static final double LONG_COMPACTION_SECONDS = 10;
 
@@ -31,9 +33,10 @@ final class SlownessFilter {
   private final Set<Event> often;
 
   /**
-   * @param events in order of time
-   * @param excerpt whether the sources are a few lines about trouble: then single heartbeats that
-   *     were late count, too
+   * Creates a filter for the events of one cluster.
+   *
+   * @param events the events in time order
+   * @param excerpt whether the sources are only a few lines about a problem, in which case a single late heartbeat counts too
    */
   SlownessFilter(List<Event> events, ElectionTiming timing, boolean excerpt) {
     this.timing = timing;
@@ -42,7 +45,9 @@ final class SlownessFilter {
     this.often = often(events);
   }
 
-  /** Late heartbeats of members that had many within a minute, however little late each one was. */
+  /**
+   * Returns the late heartbeats of members that had many within a minute, even if each was only slightly late.
+   */
   private static Set<Event> often(List<Event> events) {
     Set<Event> often = Collections.newSetFromMap(new IdentityHashMap<>());
     Map<String, Deque<Event>> recent = new HashMap<>();
@@ -63,33 +68,37 @@ final class SlownessFilter {
     return often;
   }
 
-  /** Whether an event is of requests that took long, for whatever reason. */
+  /**
+   * Returns whether an event reports slow requests, for any reason.
+   */
   static boolean ofRequests(Event event) {
     return event.is(EventType.SLOW_REQUEST, EventType.SLOW_APPLY, EventType.SLOW_READ_INDEX);
   }
 
-  /** Whether an event is such a type. */
+  /**
+   * Returns whether an event is a sign of slowness that can start an incident.
+   */
   boolean contain(Event event) {
     return switch (event.type()) {
-      // A few that were a little late endanger nothing.
+      // A few slightly late heartbeats are harmless.
       case LATE_HEARTBEAT ->
           excerpt
               || often.contains(event)
               || event.atLeastSeconds() * 2e9 >= timing.leadershipAtRiskNanos();
-      // If anybody waited for a shorter one, a slow request shows it.
+      // If a shorter defragmentation delayed a client, a slow request event shows it.
       case DEFRAGMENTATION -> event.atLeastSeconds() >= LONG_DEFRAGMENTATION_SECONDS;
       case COMPACTION -> event.atLeastSeconds() >= LONG_COMPACTION_SECONDS;
-      // Programs that add members try again until it works, and some clients never will.
+      // These errors are routine. Tools retry adding a member until it works, and some clients
+      // never get TLS right.
       case CHANGE_REFUSED, DISTRUSTED -> excerpt;
-      // Beside a working etcd, they are probably about another disk.
+      // If etcd is working, the storage errors are probably about another disk.
       case STORAGE_ERROR -> excerpt || onlyKernel;
       default -> event.trouble();
     };
   }
 
   /**
-   * Returns whether the only sign of trouble is one read that etcd retried. It retries every 500ms,
-   * so the read waited for less than a second, and such a request is no incident either.
+   * Returns whether the only symptom is one read that etcd retried. etcd retries every 500ms, so the read waited less than 1s, which is too short for an incident.
    */
   boolean onlyOneShortWait(List<Event> course) {
     List<Event> signs = IncidentEvents.where(course, this::contain);
@@ -100,10 +109,9 @@ final class SlownessFilter {
   }
 
   /**
-   * Returns the failed TLS handshakes that did not repeat. A member retries every few seconds at
-   * least, so these came from a stray client.
+   * Returns the failed TLS handshakes that did not repeat. A member retries at least every few seconds, so these came from a stray client.
    *
-   * @param events in order of time
+   * @param events the events in time order
    */
   static Set<Event> strayHandshakes(List<Event> events) {
     List<Event> failed =

@@ -14,16 +14,20 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Weighs what lines state in plain words: nothing is inferred but whose trouble it is. */
+/**
+ * Scores the causes that log lines state explicitly. Only the responsible member is inferred.
+ */
 record StatedCauses(IncidentEvidence incident, Taker taker) {
 
-  /** Takes a piece of evidence for one explanation. */
+  /**
+   * Receives evidence for an explanation.
+   */
   interface Taker {
 
     /**
-     * Adds to an explanation.
+     * Adds evidence and its weight to an explanation.
      *
-     * @param weight as in {@link CauseScorer}
+     * @param weight the weight, on the scale of {@link CauseScorer}
      */
     void add(String member, Cause cause, double weight, List<Event> evidence);
   }
@@ -34,23 +38,33 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   private static final double MEDIUM = 2;
   private static final double UNSURE = 1.5;
 
-  /** Whoever is back sends its term to the leader within this time. */
+  /**
+   * A rejoining member sends its term to the leader within this time.
+   */
   private static final long BACK_NANOS = 5_000_000_000L;
 
-  /** A wait for the leader is logged each half second (server/v3_server.go, readIndexRetryTime). */
+  /**
+   * A member that waits for the leader logs it within this time, because etcd retries every 500ms (readIndexRetryTime in server/v3_server.go).
+   */
   private static final long WAIT_NANOS = 1_000_000_000L;
 
-  /** As it begins, in all versions (etcdserver/server.go). */
+  /**
+   * The start of this error message, which is the same in all etcd versions (etcdserver/server.go).
+   */
   private static final String NOT_ACCEPTED = "Validation on configuration change failed";
 
-  /** etcd asks its peers for their time every few seconds (rafthttp/probing_status.go). */
+  /**
+   * The interval at which etcd probes the clocks of its peers (rafthttp/probing_status.go).
+   */
   private static final long PROBE_NANOS = 5_000_000_000L;
 
   private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|\\[.*");
 
   private static final Pattern LOOPBACK = Pattern.compile("(127\\.|localhost).*|\\[?::1(].*)?");
 
-  /** Adds what the lines of an incident state. */
+  /**
+   * Adds the evidence for all causes that the incident's log lines state.
+   */
   static void weigh(IncidentEvidence incident, Taker taker) {
     StatedCauses causes = new StatedCauses(incident, taker);
     for (String member : incident.members()) {
@@ -65,7 +79,7 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
           member, Cause.OPEN_FILES, STRONG, incident.of(member, EventType.DESCRIPTORS_EXHAUSTED));
       taker.add(
           member, Cause.DATABASE_LOCKED, STRONG, incident.of(member, EventType.DATABASE_LOCKED));
-      // Whose container it was, the lines do not show.
+      // This is weak evidence, because the log does not show which container was killed.
       taker.add(
           member, Cause.OUT_OF_MEMORY, UNSURE, incident.of(member, EventType.CONTAINER_KILLED));
     }
@@ -75,12 +89,14 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
     causes.changes();
     causes.pairs(incident.course(EventType.OTHER_CLUSTER), Cause.OTHER_CLUSTER, DECISIVE);
     if (incident.kind() == Kind.SLOW) {
-      // Clocks that differ cost no leadership.
+      // Clock skew does not cause a leader change.
       causes.pairs(causes.clocks(), Cause.CLOCK, LIKELY);
     }
   }
 
-  /** Why the process of a member ended, by its own lines and the kernel's. */
+  /**
+   * Returns why a member's process exited, based on its own log and the kernel log.
+   */
   static Cause end(IncidentEvidence incident, String member) {
     if (!incident.of(member, EventType.OUT_OF_MEMORY).isEmpty()) {
       return Cause.OUT_OF_MEMORY;
@@ -94,7 +110,7 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
     List<Event> died = incident.of(member, EventType.DIED);
     if (!died.isEmpty()) {
       Cause cause = stated(died).orElse(Cause.CRASHED);
-      // Without the address behind a name, etcd finds its settings wrong.
+      // etcd reports an invalid configuration when a host name does not resolve.
       return cause == Cause.CONFIGURATION
               && !incident.of(member, EventType.NAME_UNRESOLVED).isEmpty()
           ? Cause.NAME_LOOKUP
@@ -106,13 +122,15 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
     if (!incident.of(member, EventType.STOPPED).isEmpty()) {
       return Cause.STOPPED;
     }
-    // What a new process waits for did not end the one before it.
+    // A problem that blocks the new process does not explain why the previous process exited.
     return incident.gone(member).isEmpty() && incident.closedBy(member).isEmpty()
         ? waitsFor(incident, member)
         : Cause.MEMBER_DOWN;
   }
 
-  /** Why a process that began does not go on; {@link Cause#MEMBER_DOWN} if nothing shows it. */
+  /**
+   * Returns why a started process is stuck, or {@link Cause#MEMBER_DOWN} if nothing shows the reason.
+   */
   private static Cause waitsFor(IncidentEvidence incident, String member) {
     if (!incident.of(member, EventType.DATABASE_LOCKED).isEmpty()) {
       return Cause.DATABASE_LOCKED;
@@ -132,8 +150,7 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Weighs the kernel's storage errors. They may be about another disk than etcd's, so a slow
-   * fdatasync remains the cause, and they support it.
+   * Scores the kernel's storage errors. They may concern a disk that etcd does not use, so if there was a slow fdatasync, they only support that cause.
    */
   private void storage(String member) {
     boolean stalled = !incident.slowSyncs(member).isEmpty();
@@ -154,10 +171,9 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * A member that alone lost touch with a leader stands for election again and again. When it is
-   * back, the leader learns of its higher term and steps down. A leader that fell silent learns of
-   * its successor's term in the same way; but then others have elected that one before. And the
-   * others do not vote at once for whoever misses a silent leader first: they miss it soon after.
+   * Scores a member that forced a healthy leader to step down. A member that alone loses contact with the leader campaigns repeatedly. When it returns, the leader sees its higher term and steps down.
+   *
+   * <p>An unresponsive leader also sees a higher term, but in that case the others have already elected its successor. They may also ignore the first vote request after a leader stops responding, but then they lose that leader soon afterward.
    */
   private void higherTerm(String member) {
     if (incident.led(member)) {
@@ -187,8 +203,7 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Whether the member that ignored a vote waited for the leader at that time, too. Then the leader
-   * was silent for less than an election timeout, and the candidate was only the first to act.
+   * Returns whether the member that ignored a vote request was also waiting for the leader. If so, the leader was unresponsive for less than an election timeout, and the candidate was only the first to react.
    */
   private boolean missedLeader(Event ignored) {
     return incident.of(ignored.member(), EventType.SLOW_READ_INDEX).stream()
@@ -196,13 +211,17 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
             wait -> wait.within(ignored.fromNanos() - WAIT_NANOS, ignored.toNanos() + WAIT_NANOS));
   }
 
-  /** Returns whether a log is long enough to show that its member did not miss the leader. */
+  /**
+   * Returns whether a log continues long enough to show that its member was not waiting for the leader.
+   */
   private boolean logGoesOn(Event ignored) {
     return incident.covered(
         ignored.member(), log -> log.logsAfter(ignored.fromNanos() + WAIT_NANOS));
   }
 
-  /** Whether a leader had found only this one of its peers active again when it stepped down. */
+  /**
+   * Returns whether this member was the only peer that had just reconnected when the leader stepped down.
+   */
   private boolean aloneCameBack(String member, Event deposed) {
     List<Event> back =
         IncidentEvents.where(
@@ -217,7 +236,9 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
             <= deposed.toNanos();
   }
 
-  /** If members differ, the lines do not show whose data are right. */
+  /**
+   * Scores damaged data. If members have different data, the cluster is blamed, because the logs do not show which member is right.
+   */
   private void damaged() {
     for (Event event : incident.course(EventType.DATA_DAMAGED)) {
       taker.add(
@@ -228,7 +249,9 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
     }
   }
 
-  /** Whoever refuses a certificate is not to blame; a remote error is the other's refusal. */
+  /**
+   * Scores rejected certificates against their holder, not against the member that rejects them. A "remote error" means that the other side rejected this member's certificate.
+   */
   private void certificates() {
     incident.course(EventType.CERTIFICATE_REFUSED).stream()
         .collect(Collectors.groupingBy(StatedCauses::holder))
@@ -238,7 +261,9 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
         });
   }
 
-  /** Clients without a common TLS slow nobody down: they count if there is nothing else. */
+  /**
+   * Scores TLS failures with clients. They do not slow the cluster, so they count only if there are no other events.
+   */
   private void distrusted() {
     if (incident.course().stream().allMatch(event -> event.is(EventType.DISTRUSTED))) {
       for (String member : incident.members()) {
@@ -263,8 +288,7 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * A refused change slows nobody down either. One that only some members accept leaves them with
-   * different ideas of who belongs to the cluster.
+   * Scores rejected membership changes. They do not slow the cluster, but a change that only some members accept leaves them with different member lists.
    */
   private void changes() {
     if (incident.kind() == Kind.SLOW) {
@@ -282,7 +306,9 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
     }
   }
 
-  /** Returns the failed handshakes with expired certificates, if these are of several holders. */
+  /**
+   * Returns the handshakes that failed on expired certificates, if those certificates belong to several members.
+   */
   static List<Event> expiredOnSeveral(IncidentEvidence incident) {
     List<Event> expired =
         IncidentEvents.where(
@@ -309,8 +335,7 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Clocks that differ. What a peer answered before the connection stood still, and arrives when it
-   * is back, looks the same once.
+   * Returns the clock skew events, except single ones near a reconnect. A response that was delayed by a blocked connection looks like clock skew once.
    */
   private List<Event> clocks() {
     List<Event> all = incident.course(EventType.CLOCK_DIFFERENCE);
@@ -329,8 +354,7 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Two members differ, and one line does not show which of them is wrong. Who differs from several
-   * others is; and who finds no leader among them.
+   * Scores a mismatch between two members, where one log line does not show which is wrong. A member is blamed if it is the only one that differs from several others or finds no leader. Otherwise, the cluster is blamed.
    */
   private void pairs(List<Event> all, Cause cause, double weight) {
     Set<String> ends = new LinkedHashSet<>();

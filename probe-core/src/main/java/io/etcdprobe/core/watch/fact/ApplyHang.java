@@ -8,18 +8,14 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 
 /**
- * Detects a member that applies nothing although entries are committed. Its raft loop goes on: it
- * sends heartbeats, syncs its WAL and keeps the leadership. But all writes, and the reads that need
- * the quorum, wait for the entries (server/etcdserver/server.go, applyAll). So a hanging commit of
- * the database stops the cluster unnoticed if the WAL has a disk of its own ({@code --wal-dir}).
+ * Detects a member that applies no entries although they are committed. Its Raft loop keeps running, so it sends heartbeats, syncs its WAL and remains the leader. But all writes and linearizable reads wait for the entries to be applied (server/etcdserver/server.go, applyAll). If the WAL has its own disk ({@code --wal-dir}), a hung database commit therefore blocks the cluster without triggering an election.
  */
 public final class ApplyHang {
 
   private ApplyHang() {}
 
   /**
-   * The shortest time for which the same entry has waited, nanoseconds; 0 if none waits, or if the
-   * member loads a snapshot or defragments.
+   * Returns the minimum time in nanoseconds for which one entry has been waiting to be applied. Returns 0 if no entry is waiting, or if the member is loading a snapshot or defragmenting.
    */
   public static long nanos(MemberFacts facts, ClusterWindow cluster) {
     MemberWindow member = facts.member();

@@ -11,18 +11,17 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Measures for how long the whole cluster has committed nothing although requests are waiting.
+ * Measures how long the whole cluster has committed nothing while requests are waiting.
  *
- * <p>An unchanged commit index alone may be an idle cluster, and a waiting request alone may be one
- * sick follower. So both are needed, from the leader or from so many voters that the others are no
- * quorum. A voter whose process is gone or stopped counts as one of them. A voter that the probe
- * merely cannot reach does not.
+ * <p>An unchanged commit index alone may mean an idle cluster, and a waiting request alone may mean one unhealthy follower. Both signs must therefore appear on the leader, or on enough voters that the rest cannot form a quorum. A voter whose process has exited or is paused counts as affected. A voter that is only unreachable for the probe does not.
  */
 final class CommitStall {
 
   private CommitStall() {}
 
-  /** Returns the length of the present stall in nanoseconds; 0 if there is none. */
+  /**
+   * Returns the duration of the current stall in nanoseconds, or 0 if there is none.
+   */
   static long nanos(List<MemberFacts> members, ClusterWindow cluster) {
     long longest = members.stream().mapToLong(MemberFacts::waitNanos).max().orElse(0);
     if (longest == 0) {
@@ -55,14 +54,18 @@ final class CommitStall {
         && (facts.unresponsive() || (error != null && error.kind() == ReadError.Kind.REFUSED));
   }
 
-  /** Returns whether the member has shown its commit index since its requests began to wait. */
+  /**
+   * Returns whether the member's commit index was read after its requests started waiting.
+   */
   private static boolean readDuringWait(MemberFacts facts, ClusterWindow cluster) {
     List<ReadResult<RaftReading>> raft = facts.member().raft();
     return Lookback.fresh(raft, cluster.nowNanos()) != null
         && cluster.nowNanos() - raft.getLast().endNanos() < facts.waitNanos();
   }
 
-  /** Returns the time since the highest commit index was first seen, or a test write succeeded. */
+  /**
+   * Returns the time since the highest commit index was first seen or a test write last succeeded, whichever is shorter.
+   */
   private static long sinceCommit(ClusterWindow cluster) {
     long now = cluster.nowNanos();
     long highest = -1;
@@ -83,7 +86,9 @@ final class CommitStall {
     return Math.max(0, age);
   }
 
-  /** Before etcd 3.6, the only voter advances its commit index without waiting for its disk. */
+  /**
+   * Returns the index that shows progress. A single-voter cluster uses the applied index, because before etcd 3.6 its commit index advances without waiting for the disk.
+   */
   private static long index(RaftReading raft, ClusterWindow cluster) {
     return cluster.voters() == 1 ? raft.applied() : raft.commit();
   }

@@ -13,18 +13,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One defragmentation of a member's database, from its metrics. A gauge is 1 while the rewrite
- * runs. A histogram counts the rewrite when it ends, so that even a rewrite between two readings is
- * seen.
+ * One defragmentation of a member's database, detected from its metrics. A gauge is 1 while a defragmentation runs. A histogram counts it when it ends, so even one that falls between two readings is detected.
  *
- * @param fromNanos the rewrite began after this
- * @param toNanos the rewrite had ended by this; while it runs, the end of the last reading
- * @param seconds how long it took; while it runs, how long it has taken at least
- * @param underWay whether it still runs, as far as known
+ * @param fromNanos the earliest possible start time
+ * @param toNanos the latest possible end time; the end of the last reading if it is still running
+ * @param seconds the duration; the minimum elapsed time if it is still running
+ * @param underWay whether it was still running at the last reading
  */
 public record Defragmentation(long fromNanos, long toNanos, double seconds, boolean underWay) {
 
-  /** The rewrites that the member's readings show, oldest first. Usually there are none. */
+  /**
+   * Returns the defragmentations in the member's readings, oldest first. Usually there are none.
+   */
   static List<Defragmentation> of(MemberWindow member) {
     MetricsReading last = Lookback.last(member.metrics());
     if (last == null || isQuiet(first(member), last)) {
@@ -60,8 +60,7 @@ public record Defragmentation(long fromNanos, long toNanos, double seconds, bool
   }
 
   /**
-   * Whether both were surely under way at the same moment. Members are read seconds apart, so the
-   * last reading of one that has ended may still show it when the next one has begun.
+   * Returns whether both defragmentations were definitely running at the same time. Members are read seconds apart, so one member's last reading may still show a finished defragmentation when the next one has started.
    */
   public boolean together(Defragmentation other) {
     return underWay
@@ -70,24 +69,32 @@ public record Defragmentation(long fromNanos, long toNanos, double seconds, bool
         && other.seenNanos() - toNanos <= 0;
   }
 
-  /** When a reading first showed it under way. */
+  /**
+   * Returns the time of the first reading that showed this defragmentation running.
+   */
   private long seenNanos() {
     return toNanos - Math.round(seconds * 1e9);
   }
 
-  /** Whether one of them overlaps the time between the two moments. */
+  /**
+   * Returns whether any of the defragmentations overlaps the given period.
+   */
   public static boolean overlaps(List<Defragmentation> them, long fromNanos, long toNanos) {
     return them.stream()
         .anyMatch(each -> fromNanos - each.toNanos <= 0 && each.fromNanos - toNanos <= 0);
   }
 
-  /** Whether one of them overlaps an event of a step. */
+  /**
+   * Returns whether any of the defragmentations overlaps an event that lasted {@code seconds} and ended between two metrics readings.
+   */
   public static boolean overlaps(List<Defragmentation> them, Lookback.Step step, double seconds) {
     return !them.isEmpty()
         && overlaps(them, step.fromNanos() - Math.round(seconds * 1e9), step.toNanos());
   }
 
-  /** Whether one of them overlaps a stall of the low-rate probe. */
+  /**
+   * Returns whether any of the defragmentations overlaps a stall of the low-rate disk probe.
+   */
   public static boolean overlaps(List<Defragmentation> them, Stall stall, ClusterWindow cluster) {
     if (them.isEmpty()) {
       return false;
@@ -105,7 +112,9 @@ public record Defragmentation(long fromNanos, long toNanos, double seconds, bool
     return null;
   }
 
-  /** Whether two readings show that there was no rewrite between them. This is the usual case. */
+  /**
+   * Returns whether no defragmentation happened between two readings, which is the usual case.
+   */
   private static boolean isQuiet(@Nullable MetricsReading first, MetricsReading last) {
     if (first == null || isInflight(first) || isInflight(last) || !last.sameProcess(first)) {
       return false;
@@ -124,8 +133,7 @@ public record Defragmentation(long fromNanos, long toNanos, double seconds, bool
   }
 
   /**
-   * How long the rewrite took. If the histogram does not have it, this is the time between the two
-   * readings, a lower bound.
+   * Returns the duration of the defragmentation in seconds. If the histogram does not have it, returns the time between the two readings as a minimum.
    */
   private static double took(ReadResult<MetricsReading> from, ReadResult<MetricsReading> to) {
     MetricsReading first = from.answer();

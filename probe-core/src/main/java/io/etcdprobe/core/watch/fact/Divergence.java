@@ -12,8 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds members that hold different data, for example after a restore from different backups. Raft
- * does not notice that, and etcd's own check is off by default.
+ * Finds members that hold different data, for example after a restore from different backups. Raft does not detect this, and etcd's own check is off by default.
  */
 public final class Divergence {
 
@@ -37,9 +36,7 @@ public final class Divergence {
   }
 
   /**
-   * A linearizable read returns at least the revision of every read that ended before it began. So
-   * a member is proven to be behind if it returned less between two reads of the other member. The
-   * second of these rules out that the whole cluster was restored meanwhile.
+   * Returns whether the member is proven to be behind the other member. A linearizable read returns at least the revision of every read that ended before it started. So a member is behind if it returns a lower revision between two reads of the other member. The second of these reads rules out a restore of the whole cluster in the meantime.
    */
   private static boolean behind(MemberWindow member, MemberWindow other, ClusterWindow cluster) {
     List<ReadResult<Long>> others = other.canary().linearizable();
@@ -56,7 +53,9 @@ public final class Divergence {
         && revision(before) <= revision(after);
   }
 
-  /** Applies the same proof to a series of reads without pauses. */
+  /**
+   * Returns whether a series of back-to-back reads proves that the member is behind the other member.
+   */
   private static boolean behind(String member, String other, List<RevisionRead> series) {
     long before = 0;
     boolean less = false;

@@ -10,15 +10,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What the readings of a cluster show, computed once per evaluation and shared by all rules. When
- * two rules need to know the same thing, it belongs here or in {@link MemberFacts}.
+ * The facts derived from a cluster's readings. They are computed once per evaluation and shared by all rules. Anything that two rules need belongs here or in {@link MemberFacts}.
  *
  * @param window the readings
- * @param probe when the probe itself was late
+ * @param probe the periods in which the probe itself was delayed
  * @param members the facts of each watched member
- * @param quorum how many voters are serving
- * @param commitStallNanos how long requests have waited without any commit; 0 if they have not
- * @param sharedStalls the stalls that several members had at the same moment
+ * @param quorum the number of voters that are serving
+ * @param commitStallNanos how long requests have waited without any commit; 0 if none are waiting
+ * @param sharedStalls the stalls that several members had at the same time
  * @param apiServers the Kubernetes API servers, and the members that share a node with them
  */
 public record Facts(
@@ -52,8 +51,7 @@ public record Facts(
   }
 
   /**
-   * Returns whether the cluster is known to hold Kubernetes data. Once true, it stays true during
-   * an outage. It is false if the keys may not be read.
+   * Returns whether the cluster is known to hold Kubernetes data. Once true, the result stays true during an outage. It is false if reading the keys is not permitted.
    */
   public boolean servesKubernetes() {
     KubernetesReadings readings = window.kubernetes();
@@ -61,14 +59,15 @@ public record Facts(
   }
 
   /**
-   * Returns whether it is critical that a member is out: the cluster can lose no other voter, or
-   * its node runs the only Kubernetes API server.
+   * Returns whether losing this member is critical, because the cluster cannot lose another voter or the member's node runs the only Kubernetes API server.
    */
   public boolean cannotSpare(MemberWindow member) {
     return (!member.learner() && quorum.margin() <= 0) || apiServers.onlyOn(member);
   }
 
-  /** Returns whether the other serving voters are a quorum. */
+  /**
+   * Returns whether the other serving voters form a quorum.
+   */
   public boolean hasQuorumWithout(MemberWindow member) {
     return quorum.margin() >= (Quorum.serves(of(member), window) ? 1 : 0);
   }
@@ -78,7 +77,9 @@ public record Facts(
     return members.stream().filter(facts -> facts.member().is(member)).findFirst().orElseThrow();
   }
 
-  /** Returns the kernel's view of the path between two members; empty unless one is local. */
+  /**
+   * Returns the kernel's view of the link between two members. The list is empty unless one of them runs on this machine.
+   */
   public List<PathState> pathsBetween(MemberWindow one, MemberWindow other) {
     return Stream.concat(
             of(one).paths().stream().filter(state -> leadsTo(state, other)),
@@ -87,11 +88,9 @@ public record Facts(
   }
 
   /**
-   * Returns whether a member was paused or waited for a CPU during a step of its metrics. Its
-   * fdatasync times then include that wait.
+   * Returns whether a member was paused or waited for a CPU between two metrics readings. If so, its fdatasync latencies include that wait.
    *
-   * @param seconds the fdatasync time in question; 0 if any wait counts. A wait that is negligible
-   *     beside it does not
+   * @param seconds the fdatasync latency to explain. A wait that is negligible in comparison is ignored. Pass 0 to count any wait
    */
   public boolean waitedForCpu(MemberWindow member, Lookback.Step step, double seconds) {
     return of(member).pauses().stream()
@@ -102,9 +101,7 @@ public record Facts(
   }
 
   /**
-   * Returns whether there is direct evidence that a member waits, or recently waited, for its disk.
-   * That is the sidecar's own hanging write, or a WAL write that outlasted an election and was
-   * clearly longer than any time in which the process did not respond.
+   * Returns whether there is direct evidence that a member is or recently was waiting for its disk. The evidence is either the sidecar's own hung write, or a WAL write that was long enough to force an election and clearly longer than any period in which the process did not respond.
    */
   public boolean waitedForDisk(MemberFacts facts) {
     long now = window.nowNanos();

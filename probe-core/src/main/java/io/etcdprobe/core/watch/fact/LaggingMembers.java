@@ -12,18 +12,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds members that lack committed entries, from the other members' answers. Such a member
- * confirms no writes, so the quorum has one voter fewer than it seems.
+ * Uses the other members' responses to find members that lack committed entries. Such a member acknowledges no writes, so the cluster has one working voter fewer than it appears to have.
  */
 public final class LaggingMembers {
 
   private LaggingMembers() {}
 
   /**
-   * The member that sends another the whole database, by its latest metrics ({@code
-   * etcd_network_snapshot_send_inflights_total}).
+   * Returns the member that is sending a snapshot to the given member, according to its latest metrics ({@code etcd_network_snapshot_send_inflights_total}).
    *
-   * @param id of the other
+   * @param id the ID of the receiving member
    */
   public static Optional<MemberWindow> sender(String id, ClusterWindow cluster) {
     return cluster.members().stream()
@@ -31,7 +29,9 @@ public final class LaggingMembers {
         .findFirst();
   }
 
-  /** Whether a watched member has a connection to it: then its process runs. */
+  /**
+   * Returns whether any watched member is connected to the given member, which shows that its process is running.
+   */
   public static boolean connected(String id, ClusterWindow cluster) {
     return cluster.members().stream()
         .anyMatch(member -> latest(member, EtcdMetric.ACTIVE_PEERS, id, cluster) > 0);
@@ -51,15 +51,15 @@ public final class LaggingMembers {
   }
 
   /**
-   * Whether an unreachable member still writes entries, according to the leader: then its process
-   * runs.
+   * Returns whether the leader reports that an unreachable member still writes entries, which shows that its process is running.
    */
   public static boolean writes(MemberWindow member, ClusterWindow cluster) {
     long silent = Lookback.failing(member.raft(), cluster.nowNanos());
     Long last = null;
     for (ReadResult<RaftReading> outcome :
         cluster.leader().map(MemberWindow::raft).orElse(List.of()).reversed()) {
-      // Messages sent before it became unreachable have arrived by then.
+      // Ignore the first second after the member became unreachable, because earlier messages may
+      // still have been in flight.
       if (cluster.nowNanos() - outcome.startNanos() > silent - Lookback.SECOND) {
         return false;
       }
@@ -74,8 +74,7 @@ public final class LaggingMembers {
   }
 
   /**
-   * Whether a member lacks committed entries and has written nothing for seconds, according to the
-   * leader; false without a leader's answer.
+   * Returns whether the leader reports that a member lacks committed entries and has written nothing for several seconds. Returns false if there is no response from a leader.
    */
   public static boolean standsStill(String id, ClusterWindow cluster) {
     MemberWindow leader = cluster.leader().orElse(null);

@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * How late a member responds to {@code /debug/vars}, which needs neither the disk nor the quorum.
- * If it is late while the other members are not, it waits for a CPU. Lateness counts from the
- * member's fastest recent response, so a distant member is not late.
+ * Measures how late a member responds to {@code /debug/vars}, which needs neither the disk nor a quorum. A member that is late while the others are not is waiting for a CPU. Lateness is measured relative to the member's fastest recent response, so network distance does not count.
  */
 public final class Lateness {
 
@@ -42,32 +40,38 @@ public final class Lateness {
                 .allMatch(
                     other -> other.median(other.forMedian()) <= median / Thresholds.OUTLIER_FACTOR);
     medianNanos = always ? median : 0;
-    // The least that is reported is two very late responses.
+    // A finding needs at least two very late responses, so check whether the probe's own delay
+    // explains that much.
     boolean busyHost = ProbeLateness.of(cluster).recentlyExplains(2 * Thresholds.VERY_LATE_NANOS);
     veryLate =
         busyHost || others.stream().anyMatch(other -> other.veryLate() > 0) ? 0 : own.veryLate();
   }
 
-  /** Returns whether this member alone is late all the time. */
+  /**
+   * Returns whether this member is consistently late while the others are not.
+   */
   public boolean always() {
     return medianNanos > 0;
   }
 
-  /** Returns the median lateness if the member is {@link #always} late; else 0. */
+  /**
+   * Returns the median lateness if the member is {@link #always} late, or 0 otherwise.
+   */
   public long medianNanos() {
     return medianNanos;
   }
 
-  /** Returns how many recent responses were very late; 0 if the probe or another member was too. */
+  /**
+   * Returns the number of recent very late responses, or 0 if the probe or another member was also late.
+   */
   public long veryLate() {
     return veryLate;
   }
 
   /**
-   * Returns whether this member alone was late during a step of its metrics, or all the time around
-   * it.
+   * Returns whether only this member was late, either between two metrics readings or consistently around that time.
    *
-   * @param seconds the time to be explained. Lateness that is negligible beside it does not count
+   * @param seconds the latency to explain. Lateness that is negligible in comparison is ignored
    */
   boolean during(Lookback.Step step, double seconds) {
     if (!comparable || !everLate) {
@@ -87,10 +91,8 @@ public final class Lateness {
   /**
    * The requests to one member.
    *
-   * @param fastest the time of its fastest response
-   * @param comparableNanos for how long another member has responded too; negative if none does.
-   *     The first endpoint is polled before the others are known, while the probe is starting and
-   *     slow
+   * @param fastest the member's fastest response time
+   * @param comparableNanos how long another member has also been responding; negative if no other member responds. Earlier responses are ignored, because the first endpoint is polled alone while the probe is still starting and slow
    */
   private record Responses(
       List<ReadResult<RaftReading>> all, long fastest, long nowNanos, long comparableNanos) {
@@ -117,7 +119,9 @@ public final class Lateness {
       return new Responses(member.raft(), fastest, now, comparable);
     }
 
-    /** Returns the responses of the short window, or of the longer one if those are too few. */
+    /**
+     * Returns the responses in the short window, or in the longer window if the short one has too few.
+     */
     List<ReadResult<RaftReading>> forMedian() {
       List<ReadResult<RaftReading>> responses = recent(Thresholds.SHORT_WINDOW_NANOS);
       return responses.size() >= Thresholds.ENOUGH_RESPONSES
@@ -160,8 +164,7 @@ public final class Lateness {
     }
 
     /**
-     * Returns the response time that is this late. It is at least twice the fastest one, because
-     * times on a long path vary by that much.
+     * Returns the response time at which a response counts as late. It is at least twice the fastest response time, because latency on a long link varies that much.
      */
     private long limit(long lateNanos) {
       return fastest + Math.max(lateNanos, fastest);

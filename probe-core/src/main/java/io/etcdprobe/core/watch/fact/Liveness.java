@@ -16,12 +16,16 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether a member is unreachable, cut off, starting or unresponsive. */
+/**
+ * Determines whether a member is unreachable, partitioned, starting or unresponsive.
+ */
 final class Liveness {
 
   private Liveness() {}
 
-  /** Returns why the probe cannot connect to a member; null if it can. */
+  /**
+   * Returns the reason why the probe cannot connect to a member, or null if it can connect.
+   */
   static @Nullable ReadError unreachable(MemberWindow member, ClusterWindow cluster) {
     ReadError raft = error(member.raft());
     ReadError status = error(member.status());
@@ -39,7 +43,9 @@ final class Liveness {
         && Lookback.failing(member.raft(), cluster.nowNanos()) >= Thresholds.OUTAGE_NANOS;
   }
 
-  /** Whether no answer is usable because of the probe's configuration. */
+  /**
+   * Returns whether the probe gets no usable response because its own configuration is wrong.
+   */
   static boolean misconfigured(MemberWindow member, ClusterWindow cluster) {
     ReadError raft = error(member.raft());
     return raft != null
@@ -76,14 +82,15 @@ final class Liveness {
         };
   }
 
-  /** Whether it answers but has no leader, while others follow one. */
+  /**
+   * Returns whether the member responds but has no leader, while the other members have one.
+   */
   static boolean cutOff(MemberWindow member, ClusterWindow cluster) {
     return leaderless(member, cluster) && othersFollow(member, cluster);
   }
 
   /**
-   * Whether it has had no leader for a while. One such answer is not enough: it may date from an
-   * election that is over.
+   * Returns whether the member has had no leader for a while. One response without a leader is not enough, because it may come from an election that has already finished.
    */
   static boolean leaderless(MemberWindow member, ClusterWindow cluster) {
     ReadResult<RaftReading> first = firstLeaderless(member);
@@ -93,7 +100,9 @@ final class Liveness {
         && Lookback.fresh(member.raft(), cluster.nowNanos()) != null;
   }
 
-  /** The first of the latest answers without a leader; null if there are none. */
+  /**
+   * Returns the first response in the current run of responses without a leader, or null if there is no such run.
+   */
   private static @Nullable ReadResult<RaftReading> firstLeaderless(MemberWindow member) {
     ReadResult<RaftReading> first = null;
     for (int i = member.raft().size() - 1; i >= 0; i--) {
@@ -108,8 +117,7 @@ final class Liveness {
   }
 
   /**
-   * Whether another member leads a quorum, by answers since this one has had no leader. During an
-   * election no member leads, and older answers do not count.
+   * Returns whether another member leads a quorum. Only responses from after this member lost its leader count, because older ones may predate an election in which no member leads.
    */
   private static boolean othersFollow(MemberWindow member, ClusterWindow cluster) {
     ReadResult<RaftReading> first = firstLeaderless(member);
@@ -131,9 +139,7 @@ final class Liveness {
   }
 
   /**
-   * Returns whether a member has just started or joined. A member responds late while it reads its
-   * log. One that waits for a quorum or for its data does not respond at all, although its port is
-   * open.
+   * Returns whether a member has just started or joined. A member responds late while it reads its log. While it waits for a quorum or for its data, it does not respond at all, although its port is open.
    */
   static boolean starting(MemberWindow member, ClusterWindow cluster) {
     return (!member.everAnswered() && (joined(member, cluster) || peerCertificateExpired(cluster)))
@@ -142,7 +148,9 @@ final class Liveness {
         || Lookback.startedWithin(member.raft(), cluster.nowNanos(), Thresholds.STARTING_NANOS);
   }
 
-  /** Returns whether a member that has restarted may be unable to reconnect to its peers. */
+  /**
+   * Returns whether a peer certificate has expired, which may prevent a restarted member from reconnecting.
+   */
   private static boolean peerCertificateExpired(ClusterWindow cluster) {
     return cluster.certificates().stream()
         .filter(chain -> chain.use() == CertificateChain.Use.PEER)
@@ -151,10 +159,7 @@ final class Liveness {
   }
 
   /**
-   * Returns whether a member accepts connections but responds to nothing. The first request that
-   * times out used an old connection, so the path may be cut. A second one, on a new connection, or
-   * a response from another member shows that it is not. A timeout that is shorter than a heartbeat
-   * interval shows nothing.
+   * Returns whether a member accepts connections but does not respond. The first timeout may be a network failure, because that request used an existing connection. A second timeout on a new connection, or a response from another member, rules that out. A timeout shorter than a heartbeat interval is ignored.
    */
   static boolean unresponsive(MemberWindow member, ClusterWindow cluster) {
     long silent = Lookback.failing(member.raft(), cluster.nowNanos());
@@ -168,9 +173,7 @@ final class Liveness {
   }
 
   /**
-   * Whether a snapshot is sent to a member that does not answer, or was a moment ago. A new member
-   * does not answer until it has loaded its data. A member that replaces another has the endpoint
-   * of that one, and an id that is not known yet.
+   * Returns whether a snapshot is being sent, or was just sent, to a member that does not respond. A new member does not respond until it has loaded its data. The receiver's ID is not compared, because a replacement member has the old endpoint but an ID that is not known yet.
    */
   private static boolean waitsForASnapshot(MemberWindow member, ClusterWindow cluster) {
     if (Lookback.fresh(member.raft(), cluster.nowNanos()) != null) {
@@ -191,7 +194,9 @@ final class Liveness {
         .anyMatch(to -> to.getValue() > 0 && !answering.contains(to.getKey()));
   }
 
-  /** Whether it was first polled within the window, and well after another member. */
+  /**
+   * Returns whether polling of this member started recently, and well after polling of another member.
+   */
   private static boolean joined(MemberWindow member, ClusterWindow cluster) {
     if (member.raft().isEmpty()) {
       return false;
@@ -216,7 +221,9 @@ final class Liveness {
     return error != null && error.kind() == ReadError.Kind.TIMEOUT;
   }
 
-  /** Over gRPC, a member that accepts connections but sends nothing may look like no connection. */
+  /**
+   * Returns whether the last gRPC request got no response. A member that accepts connections but sends nothing may also appear as a connection failure.
+   */
   private static boolean silent(List<ReadResult<StatusReading>> outcomes) {
     ReadError error = outcomes.isEmpty() ? null : outcomes.getLast().error();
     return error != null

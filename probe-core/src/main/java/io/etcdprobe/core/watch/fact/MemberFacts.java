@@ -10,28 +10,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the readings show about one member.
+ * The facts derived from the readings of one member.
  *
- * @param member its readings
- * @param unreachable why the probe cannot connect to it; null if it can
+ * @param member the member's readings
+ * @param unreachable the reason why the probe cannot connect to the member; null if it can
  * @param misconfigured whether the probe gets no usable response because of its own settings
- * @param unresponsive whether it accepts connections but responds to nothing
- * @param leaderless whether it has responded without a leader for a while
- * @param cutOff whether it is leaderless while a quorum follows a leader
- * @param cutPending whether its host has just stopped acknowledging packets. The probe's requests
- *     time out before that counts as a cut, and look like those to a paused process
- * @param exited whether its peer connections show that its process recently exited
- * @param starting whether it recently exited, started or joined, so that it may respond late
- * @param loadingSnapshot whether it is replacing its database with a snapshot
- * @param defragmentations the defragmentations in its readings, oldest first
- * @param pauses the pauses of its process in its readings, oldest first
- * @param lateness how late it responds to requests that need no disk
- * @param ownLoad the work that keeps its etcd process busy; null if it is not busy
- * @param unsafe whether it never waits for its disk, as with {@code --unsafe-no-fsync}
- * @param longestFsyncSeconds its longest recent WAL fdatasync
- * @param blockedOnDisk whether the sidecar's own write shows that it waits for its disk
- * @param waitNanos how long it has kept the test requests waiting; see {@link RequestWait}
- * @param paths the paths to its peers; empty unless it runs on this machine
+ * @param unresponsive whether the member accepts connections but does not respond
+ * @param leaderless whether the member has reported no leader for a while
+ * @param cutOff whether the member has no leader while a quorum follows one
+ * @param cutPending whether the member's host has just stopped acknowledging packets. The probe's requests time out before this counts as a partition, so the member looks paused
+ * @param exited whether the member's peer connections show that its process recently exited
+ * @param starting whether the member recently exited, started or joined, so it may respond late
+ * @param loadingSnapshot whether the member is replacing its database with a snapshot
+ * @param defragmentations the defragmentations in the readings, oldest first
+ * @param pauses the process pauses in the readings, oldest first
+ * @param lateness how late the member responds to requests that need no disk
+ * @param ownLoad the work that keeps the etcd process busy; null if it is not busy
+ * @param unsafe whether the member never waits for its disk, as with {@code --unsafe-no-fsync}
+ * @param longestFsyncSeconds the member's longest recent WAL fdatasync
+ * @param blockedOnDisk whether the sidecar's own write shows that the member is waiting for its disk
+ * @param waitNanos how long the member has kept the test requests waiting; see {@link RequestWait}
+ * @param paths the links to the member's peers; empty unless it runs on this machine
  */
 public record MemberFacts(
     MemberWindow member,
@@ -57,8 +56,8 @@ public record MemberFacts(
   /**
    * Computes the facts of a member.
    *
-   * @param paths those from this member to its peers
-   * @param inbound those from other members to this one
+   * @param paths the links from this member to its peers
+   * @param inbound the links from other members to this member
    */
   static MemberFacts of(
       MemberWindow member, ClusterWindow cluster, List<PathState> paths, List<PathState> inbound) {
@@ -87,7 +86,9 @@ public record MemberFacts(
         paths);
   }
 
-  /** Returns the pauses that still count. */
+  /**
+   * Returns the pauses that are recent enough to be reported.
+   */
   public List<Pause> recentPauses(long nowNanos) {
     return pauses.stream().filter(pause -> pause.recent(nowNanos)).toList();
   }

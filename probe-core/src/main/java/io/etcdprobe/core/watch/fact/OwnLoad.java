@@ -18,17 +18,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work of a member whose etcd process is busy. A finding about its CPU then names this work,
- * because the time is not simply taken away from etcd.
+ * The workload of a member whose etcd process is busy. A CPU finding names this workload, because etcd is using the CPU time itself and not just being starved.
  *
- * @param clients what its clients asked for
- * @param entriesPerSecond the Raft entries that it applied, including other members' and v2 writes
- * @param lateNanos the median delay of reads that need neither the disk nor another member; 0 if it
- *     is below half a heartbeat interval
+ * @param clients the requests from the member's clients
+ * @param entriesPerSecond the rate of applied Raft entries, including writes through other members and v2 writes
+ * @param lateNanos the median delay of reads that need neither the disk nor another member; 0 if it is below half a heartbeat interval
  */
 public record OwnLoad(ClientLoad clients, double entriesPerSecond, long lateNanos) {
 
-  /** Returns the recent load; null if etcd is not busy, or if that is unknown. */
+  /**
+   * Returns the recent load, or null if etcd is not busy or the load is unknown.
+   */
   static @Nullable OwnLoad of(MemberWindow member, ClusterWindow cluster) {
     List<ReadResult<MetricsReading>> readings =
         Lookback.within(member.metrics(), cluster.nowNanos(), Thresholds.WINDOW_NANOS).stream()
@@ -59,7 +59,7 @@ public record OwnLoad(ClientLoad clients, double entriesPerSecond, long lateNano
             member.canary().serializable(), cluster.nowNanos(), Thresholds.WINDOW_NANOS);
     long distance = member.distanceNanos();
     long late = Lookback.median(reads) - distance;
-    // Times on a long link vary by as much as its round trip.
+    // Latency on a long link can vary by as much as its round-trip time.
     long limit = Math.max(cluster.timing(member).heartbeatNanos() / 2, distance);
     return reads.size() >= Thresholds.ENOUGH_SAMPLES && late >= limit ? late : 0;
   }
@@ -69,7 +69,9 @@ public record OwnLoad(ClientLoad clients, double entriesPerSecond, long lateNano
     return lateNanos > 0;
   }
 
-  /** Returns a sentence without a period, such as "etcd itself uses 0.90 CPUs (40 Range/s)". */
+  /**
+   * Describes the load in a sentence without a period, such as "etcd itself uses 0.90 CPUs (40 Range/s)".
+   */
   public String text() {
     List<String> parts = new ArrayList<>();
     if (clients.sentBytesPerSecond() > 0) {
@@ -88,7 +90,9 @@ public record OwnLoad(ClientLoad clients, double entriesPerSecond, long lateNano
         + (parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")");
   }
 
-  /** Returns the main numbers of the text. */
+  /**
+   * Returns the main load metrics as evidence for a finding.
+   */
   public List<Evidence> evidence() {
     return List.of(
         new Evidence("etcd_cpus", clients.cpus(), EtcdMetric.CPU_SECONDS),

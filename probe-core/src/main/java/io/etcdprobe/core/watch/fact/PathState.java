@@ -8,86 +8,114 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 
 /**
- * The state of the network path from the local member to a peer, according to the kernel.
+ * The state of the network link from the local member to a peer, according to the kernel.
  *
- * <p>Linux retransmits a segment after at least 200ms and doubles that time for each further
- * attempt (tcp_input.c, TCP_RTO_MIN).
+ * <p>Linux retransmits a segment after at least 200ms and doubles that timeout for each further attempt (tcp_input.c, TCP_RTO_MIN).
  */
 public record PathState(PeerPath path, Fault fault) {
 
-  /** What is wrong with a path. */
+  /**
+   * The type of problem on a link.
+   */
   public enum Fault {
-    /** The peer's host acknowledges nothing. */
+    /**
+     * The peer's host acknowledges no packets.
+     */
     CUT,
-    /** Large packets are dropped and small ones pass. */
+    /**
+     * Large packets are dropped, but small packets get through (an MTU black hole).
+     */
     HOLE,
-    /** The peer's host acknowledges everything, but its etcd sends nothing. */
+    /**
+     * The peer's host acknowledges all packets, but its etcd process sends nothing.
+     */
     MUTE,
-    /** New connections are not accepted, while old ones work. */
+    /**
+     * New connections are not accepted, while existing ones still work.
+     */
     REFUSES_NEW,
-    /** Packets are lost. */
+    /**
+     * The link has packet loss.
+     */
     LOSES,
-    /** A round trip takes a heartbeat interval or more. */
+    /**
+     * A round trip takes at least one heartbeat interval.
+     */
     FAR,
-    /** Nothing. */
+    /**
+     * The link has no problem.
+     */
     NONE
   }
 
   /**
-   * Retransmissions in a row that are no chance: with a tenth of all packets lost, one in 10,000.
+   * A connection is stuck after this many consecutive retransmissions. Even at 10% packet loss, this happens by chance only once in 10,000 segments.
    */
   private static final int STUCK = 3;
 
-  /** Retransmissions in a row if nothing at all comes back. */
+  /**
+   * The number of consecutive retransmissions that indicates a dead link if nothing at all is received.
+   */
   private static final int UNANSWERED = 2;
 
-  /** The shortest time that these take: 200 ms and 400 ms. */
+  /**
+   * The minimum time for two retransmissions, which is 200ms plus 400ms.
+   */
   private static final long UNANSWERED_NANOS = 600_000_000;
 
   /**
-   * Each of the two streams between members carries a message at least each 5/3 s, also between
-   * followers (rafthttp/stream.go, ConnReadTimeout / 3).
+   * Each of the two streams between members carries a message at least every 5/3 seconds, even between followers (rafthttp/stream.go, ConnReadTimeout / 3).
    */
   private static final long LINK_HEARTBEAT_NANOS = 5 * Lookback.SECOND / 3;
 
-  /** A peer is silent once a link heartbeat is half a second overdue. */
+  /**
+   * A peer counts as silent once a link heartbeat is half a second overdue.
+   */
   private static final long SILENT_NANOS = LINK_HEARTBEAT_NANOS + Lookback.SECOND / 2;
 
   /**
-   * The smallest MTU that hosts must accept (RFC 791). If less is outstanding, size is not the
-   * reason.
+   * The packet size that every host must accept (RFC 791). A smaller segment cannot be stuck because of its size.
    */
   private static final int LARGE_BYTES = 576;
 
   /**
-   * To a peer that does not accept connections, the prober of rafthttp tries one every 4 s, for 2 s
-   * each; in the second of them the request is retransmitted.
+   * The number of readings with an unanswered connection attempt that shows that a peer accepts no new connections. The rafthttp prober dials such a peer every 4s for 2s, and the SYN is retransmitted after the first second.
    */
   private static final int ENOUGH_DIALS = 3;
 
-  /** Returns the paths of a member; empty unless it runs on this machine. */
+  /**
+   * Returns the links from a member to its peers. The list is empty unless the member runs on this machine.
+   */
   static List<PathState> of(MemberWindow member, ClusterWindow cluster) {
     return PeerPath.of(member.local().connections(), cluster.nowNanos()).stream()
         .map(path -> new PathState(path, fault(path, member, cluster)))
         .toList();
   }
 
-  /** Returns the loss on the connections that are not stuck. */
+  /**
+   * Returns the packet loss on the connections that are not stuck.
+   */
   public PeerPath.Loss loss() {
     return path.loss(STUCK);
   }
 
-  /** Returns the connections that are stuck on a segment that may be large. */
+  /**
+   * Returns the connections that are stuck on a segment that may be large.
+   */
   public List<TcpConnection> stuckByLarge() {
     return stuckByLarge(path);
   }
 
-  /** Returns how many readings had an unanswered connection attempt while the host was up. */
+  /**
+   * Returns the number of readings that had an unanswered connection attempt while the peer's host was up.
+   */
   public int unansweredDials() {
     return path.dialsInVainWhileThere(SILENT_NANOS);
   }
 
-  /** Returns whether the path has been watched for a while, and nothing is lost or waits on it. */
+  /**
+   * Returns whether the link has been watched for a while and shows no significant loss or delay.
+   */
   public boolean clear(long heartbeatNanos) {
     return path.watchedNanos() >= Thresholds.SHORT_WINDOW_NANOS
         && !path.open().isEmpty()
@@ -97,7 +125,7 @@ public record PathState(PeerPath path, Fault fault) {
   }
 
   /**
-   * Returns whether the peer's host has stopped acknowledging, but not yet long enough for a cut.
+   * Returns whether the peer's host has stopped acknowledging packets, but not yet for long enough to count as a partition.
    */
   boolean cutPending() {
     return fault != Fault.CUT
@@ -118,8 +146,8 @@ public record PathState(PeerPath path, Fault fault) {
     if (!silent && !loses && !stuckByLarge(path).isEmpty()) {
       return Fault.HOLE;
     }
-    // A member receives from its peer over connections that it opened itself. So the peer may seem
-    // silent.
+    // A member receives from its peer over connections that it opened itself, so a peer that
+    // accepts no connections may also appear silent.
     if (refused >= ENOUGH_DIALS) {
       return Fault.REFUSES_NEW;
     }
@@ -137,12 +165,16 @@ public record PathState(PeerPath path, Fault fault) {
         && loss.share() >= Thresholds.RETRANSMITTED_SHARE;
   }
 
-  /** Whether data is outstanding and nothing comes back. */
+  /**
+   * Returns whether data or a connection attempt is being retransmitted without any response.
+   */
   private static boolean unanswered(PeerPath path) {
     return !path.stuck(UNANSWERED).isEmpty() || path.dialsInVain();
   }
 
-  /** The connections that are stuck with a segment that may be large. */
+  /**
+   * Returns the connections that are stuck on a segment that may be large.
+   */
   private static List<TcpConnection> stuckByLarge(PeerPath path) {
     return path.stuck(STUCK).stream()
         .filter(tcp -> {
@@ -152,7 +184,9 @@ public record PathState(PeerPath path, Fault fault) {
         .toList();
   }
 
-  /** Whether the peer's host acknowledges everything but its etcd sends nothing. */
+  /**
+   * Returns whether the peer's host still acknowledges all packets, which means that only its etcd process is silent.
+   */
   private static boolean processSilent(PeerPath path) {
     return path.unacknowledgedNanos() < LINK_HEARTBEAT_NANOS + Lookback.SECOND
         && path.open().stream().allMatch(tcp -> tcp.sending().timeouts() == 0);

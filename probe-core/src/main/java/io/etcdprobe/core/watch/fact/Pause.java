@@ -4,18 +4,17 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.Lookback;
 
 /**
- * A period in which a member's process answered no request.
+ * A period in which a member's process responded to no request.
  *
- * @param toNanos when it answered again, monotonic
- * @param atLeastNanos how long the first of the waiting requests waited
- * @param atMostNanos the time from the last answer before the pause to the end of the pause
- * @param led whether the member led then
+ * @param toNanos when the process responded again, on the monotonic clock
+ * @param atLeastNanos how long the first blocked request waited
+ * @param atMostNanos the time from the last response before the pause to the end of the pause
+ * @param led whether the member was the leader at that time
  */
 public record Pause(long toNanos, long atLeastNanos, long atMostNanos, boolean led) {
 
   /**
-   * The estimated length. The pause may have begun at any time since the last answer, so half of
-   * the time before the first request is added, up to a limit.
+   * Returns the estimated duration. The pause may have started at any time after the last response, so half of the gap before the first blocked request is added, up to a limit.
    */
   public long aboutNanos() {
     return atLeastNanos
@@ -24,17 +23,23 @@ public record Pause(long toNanos, long atLeastNanos, long atMostNanos, boolean l
                 (atMostNanos - atLeastNanos) / 2.0, Thresholds.UNSEEN_PAUSE_SHARE * atLeastNanos));
   }
 
-  /** Returns the earliest time at which the pause can have begun, monotonic. */
+  /**
+   * Returns the earliest possible start of the pause, on the monotonic clock.
+   */
   public long fromNanos() {
     return toNanos - atMostNanos;
   }
 
-  /** Whether the pause may have delayed events of the step. */
+  /**
+   * Returns whether the pause may have delayed events between the step's two readings.
+   */
   public boolean overlaps(Lookback.Step step) {
     return fromNanos() - step.toNanos() < 0 && step.fromNanos() - toNanos < 0;
   }
 
-  /** Returns whether it ended recently enough to be reported. */
+  /**
+   * Returns whether the pause ended recently enough to be reported.
+   */
   boolean recent(long nowNanos) {
     return nowNanos - toNanos <= Thresholds.RESPONSE_WINDOW_NANOS;
   }

@@ -14,19 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Detects pauses of a member's process: it answered nothing, then all waiting requests at once,
- * while other members answered.
+ * Detects pauses of a member's process. During a pause the member does not respond while other members do, and then it responds to all waiting requests at once.
  *
- * <p>One late answer is no pause. A lost packet is sent again after 200 ms or more, and holds up
- * everything on its connection. So the late answers must come over two connections, and one of them
- * must answer a request that needs neither disk nor quorum. The answers must also be closer
- * together than the requests: requests that wait for a lost packet each wait equally long, while
- * those that wait for a process all end with its pause. One late answer is enough for the local
- * member, and if it is so late that a packet would have had to get lost twice.
+ * <p>One late response does not prove a pause, because a lost packet is retransmitted after 200ms or more and blocks its whole connection. So the late responses must arrive over two connections, and one must be for a request that needs neither the disk nor a quorum. The responses must also be closer together than the requests. Requests that wait for a lost packet each wait equally long, while requests that wait for a paused process all end together. One late response is enough for the local member, or if it is so late that a packet would have to be lost twice.
  */
 final class Pauses {
 
-  /** A packet that is lost twice arrives after 200 ms and 400 ms more. */
+  /**
+   * The delay at which one late response proves a pause. A packet that is lost twice is delayed by 200ms plus 400ms.
+   */
   private static final long ALONE_NANOS = 600_000_000;
 
   private final MemberWindow member;
@@ -35,7 +31,9 @@ final class Pauses {
   private final List<Request> ofOthers;
   private final StallSeverity scale;
 
-  /** Whether it runs on this machine, so that no network is between it and the probe. */
+  /**
+   * Whether the member runs on this machine, so that there is no network between it and the probe.
+   */
   private final boolean beside;
 
   private final List<Pause> found = new ArrayList<>();
@@ -54,8 +52,7 @@ final class Pauses {
   }
 
   /**
-   * Returns the pauses that count on the scale of stalls, oldest first. The shortest of those lasts
-   * two heartbeat intervals, so only a response that is late by one is examined.
+   * Returns the pauses that are long enough to count as stalls, oldest first. The minimum is two heartbeat intervals, so only responses that are at least one heartbeat interval late are examined.
    */
   static List<Pause> of(MemberWindow member, ClusterWindow cluster) {
     if (!ResponseTimes.anyLate(member, cluster.timing(member).heartbeatNanos())) {
@@ -68,7 +65,9 @@ final class Pauses {
     return pauses.found;
   }
 
-  /** Adds the pause that a late answer ended, if there was one. */
+  /**
+   * Adds the pause that ended with this late response, if there was one.
+   */
   private void addPause(int index, Request late) {
     boolean last =
         !found.isEmpty() && late.endNanos() - found.getLast().toNanos() < Thresholds.TOGETHER_NANOS;
@@ -100,8 +99,7 @@ final class Pauses {
   }
 
   /**
-   * The start of the pause. A request that needs the disk or the quorum may have waited for those
-   * first. So its wait counts for at most twice the wait of requests that need neither.
+   * Returns the start of the pause. A request that needs the disk or a quorum may have waited for those first, so its wait is capped at twice the wait of requests that need neither.
    */
   private static long from(Request late, List<Request> waiting) {
     long any = 0;
@@ -124,10 +122,9 @@ final class Pauses {
   }
 
   /**
-   * Goes back from a late answer to the latest answer that did not come together with it, and
-   * collects the requests that waited since.
+   * Searches backward from a late response to the last response before the pause, and collects the requests that waited in between.
    *
-   * @return when that answer came; {@code Long.MIN_VALUE} if there was none, or no process
+   * @return the time of that response; {@code Long.MIN_VALUE} if there was none or the process was down
    */
   private long before(int index, List<Request> waiting) {
     Request late = requests.get(index);
@@ -179,7 +176,8 @@ final class Pauses {
             && cluster.electionsNanos().stream()
                 .anyMatch(
                     change -> change - (to - atMost) > 0 && change - to <= Thresholds.OUTAGE_NANOS);
-    // A member that received a leader's message within (E-1)H does not take its place.
+    // If the leader was replaced, the pause lasted at least the election timeout minus one
+    // heartbeat interval, because no follower campaigns sooner.
     return new Pause(to, replaced ? Math.max(atLeast, risk) : atLeast, atMost, led);
   }
 
@@ -201,7 +199,9 @@ final class Pauses {
     return ledBefore;
   }
 
-  /** Whether the leader changed between the two times. */
+  /**
+   * Returns whether the leader changed between the two times.
+   */
   private boolean changed(long from, long to) {
     return cluster.leaderChangesNanos().stream()
         .anyMatch(change -> change - from > 0 && change - to <= 0);
@@ -214,11 +214,11 @@ final class Pauses {
     }
     boolean several = ResponseTimes.connections(waiting) > 1 && endTogether(waiting);
     if (waiting.stream().allMatch(request -> request.connection() == Connection.METRICS)) {
-      return false; // A large page takes long by itself, above all if others read it too.
+      return false; // A large metrics response is slow by itself, especially if other clients also request it.
     }
     Others others = others(pause, from);
     if (end == ResponseTimes.End.SILENT && !beside && !others.quick) {
-      return false; // Nothing shows that the path to the members is not cut.
+      return false; // Without a fast response from another member, the probe's network may be down.
     }
     if (sendsHeartbeats(pause)) {
       return false;
@@ -230,9 +230,7 @@ final class Pauses {
   }
 
   /**
-   * Whether a distant leader sent its heartbeats in time: then only the path to it stood still. It
-   * counts each that is more than 2H late (server/etcdserver/raft.go, TimeoutDetector). Until a
-   * page of metrics from after the pause shows the count, there is no pause.
+   * Returns whether a distant leader sent its heartbeats on time, which means that only the network path to it was blocked. The leader counts each heartbeat that follows a gap of more than two heartbeat intervals (server/etcdserver/raft.go, TimeoutDetector). No pause is reported until metrics from after the pause show that count.
    */
   private boolean sendsHeartbeats(Pause pause) {
     long from = pause.fromNanos();
@@ -272,12 +270,10 @@ final class Pauses {
   }
 
   /**
-   * The other members' answers in that time.
+   * How the other members responded during a pause.
    *
-   * @param quick whether one of them answered at once in the first half. If all were silent, as
-   *     behind a cut path, some answer again before others do
-   * @param late whether one of them was late or silent as well, which may be caused by the probe's
-   *     network. Silence is not counted for the local member, whose answers take no network
+   * @param quick whether one of them responded promptly in the first half of the pause. The second half is ignored, because after a network outage some members respond again before others
+   * @param late whether one of them was also late or silent, which may be caused by the probe's network. Silence is ignored when checking the local member, whose responses do not use the network
    */
   private record Others(boolean quick, boolean late) {}
 

@@ -17,22 +17,24 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The path between the local member and one of its peers, by the kernel's figures of their
- * connections. The other host's kernel acknowledges data whatever its process does. So packet loss
- * can be distinguished from a peer that does not answer.
+ * The link between the local member and one peer, based on the kernel's statistics for their connections. The peer's kernel acknowledges data regardless of the state of its etcd process, so packet loss can be distinguished from an unresponsive peer.
  *
- * @param peer the peer's id
- * @param now its connections at the latest reading
- * @param before its connections at the readings before that, latest first
- * @param watchedNanos the time from the first of these readings to the last
+ * @param peer the peer's ID
+ * @param now the connections to the peer at the latest reading
+ * @param before the connections at earlier readings, newest first
+ * @param watchedNanos the time from the first reading to the last
  */
 public record PeerPath(
     String peer, List<TcpConnection> now, List<List<TcpConnection>> before, long watchedNanos) {
 
-  /** The connections are read at least every two seconds, and evaluated every second. */
+  /**
+   * The maximum age of a current reading. Connections are read at least every two seconds and evaluated every second.
+   */
   private static final long FRESH_NANOS = 3 * Lookback.SECOND;
 
-  /** Takes copies of the lists. */
+  /**
+   * Copies the lists.
+   */
   public PeerPath {
     now = List.copyOf(now);
     before = List.copyOf(before);
@@ -41,24 +43,25 @@ public record PeerPath(
   /**
    * The segments that were sent and lost in the window.
    *
-   * @param sent the number of segments, including retransmissions
-   * @param lost the retransmissions that did not arrive as duplicates
-   * @param moments the number of intervals between two readings in which a segment was lost
+   * @param sent the number of segments sent, including retransmissions
+   * @param lost the number of retransmissions, excluding those that arrived as duplicates
+   * @param moments the number of intervals between readings in which a segment was lost
    */
   public record Loss(long sent, long lost, int moments) {
 
-    /** Returns the share of lost segments, 0 to 1. */
+    /**
+     * Returns the fraction of segments that were lost, 0 to 1.
+     */
     public double share() {
       return sent == 0 ? 0 : Math.min(1, (double) lost / sent);
     }
   }
 
   /**
-   * The paths from the local member to its peers; empty if the latest reading is old, has failed or
-   * is of another network namespace. A peer without any connection in the window is left out.
+   * Returns the links from the local member to its peers. The list is empty if the latest reading is stale, failed, or comes from another network namespace. Peers without any connection in the window are omitted.
    *
-   * @param readings oldest first
-   * @param now monotonic, nanoseconds
+   * @param readings the readings, oldest first
+   * @param now the current time in nanoseconds, on the monotonic clock
    */
   public static List<PeerPath> of(List<ReadResult<PeerReading>> readings, long now) {
     if (readings.isEmpty() || now - readings.getLast().endNanos() > FRESH_NANOS) {
@@ -97,20 +100,21 @@ public record PeerPath(
   }
 
   /**
-   * Whether the peer's process ended in the window: there were connections, and none of them is
-   * left. A paused process keeps its connections.
+   * Returns whether the peer's process exited during the window, which is the case if all earlier connections are gone. A paused process keeps its connections.
    */
   boolean ended() {
     Set<Long> left = ids(now);
     if (before.isEmpty() || ids(before.getLast()).stream().anyMatch(left::contains)) {
-      return false; // one has been there all the time
+      return false; // at least one connection lasted for the whole window
     }
     return before.stream()
         .map(PeerPath::ids)
         .anyMatch(ids -> !ids.isEmpty() && ids.stream().noneMatch(left::contains));
   }
 
-  /** The connections that are open. */
+  /**
+   * Returns the IDs of the open connections.
+   */
   private static Set<Long> ids(List<TcpConnection> connections) {
     Set<Long> ids = new HashSet<>();
     for (TcpConnection tcp : connections) {
@@ -121,14 +125,15 @@ public record PeerPath(
     return ids;
   }
 
-  /** The connections that are open now. */
+  /**
+   * Returns the connections that are currently open.
+   */
   public List<TcpConnection> open() {
     return now.stream().filter(TcpConnection::open).toList();
   }
 
   /**
-   * How long nothing has come from the peer over any connection that is open, nanoseconds; {@link
-   * Long#MAX_VALUE} if none is.
+   * Returns the time in nanoseconds since data last arrived from the peer on any open connection, or {@link Long#MAX_VALUE} if none is open.
    */
   public long silentNanos() {
     return silentNanos(now);
@@ -143,7 +148,7 @@ public record PeerPath(
   }
 
   /**
-   * How long the peer's host has acknowledged nothing; {@link Long#MAX_VALUE} if nothing is open.
+   * Returns the time since the peer's host last acknowledged data, or {@link Long#MAX_VALUE} if no connection is open.
    */
   public long unacknowledgedNanos() {
     return unacknowledgedNanos(now);
@@ -157,7 +162,9 @@ public record PeerPath(
         .orElse(Long.MAX_VALUE);
   }
 
-  /** Open connections whose oldest segment was sent again this many times in a row or more. */
+  /**
+   * Returns the open connections whose oldest segment was retransmitted at least {@code timeouts} times in a row.
+   */
   public List<TcpConnection> stuck(int timeouts) {
     return now.stream()
         .filter(TcpConnection::open)
@@ -165,16 +172,17 @@ public record PeerPath(
         .toList();
   }
 
-  /** Whether the member is opening a connection, and its request was retransmitted. */
+  /**
+   * Returns whether the member is opening a connection and had to retransmit the SYN.
+   */
   public boolean dialsInVain() {
     return dialsInVain(now);
   }
 
   /**
-   * The number of readings in the window with an unanswered connection request, while the peer's
-   * host sent or acknowledged data over another connection.
+   * Counts the readings in which a connection attempt was unanswered while the peer's host sent or acknowledged data on another connection.
    *
-   * @param silentNanos longest time without either from a reachable host
+   * @param silentNanos the longest time without data or acknowledgments for which a host still counts as reachable
    */
   public int dialsInVainWhileThere(long silentNanos) {
     int count = dialsInVain(now) && there(now, silentNanos) ? 1 : 0;
@@ -189,8 +197,7 @@ public record PeerPath(
   }
 
   /**
-   * A stuck connection as it was when its oldest segment had been sent again for the first time.
-   * Later, more data waits behind that segment.
+   * Returns the state of a stuck connection when its oldest segment was first retransmitted. In later readings, more data is queued after that segment.
    */
   public TcpConnection atFirst(TcpConnection stuck) {
     TcpConnection first = stuck;
@@ -214,8 +221,7 @@ public record PeerPath(
   }
 
   /**
-   * The smallest smoothed round trip of the open connections, nanoseconds; 0 before the first
-   * acknowledgement.
+   * Returns the smallest smoothed round-trip time of the open connections in nanoseconds, or 0 before the first acknowledgment.
    */
   public long roundTripNanos() {
     return now.stream()
@@ -227,10 +233,9 @@ public record PeerPath(
   }
 
   /**
-   * Returns the loss in the window. Connections that got stuck are left out, because they
-   * retransmit one segment over and over.
+   * Returns the packet loss in the window. Stuck connections are excluded, because they retransmit the same segment repeatedly.
    *
-   * @param stuckAt how many times in a row make a connection stuck
+   * @param stuckAt the number of consecutive retransmissions at which a connection counts as stuck
    */
   public Loss loss(int stuckAt) {
     List<List<TcpConnection>> readings = new ArrayList<>(before.reversed());

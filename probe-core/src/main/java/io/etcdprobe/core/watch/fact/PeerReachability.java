@@ -13,23 +13,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the other members reach a member that the probe does not reach.
+ * Whether the other members can reach a member that the probe cannot reach.
  *
- * <p>The best source is the leader: it has the last written entry of each follower ({@code match}
- * of raft's progress). A follower is alive if it has written entries that are newer than its last
- * answer to the probe. Otherwise the watched members' gauges of connections count ({@code
- * etcd_network_active_peers}). From etcd 3.5.0 to 3.7.1 that gauge stays at 1 for minutes when
- * packets are dropped silently, so a 1 does not count if the member lags.
+ * <p>The best source is the leader, which tracks the last entry that each follower wrote ({@code match} in Raft's progress). A follower is alive if it has written entries that are newer than its last response to the probe. Otherwise, the watched members' connection gauges are used ({@code etcd_network_active_peers}). From etcd 3.5.0 to 3.7.1, that gauge stays at 1 for minutes when packets are dropped silently, so a 1 is ignored if the member lags.
  */
 public enum PeerReachability {
-  /** Other members reach it. */
+  /**
+   * Other members can reach the member.
+   */
   REACHED,
-  /** No watched member reaches it. */
+  /**
+   * No watched member can reach the member.
+   */
   UNREACHED,
-  /** No watched member has data on it. */
+  /**
+   * No watched member has data about the member.
+   */
   UNKNOWN;
 
-  /** The reachability of a watched member, by the others' answers since it stopped answering. */
+  /**
+   * Returns the reachability of a watched member, based on the other members' responses since it stopped responding.
+   */
   public static PeerReachability of(MemberWindow member, ClusterWindow cluster) {
     long silent = Lookback.failing(member.raft(), cluster.nowNanos());
     return of(
@@ -38,7 +42,9 @@ public enum PeerReachability {
         cluster);
   }
 
-  /** The reachability of a member that is not watched, by the others' recent answers. */
+  /**
+   * Returns the reachability of an unwatched member, based on the other members' recent responses.
+   */
   public static PeerReachability of(MemberInfo unwatched, ClusterWindow cluster) {
     return of(unwatched.id(), cluster.nowNanos() - 2 * Thresholds.WRITES_WITHIN_NANOS, cluster);
   }
@@ -67,9 +73,7 @@ public enum PeerReachability {
   }
 
   /**
-   * Whether the cluster has decided something since this member stopped answering: another member
-   * answered a request that needs the quorum, or the leader committed entries. The latter also
-   * shows it to a probe without rights.
+   * Returns whether the quorum has worked since this member stopped responding. Either another member completed a request that needs a quorum, or the leader committed entries. The second check also works if the probe has no permissions.
    */
   public static boolean quorumWorksWithout(MemberWindow member, ClusterWindow cluster) {
     return quorumWorks(cluster, since(member, cluster));
@@ -109,7 +113,9 @@ public enum PeerReachability {
     return false;
   }
 
-  /** Whether watched members follow this member, and requests that need the quorum are answered. */
+  /**
+   * Returns whether a watched member follows this member and requests that need a quorum succeed.
+   */
   private static boolean leads(String member, ClusterWindow cluster, long since) {
     if (!quorumWorks(cluster, since)) {
       return false;
@@ -124,11 +130,11 @@ public enum PeerReachability {
   }
 
   /**
-   * How far a member has written its log, according to the leader.
+   * A member's replication progress, according to the leader.
    *
-   * @param writes whether it has written an entry that is newer than its last answer
-   * @param behind whether it lacks entries that are committed
-   * @param stillSince since when its last written entry has been the same, monotonic
+   * @param writes whether the member has written an entry that is newer than its last response
+   * @param behind whether the member lacks committed entries
+   * @param stillSince the time since which its last written entry has not changed, on the monotonic clock
    */
   private record Progress(boolean writes, boolean behind, long stillSince) {
 
@@ -173,7 +179,9 @@ public enum PeerReachability {
     return connected ? REACHED : apart ? UNREACHED : UNKNOWN;
   }
 
-  /** The connections on the latest page; null if that was requested before {@code since}. */
+  /**
+   * Returns the connection gauge for a peer from the latest metrics, or null if they were requested before {@code since}.
+   */
   private static @Nullable Double connections(MemberWindow from, String to, long since) {
     if (from.metrics().isEmpty()) {
       return null;

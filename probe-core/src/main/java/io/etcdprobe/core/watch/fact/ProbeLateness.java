@@ -7,11 +7,10 @@ import io.etcdprobe.core.watch.window.ProbeDelay;
 import java.util.List;
 
 /**
- * When the probe itself was late. A response that the probe was too late to read says nothing about
- * the member, and this class is the only place that decides whether that happened.
+ * The periods in which the probe itself was delayed. A response that the probe read late says nothing about the member. This class is the only place that decides whether that happened.
  *
- * @param delays the recent delays of the probe, oldest first
- * @param nowNanos the time of the evaluation, monotonic
+ * @param delays the probe's recent delays, oldest first
+ * @param nowNanos the time of the evaluation, on the monotonic clock
  */
 public record ProbeLateness(List<ProbeDelay> delays, long nowNanos) {
 
@@ -20,10 +19,9 @@ public record ProbeLateness(List<ProbeDelay> delays, long nowNanos) {
   }
 
   /**
-   * Returns whether the probe may have caused a wait, because it was late by at least half as much
-   * at some time in the period.
+   * Returns whether the probe may have caused a wait, because it had a delay of at least half that length during the period.
    *
-   * @param fromNanos the start of the period, monotonic like {@code toNanos}
+   * @param fromNanos the start of the period, on the monotonic clock like {@code toNanos}
    */
   public boolean explains(long fromNanos, long toNanos, long waitNanos) {
     return delays.stream()
@@ -33,14 +31,15 @@ public record ProbeLateness(List<ProbeDelay> delays, long nowNanos) {
                 && toNanos - delay.startNanos() >= 0);
   }
 
-  /** Returns whether the probe may have caused the duration of a request. */
+  /**
+   * Returns whether the probe's own delay may explain the duration of a request.
+   */
   public boolean explains(ReadResult<?> request) {
     return explains(request.startNanos(), request.endNanos(), request.nanos());
   }
 
   /**
-   * Returns whether the probe may have caused a wait around a moment. Use it for short waits,
-   * because on a busy machine they also hit threads of the probe whose delays are not measured.
+   * Returns whether a probe delay near the given time may explain a wait. Use this for short waits, because a busy machine also delays probe threads whose delays are not measured.
    */
   public boolean explainsAround(long atNanos, long waitNanos) {
     return explains(
@@ -49,13 +48,15 @@ public record ProbeLateness(List<ProbeDelay> delays, long nowNanos) {
         waitNanos);
   }
 
-  /** Returns {@link #explainsAround} for the present. */
+  /**
+   * Calls {@link #explainsAround} with the current time.
+   */
   public boolean recentlyExplains(long waitNanos) {
     return explainsAround(nowNanos, waitNanos);
   }
 
   /**
-   * Returns the longest delay that still counts for the present, in nanoseconds; 0 if none does.
+   * Returns the probe's longest recent delay in nanoseconds, or 0 if there is none.
    */
   public long longestRecentNanos() {
     return delays.stream()

@@ -8,61 +8,73 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * When a database reaches its quota if it grows on at its present pace.
+ * Forecasts when a database will reach its quota at its current growth rate.
  *
- * <p>Each new revision of a key takes space until compaction removes the old ones. The API server
- * of Kubernetes compacts each five minutes and keeps the revisions of the last five to ten. So a
- * database that grows is no danger by itself. There is a forecast in three cases:
+ * <p>Each new revision of a key uses space until compaction removes the old ones. The Kubernetes API server compacts every five minutes and keeps the revisions of the last five to ten minutes. Growth alone is therefore not dangerous. A forecast is made in three cases:
  *
  * <ul>
- *   <li>It is full before compaction helps: within five minutes from the last one, or within ten
- *       from the moment at which it began to grow. The growth that was seen took a twentieth of the
- *       free space or more.
- *   <li>It has grown for eleven minutes, and no compaction freed anything.
- *   <li>Compaction frees space, but less each time.
+ * <li>The database will be full before compaction helps, which is within five minutes of the last compaction or ten minutes of the start of the growth. The observed growth must have used at least 5% of the free space.
+ * <li>The database has grown for eleven minutes, and no compaction has freed anything.
+ * <li>Compaction frees space, but the size after each compaction keeps rising.
  * </ul>
  *
- * A database that grew at once (a snapshot of the leader, a single import) has no pace.
+ * <p>One-off growth, such as a snapshot from the leader or a single import, gives no forecast.
  *
- * @param secondsLeft until the quota is reached, 0 or more
- * @param bytesPerSecond the pace, above 0
- * @param overNanos the time in which it grew at this pace, nanoseconds
+ * @param secondsLeft the time until the quota is reached, 0 or more
+ * @param bytesPerSecond the growth rate, above 0
+ * @param overNanos the period over which this rate was observed, in nanoseconds
  */
 public record QuotaForecast(double secondsLeft, double bytesPerSecond, long overNanos) {
 
   private static final long MINUTE = 60 * Lookback.SECOND;
 
-  /** A forecast counts within this time, as in the etcd mixin (etcdExcessiveDatabaseGrowth). */
+  /**
+   * A forecast matters only if the quota is reached within this time, as in the etcd mixin (etcdExcessiveDatabaseGrowth).
+   */
   public static final double HORIZON_SECONDS = 4 * 3600;
 
-  /** The key of {@link #bytesPerSecond} in the evidence of a finding. */
+  /**
+   * The key of {@link #bytesPerSecond} in the evidence of a finding.
+   */
   public static final String GROWTH_KEY = "growth_bytes_per_second";
 
-  /** How long sizes are kept: three compactions with what each has left. */
+  /**
+   * How long database sizes are kept. It is enough to see the size after each of three compactions.
+   */
   public static final long KEPT_NANOS = 21 * MINUTE;
 
-  /** From here on compaction would have freed something. */
+  /**
+   * After this much time of growth, a working compaction would have freed some space.
+   */
   private static final long NOT_COMPACTED_NANOS = 11 * MINUTE;
 
-  /** Time from one compaction to the next (--etcd-compaction-interval). */
+  /**
+   * The time between compactions (--etcd-compaction-interval).
+   */
   private static final double COMPACTED_SECONDS = 300;
 
-  /** With less growth in all the time that is kept, the quota is more than ten hours away. */
+  /**
+   * If the growth in the whole history is below this fraction of the free space, the quota is more than ten hours away.
+   */
   private static final double LEAST_PART = 0.03;
 
-  /** The times over which the pace is looked for. */
+  /**
+   * The windows in which to look for a steady growth rate, longest first.
+   */
   private static final long[] WINDOWS = {
     10 * MINUTE, 5 * MINUTE, 2 * MINUTE, MINUTE, MINUTE / 2, MINUTE / 4, 8 * Lookback.SECOND
   };
 
-  /** A size at each end of the three thirds of a window. */
+  /**
+   * The minimum number of samples in a window, which is one for each boundary of its three thirds.
+   */
   private static final int ENOUGH_SIZES = 4;
 
   /**
-   * The forecast; empty if the data do not carry one.
+   * Returns the forecast, or empty if the data does not support one.
    *
-   * @param sizes of one process, oldest first
-   * @param quotaBytes infinite if there is none
+   * @param sizes the database sizes from one etcd process, oldest first
+   * @param quotaBytes the quota; infinite if there is none
    */
   public static Optional<QuotaForecast> of(List<DatabaseSize> sizes, double quotaBytes) {
     if (sizes.size() < ENOUGH_SIZES || !Double.isFinite(quotaBytes)) {
@@ -75,18 +87,19 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
       least = Math.min(least, size.inUseBytes());
     }
     if (now.inUseBytes() - least <= LEAST_PART * free) {
-      return Optional.empty(); // as nearly always
+      return Optional.empty(); // the usual case
     }
     List<DatabaseSize> troughs = new ArrayList<>();
     boolean compacted = addTroughs(sizes, troughs);
     DatabaseSize low = troughs.getLast();
     long growing = now.nanos() - low.nanos();
-    // What is written now is removed by the second compaction from now on.
+    // Revisions that are written now are only removed by the second compaction from now.
     boolean begun = !compacted && low.nanos() - sizes.getFirst().nanos() > 0;
     boolean overdue = growing > 1.1e9 * COMPACTED_SECONDS;
     for (long window : WINDOWS) {
       double pace = window > growing ? 0 : steadyPace(sizes, now.nanos() - window);
-      // A compaction keeps what was written since the one before: at this pace, more than this.
+      // A compaction keeps everything written since the previous one. A database smaller than that
+      // amount at this rate has only just started to grow.
       boolean young = !compacted && low.inUseBytes() < pace * COMPACTED_SECONDS;
       double helpsAfter = begun || overdue || young ? 2 * COMPACTED_SECONDS : COMPACTED_SECONDS;
       boolean soon =
@@ -100,8 +113,7 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
   }
 
   /**
-   * Adds what was in use after each compaction, as far as it rose from one to the next; the last
-   * one is the beginning of the present growth.
+   * Adds the size in use after each compaction to {@code troughs}, keeping only a rising sequence. The last entry is the start of the current growth.
    *
    * @return whether any compaction was seen
    */
@@ -137,7 +149,9 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
     return compacted;
   }
 
-  /** The mean growth in bytes per second; 0 if it was not steady or there are too few sizes. */
+  /**
+   * Returns the mean growth in bytes per second, or 0 if the growth was not steady or there are too few samples.
+   */
   private static double steadyPace(List<DatabaseSize> sizes, long from) {
     long to = sizes.getLast().nanos();
     if (sizes.stream().filter(size -> size.nanos() - from >= 0).count() < ENOUGH_SIZES) {
@@ -156,7 +170,9 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
     return grown / ((to - from) / 1e9);
   }
 
-  /** The size at a time, interpolated. */
+  /**
+   * Returns the interpolated size at the given time.
+   */
   private static double at(List<DatabaseSize> sizes, long nanos) {
     DatabaseSize before = sizes.getFirst();
     for (DatabaseSize size : sizes) {
@@ -170,7 +186,9 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
     return before.inUseBytes();
   }
 
-  /** The lower pace from each of the last three compactions to the next. */
+  /**
+   * Returns a forecast from the sizes after the last three compactions, using the lower of the two growth rates between them.
+   */
   private static Optional<QuotaForecast> despiteCompaction(
       List<DatabaseSize> troughs, double free) {
     int last = troughs.size() - 1;

@@ -18,19 +18,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The alarms that are raised in a cluster. Some releases require root for the list of alarms. So
- * the status of each member counts too, and a write that an alarm blocks.
+ * Collects the active alarms of a cluster. Some etcd releases require the root user to list alarms, so each member's status and writes that an alarm rejected are also checked.
  */
 public final class RaisedAlarms {
 
-  /** An alarm among the errors of a status (etcd's maintenance.go puts it there as text). */
+  /**
+   * Matches an alarm in the errors of a status response, where etcd's maintenance.go adds it as text.
+   */
   private static final Pattern ALARM = Pattern.compile("memberID:(\\d{1,20})\\s+alarm:([A-Z]+)");
 
   private RaisedAlarms() {}
 
   /**
-   * The raised alarms, each with the request that shows it. The identifier of the member is empty
-   * if only a refused write shows the alarm.
+   * Returns the active alarms, each with the name of the request that revealed it. An alarm's member ID is empty if only a rejected write revealed it.
    */
   public static Map<Alarm, String> of(ClusterWindow window) {
     Map<Alarm, String> alarms = new LinkedHashMap<>();
@@ -69,14 +69,18 @@ public final class RaisedAlarms {
     return outcomes.reversed().stream().filter(ReadResult::ok).findFirst().orElse(null);
   }
 
-  /** Whether a write was accepted after the status, which is requested rarely. */
+  /**
+   * Returns whether a write succeeded after the status was read. The status may be stale, because it is requested rarely.
+   */
   private static boolean writes(ClusterWindow window, ReadResult<StatusReading> status) {
     return window.members().stream()
         .flatMap(member -> member.canary().puts().stream())
         .anyMatch(put -> put.ok() && put.startNanos() - status.endNanos() > 0);
   }
 
-  /** Returns the type of the alarm that blocked the member's latest write; null if none did. */
+  /**
+   * Returns the type of the alarm that blocked the member's latest write, or null if none did.
+   */
   private static @Nullable String refusedBy(MemberWindow member, ClusterWindow window) {
     ReadResult<Long> last =
         member.canary().puts().isEmpty() ? null : member.canary().puts().getLast();

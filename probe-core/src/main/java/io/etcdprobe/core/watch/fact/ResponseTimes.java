@@ -11,10 +11,14 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Recent requests to a member over all connections, and the delays of their answers. */
+/**
+ * Collects the recent requests to a member over all connections, with their response delays.
+ */
 final class ResponseTimes {
 
-  /** The connection of a request. A lost packet delays everything on it. */
+  /**
+   * The connection that carries a request. A lost packet delays all requests on the same connection.
+   */
   enum Connection {
     RAFT,
     METRICS,
@@ -22,10 +26,10 @@ final class ResponseTimes {
   }
 
   /**
-   * A request and its end.
+   * One request and its outcome.
    *
-   * @param direct whether its answer needs neither the disk nor the quorum
-   * @param lateNanos how much longer it took than the quickest of its kind
+   * @param direct whether the response needs neither the disk nor a quorum
+   * @param lateNanos how much longer the request took than the fastest one of its kind
    */
   record Request(
       Connection connection,
@@ -35,19 +39,29 @@ final class ResponseTimes {
       End end,
       long lateNanos) {}
 
-  /** How a request ended. */
+  /**
+   * The outcome of a request.
+   */
   enum End {
-    /** The process answered, perhaps with an error. */
+    /**
+     * The process responded, possibly with an error.
+     */
     ANSWERED,
-    /** Nothing came in time. */
+    /**
+     * The request timed out.
+     */
     SILENT,
-    /** The process was gone, or the connection broke. */
+    /**
+     * The process was not running, or the connection broke.
+     */
     GONE
   }
 
   private ResponseTimes() {}
 
-  /** All requests to a member, in the order in which they ended. */
+  /**
+   * Returns all requests to a member, sorted by end time.
+   */
   static List<Request> of(MemberWindow member) {
     List<Request> requests = unsorted(member);
     requests.sort(
@@ -109,14 +123,18 @@ final class ResponseTimes {
     };
   }
 
-  /** The number of connections of the requests. */
+  /**
+   * Returns the number of distinct connections that the requests used.
+   */
   static int connections(List<Request> requests) {
     Set<Connection> connections = EnumSet.noneOf(Connection.class);
     requests.forEach(request -> connections.add(request.connection));
     return connections.size();
   }
 
-  /** Returns whether a request that needs neither disk nor quorum took this long. A fast check. */
+  /**
+   * Returns whether any request that needs neither the disk nor a quorum took at least {@code nanos}. This is a cheap precheck.
+   */
   static boolean anyLate(MemberWindow member, long nanos) {
     return (member.live() && anyLate(member.raft(), nanos))
         || anyLate(member.metrics(), nanos)

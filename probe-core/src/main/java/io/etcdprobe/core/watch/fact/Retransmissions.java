@@ -7,26 +7,26 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Recognises by the times of requests that packets were lost. A lost packet is sent again after 200
- * ms or more (tcp.h, TCP_RTO_MIN) and holds up everything on its connection, while the requests
- * before and after it are fast.
+ * Detects packet loss from request latencies. A lost packet is retransmitted after 200ms or more (tcp.h, TCP_RTO_MIN) and blocks its whole connection, while earlier and later requests are fast.
  */
 public final class Retransmissions {
 
-  /** A little less than the shortest time until a packet is sent again. */
+  /**
+   * Slightly less than TCP's minimum retransmission timeout.
+   */
   public static final long RESENT_NANOS = 180_000_000;
 
   private Retransmissions() {}
 
-  /** Whether a request was answered, but not within this time. */
+  /**
+   * Returns whether a request succeeded but took at least {@code lateNanos}.
+   */
   public static boolean late(ReadResult<?> request, long lateNanos) {
     return request.ok() && request.nanos() >= lateNanos;
   }
 
   /**
-   * Whether the later half of the reads took very different times. Over a long link, each takes
-   * much the same. Over a link that loses a tenth or more, the resent packets hold up the others:
-   * most reads are slow, each by another time.
+   * Returns whether the latencies of the newer half of the reads vary widely. On a long link, all reads take about the same time. On a link with 10% loss or more, retransmissions block other packets, so most reads are slow by different amounts.
    */
   public static boolean uneven(List<ReadResult<Long>> reads) {
     long[] times =
@@ -40,7 +40,9 @@ public final class Retransmissions {
         && times[times.length - 1] - times[0] >= RESENT_NANOS;
   }
 
-  /** Whether some requests were late, at three moments or more, and most were not. */
+  /**
+   * Returns whether requests were late on at least three separate occasions, but fewer than 75% of them were late.
+   */
   public static boolean some(List<ReadResult<Long>> requests, long lateNanos) {
     long late = requests.stream().filter(request -> late(request, lateNanos)).count();
     return moments(requests, lateNanos) >= Thresholds.LOSS_MOMENTS
@@ -48,8 +50,7 @@ public final class Retransmissions {
   }
 
   /**
-   * The number of times that requests became late, with fast ones before and after. A delay of all
-   * requests at once, or of all for a time, is no loss.
+   * Counts the separate runs of late requests. Requests that are all delayed at once or for one continuous period count only once, because that pattern is not packet loss.
    */
   private static int moments(List<ReadResult<Long>> requests, long lateNanos) {
     List<ReadResult<Long>> answered =

@@ -8,22 +8,21 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.Optional;
 
 /**
- * The period in which clients received a copy of a member's whole database ({@code etcdctl snapshot
- * save}). It is derived from the count of sent messages, so a snapshot whose client stopped reading
- * is not under way.
+ * The period in which clients downloaded a member's whole database ({@code etcdctl snapshot save}). It is derived from the count of sent messages, so a snapshot whose client has stopped reading does not count as running.
  *
- * @param fromNanos the first message was sent after this, monotonic
- * @param toNanos the last message was sent before this
+ * @param fromNanos the earliest possible time of the first message, on the monotonic clock
+ * @param toNanos the latest possible time of the last message
  */
 public record SavedSnapshot(long fromNanos, long toNanos) {
 
   /**
-   * Longest delay until the client's data is on the disk: the kernel begins to write back after 30
-   * s (vm.dirty_expire_centisecs).
+   * The longest delay until the client's data reaches the disk. The kernel starts writeback after 30s (vm.dirty_expire_centisecs).
    */
   public static final long FLUSHED_NANOS = 30 * Lookback.SECOND;
 
-  /** The latest one in the member's readings. Those in quick succession count as one. */
+  /**
+   * Returns the latest snapshot download in the member's readings. Downloads that closely follow each other count as one.
+   */
   public static Optional<SavedSnapshot> latest(MemberWindow member) {
     SavedSnapshot latest = null;
     ReadResult<MetricsReading> before = null;
@@ -48,7 +47,9 @@ public record SavedSnapshot(long fromNanos, long toNanos) {
     return Optional.ofNullable(latest);
   }
 
-  /** Whether it may be the cause of an event that began at this moment. */
+  /**
+   * Returns whether this snapshot may have caused an event that started at the given time.
+   */
   public boolean explains(long beganNanos) {
     return beganNanos - fromNanos >= 0 && beganNanos - toNanos <= FLUSHED_NANOS;
   }

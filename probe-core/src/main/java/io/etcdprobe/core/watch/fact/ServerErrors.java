@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Counts the requests that failed because of the server, not the client. */
+/**
+ * Counts the requests that failed because of the server, not the client.
+ */
 public final class ServerErrors {
 
   /**
-   * The codes in etcd's alert, for errors of the server, not of a client. ResourceExhausted is left
-   * out: it means an exhausted quota, which has a finding of its own.
+   * The gRPC status codes that etcd's alert treats as server errors. ResourceExhausted is omitted, because it means an exhausted quota, which has its own finding.
    */
   private static final Set<String> OF_THE_SERVER =
       Set.of(
@@ -28,7 +29,9 @@ public final class ServerErrors {
 
   private ServerErrors() {}
 
-  /** Counts the server errors among requests by status code. */
+  /**
+   * Returns the number of server errors, given the request counts by status code.
+   */
   public static double count(Map<String, Double> growth) {
     return growth.entrySet().stream()
         .filter(code -> OF_THE_SERVER.contains(code.getKey()))
@@ -36,7 +39,9 @@ public final class ServerErrors {
         .sum();
   }
 
-  /** Whether a proposal failed in the window, or a request with an error of the server. */
+  /**
+   * Returns whether a proposal failed or a request got a server error during the window.
+   */
   public static boolean any(MemberWindow member, ClusterWindow cluster) {
     List<MetricsReading> readings =
         Lookback.answers(member.metrics(), cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS);

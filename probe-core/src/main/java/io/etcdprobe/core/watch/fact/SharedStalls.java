@@ -17,45 +17,35 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Simultaneous stalls of several members with a common cause.
+ * Simultaneous stalls of several members that have a common cause.
  *
- * <p>The end of a stall is known only as exactly as the metrics are read. It lies between the
- * request for one reading and the answer with the next one, which contains the stall. What stops
- * several disks at once also lets them go at once. So stalls count as joint if the spans of all of
- * them have a moment in common.
+ * <p>The end of a stall is known only to lie between the request for one metrics reading and the response to the next. A cause that blocks several disks at once also releases them at once. So stalls count as simultaneous if all their possible end periods overlap.
  *
- * <p>That alone proves little. The stalls of members that stall every few seconds coincide by
- * chance, and the wider the spans are, the sooner. If the stalls of two members were independent,
- * the expected number of meetings would be a sum over all pairs of their stalls: for each pair, the
- * part of the time that the two spans cover. The coincidences count as more than chance if that
- * many or more would be seen in at most one of a hundred such cases (Poisson). One meeting in five
- * minutes of readings every second is enough if the members have not stalled otherwise. Two members
- * that stall ten times each need eight. A meeting of three members counts twice, as two joined the
- * first.
+ * <p>That alone proves little, because members that stall every few seconds overlap by chance, especially if the periods are wide. If two members stalled independently, the expected number of overlaps would be the sum, over all pairs of their stalls, of the fraction of time that the two periods cover. The overlaps are significant if that many or more have a probability of at most 1% (Poisson). With one reading per second for five minutes, one overlap is enough if the members had no other stalls. Two members that stall ten times each need eight overlaps. An overlap of three members counts twice, because two members joined the first.
  *
- * <p>With stalls that come in bursts, the long time is a bad measure: under one rush of writes, the
- * stalls of two disks often meet, and the quiet minutes around it are misleading. So the same test
- * is made for the last minute alone, where only the pairs that did not meet count towards the
- * expected number. A stall is left out if the bytes of its own writes account for half of it at 10
- * MB/s, as every member writes the same entries.
+ * <p>A long observation time is misleading if stalls come in bursts. During one burst of writes, the stalls of two disks often overlap, and the idle minutes around it make that look unlikely. So the test is repeated for the last minute only, where only pairs that did not overlap count toward the expected number. A stall is ignored if its own written bytes explain half of it at 10 MB/s, because every member writes the same entries.
  *
- * @param lately the meetings within the time that a stall counts, oldest first
- * @param all how many meetings there were in a day, including the latest
- * @param byChance the number of coincidences expected of independent members
+ * @param lately the overlaps that are recent enough to be reported, oldest first
+ * @param all the number of overlaps in the last day, including the latest
+ * @param byChance the number of overlaps expected if the members were independent
  */
 public record SharedStalls(List<Meeting> lately, int all, double byChance) {
 
-  /** Each of two members may end a shared stall a little early or late. */
+  /**
+   * A tolerance, because each of two members may end a shared stall slightly early or late.
+   */
   private static final long SLACK_NANOS = 2 * Thresholds.TOGETHER_NANOS;
 
-  /** A member's stall. */
+  /**
+   * One member's part of a shared stall.
+   */
   public record Share(MemberWindow member, WalStall stall) {}
 
   /**
-   * Stalls of several members at one moment.
+   * Stalls of several members that ended at the same time.
    *
-   * @param fromNanos the stalls ended after this
-   * @param toNanos and before this
+   * @param fromNanos the earliest possible end of the stalls
+   * @param toNanos the latest possible end of the stalls
    */
   public record Meeting(List<Share> shares, long fromNanos, long toNanos) {
     /** Returns the length of the longest stall. */
@@ -64,7 +54,9 @@ public record SharedStalls(List<Meeting> lately, int all, double byChance) {
     }
   }
 
-  /** The shared stalls of the cluster, if they are more than chance. Usually there are none. */
+  /**
+   * Returns the cluster's shared stalls if they are unlikely to be a coincidence. Usually there are none.
+   */
   static SharedStalls of(List<MemberFacts> members, ClusterWindow cluster) {
     SharedStalls none = new SharedStalls(List.of(), 0, 0);
     List<Share> shares = new ArrayList<>();
@@ -98,14 +90,18 @@ public record SharedStalls(List<Meeting> lately, int all, double byChance) {
     return new SharedStalls(now, meetings.size(), expected);
   }
 
-  /** Whether the stall in a step of the member's metrics is a shared one. */
+  /**
+   * Returns whether the member's stall between the step's two metrics readings is a shared stall.
+   */
   public boolean has(MemberWindow member, Lookback.Step step) {
     return lately.stream()
         .flatMap(meeting -> meeting.shares().stream())
         .anyMatch(share -> share.member().is(member) && share.stall().atNanos() == step.toNanos());
   }
 
-  /** Whether a stall of the low-rate probe is a shared one. */
+  /**
+   * Returns whether a stall of the low-rate disk probe is a shared stall.
+   */
   public boolean has(MemberWindow member, Stall stall, ClusterWindow cluster) {
     long from = cluster.nanosAt(stall.at());
     for (Meeting meeting : lately) {
@@ -165,7 +161,7 @@ public record SharedStalls(List<Meeting> lately, int all, double byChance) {
   }
 
   /**
-   * The first stall, and of each other member the first stall that has a moment in common with all.
+   * Groups the first stall with the first stall of each other member that overlaps all stalls in the group.
    */
   private static Meeting meeting(List<Share> ascending) {
     List<Share> found = new ArrayList<>();
@@ -226,7 +222,9 @@ public record SharedStalls(List<Meeting> lately, int all, double byChance) {
     return byChance(joined(meetings), unpaired) <= Thresholds.BY_CHANCE;
   }
 
-  /** The start of the observation, as far as known. */
+  /**
+   * Returns the earliest known start of the observation.
+   */
   private static long since(List<Share> shares, ClusterWindow cluster) {
     long since = cluster.nowNanos();
     for (Share share : shares) {

@@ -9,20 +9,14 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.MemberWindow;
 
 /**
- * Rates stalls of a member's raft loop, by a stalled fdatasync, a paused process or a missing
- * processor. The severity depends on the length and on the member's role, not on the cause.
+ * Rates the stalls of a member's Raft loop, whether they come from a slow fdatasync, a paused process or CPU starvation. The severity depends on the duration and the member's role, not on the cause.
  *
- * <p>A stall of (E-1)H can cost a leader the leadership and is critical (raft.go, tickElection and
- * resetRandomizedElectionTimeout), unless the timing is only assumed. Half of that is a warning,
- * before the leadership is at risk. Two stalls beyond 2H are a warning too: they certainly make
- * heartbeats late (server/etcdserver/raft.go, TimeoutDetector). A single stall beyond 2H is a
- * notice.
+ * <p>A leader stall of the election timeout minus one heartbeat interval can trigger an election (raft.go, tickElection and resetRandomizedElectionTimeout). It is critical unless the timing is only assumed. Half of that duration is a warning. Two stalls longer than two heartbeat intervals are also a warning, because they always make heartbeats late (server/etcdserver/raft.go, TimeoutDetector). A single such stall is a notice.
  *
- * @param lateSeconds 2H
- * @param riskSeconds (E-1)H
- * @param surelySeconds the same, or more if the timing is only assumed ({@link
- *     MemberTiming#surelyAtRiskNanos})
- * @param otherVoters whether another member could take the leadership
+ * @param lateSeconds two heartbeat intervals
+ * @param riskSeconds the election timeout minus one heartbeat interval
+ * @param surelySeconds equal to {@code riskSeconds}, or longer if the timing is only assumed ({@link MemberTiming#surelyAtRiskNanos})
+ * @param otherVoters whether another member could take over the leadership
  */
 public record StallSeverity(
     double lateSeconds,
@@ -30,18 +24,22 @@ public record StallSeverity(
     double surelySeconds,
     ClusterWindow.OtherVoters otherVoters) {
 
-  /** A short stall that measures this part of a limit may have reached it. */
+  /**
+   * A short stall whose measured duration is this fraction of a limit may have reached the limit.
+   */
   public static final double NEARLY = 1 - Thresholds.SHORT_LENGTH_ERROR;
 
-  /** The same for a stall that puts the leadership at risk. */
+  /**
+   * A long stall whose measured duration is this fraction of the election threshold may have reached it.
+   */
   private static final double NEARLY_LONG = 1 - Thresholds.LENGTH_ERROR;
 
   /**
-   * Stalls of one member lately.
+   * The recent stalls of one member.
    *
-   * @param longestSeconds the longest
-   * @param count how many were beyond 2H, see {@link #counts}
-   * @param led whether the member leads now, or led during a {@link #risky} stall
+   * @param longestSeconds the duration of the longest stall
+   * @param count the number of stalls longer than two heartbeat intervals; see {@link #counts}
+   * @param led whether the member is the leader now, or was the leader during a {@link #risky} stall
    */
   public record Stalls(double longestSeconds, int count, boolean led) {}
 
@@ -55,22 +53,30 @@ public record StallSeverity(
         cluster.otherVoters(member));
   }
 
-  /** The shortest stall that counts, seconds: a little under 2H. */
+  /**
+   * Returns the minimum duration of a stall in seconds, which is slightly less than two heartbeat intervals.
+   */
   public double counts() {
     return lateSeconds * NEARLY;
   }
 
-  /** Whether a stall of this length can cost a leader its leadership. */
+  /**
+   * Returns whether a leader stall of this duration can trigger an election.
+   */
   public boolean risky(double seconds) {
     return seconds >= riskSeconds * NEARLY_LONG;
   }
 
-  /** Whether the stalls are worth reporting. */
+  /**
+   * Returns whether the longest stall is long enough to be reported.
+   */
   public boolean reportable(Stalls stalls) {
     return stalls.longestSeconds >= lateSeconds;
   }
 
-  /** The severity of the stalls, if they are worth reporting. */
+  /**
+   * Returns the severity of reportable stalls.
+   */
   public Severity severity(Stalls stalls) {
     boolean others = otherVoters == ClusterWindow.OtherVoters.SOME;
     if (stalls.longestSeconds >= surelySeconds * NEARLY_LONG && stalls.led && others) {
@@ -81,7 +87,9 @@ public record StallSeverity(
         : Severity.INFO;
   }
 
-  /** Returns the consequence of the stalls, as a phrase that follows a comma. */
+  /**
+   * Describes the effect of the stalls, as a phrase to append after a comma.
+   */
   public String meaning(Stalls stalls) {
     return switch (otherVoters) {
       case NONE -> "and every write waited that long";

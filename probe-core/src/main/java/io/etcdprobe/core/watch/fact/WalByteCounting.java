@@ -10,9 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How a member counts the bytes written to its WAL: 3.4 and 3.5 count everything twice, 3.6 and
- * later once (etcd pull request 14506). An unknown version is taken to count twice, which allows a
- * disk too little time rather than too much.
+ * How a member counts the bytes written to its WAL. etcd 3.4 and 3.5 count each byte twice, while 3.6 and later count it once (etcd pull request 14506). An unknown version is assumed to count twice, which errs on the side of allowing the disk less time.
  */
 public enum WalByteCounting {
   ONCE,
@@ -21,7 +19,9 @@ public enum WalByteCounting {
 
   private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\..*");
 
-  /** How a member counts, by its status or else by its metrics. */
+  /**
+   * Returns the counting mode for the version in the member's status, or else in its metrics.
+   */
   public static WalByteCounting of(MemberWindow member) {
     StatusReading status = Lookback.last(member.status());
     if (status != null) {
@@ -33,7 +33,9 @@ public enum WalByteCounting {
     return versions.isEmpty() ? UNKNOWN : of(versions.keySet().iterator().next());
   }
 
-  /** How a version counts. */
+  /**
+   * Returns the counting mode of an etcd version.
+   */
   public static WalByteCounting of(String version) {
     Matcher matcher = VERSION.matcher(version);
     if (!matcher.matches()) {
@@ -45,14 +47,15 @@ public enum WalByteCounting {
   }
 
   /**
-   * Returns how long a healthy disk may take for the bytes by which the counter grew, in seconds.
-   * etcd's hardware guide recommends 10 MB/s.
+   * Returns the time in seconds that a healthy disk may need to write the given counter increase. etcd's hardware guide recommends 10 MB/s.
    */
   public double transferSeconds(double grown) {
     return written(grown) / 10e6;
   }
 
-  /** How many bytes were written when the counter grew by this. */
+  /**
+   * Converts an increase of the counter to the number of bytes actually written.
+   */
   public double written(double grown) {
     return switch (this) {
       case ONCE -> grown;

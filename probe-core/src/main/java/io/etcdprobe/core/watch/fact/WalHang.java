@@ -14,33 +14,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects a hanging write to a member's WAL over the network. An fdatasync is counted when it ends,
- * so the histogram does not contain a hanging one.
+ * Remotely detects a hung write to a member's WAL. An fdatasync is counted only when it ends, so a hung one does not appear in the histogram.
  *
- * <p>etcd's raft loop writes and syncs the WAL before it advances its raft machine
- * (server/etcdserver/raft.go, start; node.Advance). So while a write hangs, the machine receives
- * others' commits, but {@code applied} of {@code raft.status} does not grow. This is also so on a
- * leader that was deposed meanwhile. On a leader that cannot be deposed, accepted proposals remain
- * unsynced.
+ * <p>etcd's Raft loop writes and syncs the WAL before it advances its Raft state machine (server/etcdserver/raft.go, start; node.Advance). While a write hangs, the state machine still receives commits from other members, but {@code applied} in {@code raft.status} does not grow. This also holds for a leader that was replaced in the meantime. On a leader that cannot be replaced, accepted proposals stay unsynced.
  *
- * <p>A member without writes has nothing that waits, and a paused process does not answer. Neither
- * counts as a hanging disk. The loop also waits for its own applies while it loads a snapshot,
- * changes its members or defragments. Then nothing is reported.
+ * <p>An idle member has nothing waiting, and a paused process does not respond, so neither counts as a hung disk. The loop also waits for applies while the member loads a snapshot, changes the membership or defragments. Nothing is reported in those cases.
  */
 public final class WalHang {
 
   /**
-   * A shorter one has mostly ended before it is seen, and its length is then known. It is the time
-   * between two requests, one a second, less the time of an answer.
+   * The shortest hang to report. It is the 1s polling interval minus the response time. A shorter hang has usually ended before it is seen, and its duration is then known.
    */
   private static final long LEAST_NANOS = 9 * Lookback.SECOND / 10;
 
   private WalHang() {}
 
   /**
-   * The shortest time for which a write has hung, nanoseconds; 0 if none is known to hang. That
-   * takes two readings of the metrics that show no other fdatasync, the later one from while it
-   * hangs.
+   * Returns the minimum time in nanoseconds for which a write has been hanging, or 0 if no hang is known. This needs two metrics readings without a completed fdatasync between them, and the later one must be taken during the hang.
    */
   public static long nanos(MemberFacts facts, ClusterWindow cluster) {
     MemberWindow member = facts.member();
@@ -62,8 +52,7 @@ public final class WalHang {
   }
 
   /**
-   * When the first of the latest readings was answered between which no fdatasync ended and nothing
-   * was applied.
+   * Returns the time of the earliest reading since which no fdatasync has completed and no entry has been applied.
    */
   private static long firstOfStandstill(
       List<ReadResult<MetricsReading>> readings, MetricsReading last) {
@@ -88,7 +77,9 @@ public final class WalHang {
         && now.sameProcess(then);
   }
 
-  /** How long committed entries have waited for the loop, by answers that came at once. */
+  /**
+   * Returns how long committed entries have waited for the Raft loop. Returns 0 if the member's responses were also slow.
+   */
   private static long entriesWait(MemberWindow member, long now) {
     RaftReading last = member.live() ? Lookback.fresh(member.raft(), now) : null;
     if (last == null) {
@@ -114,10 +105,9 @@ public final class WalHang {
   }
 
   /**
-   * How long a leader has had proposals that it has not synced. A proposal is pending once raft has
-   * taken it into its log, and a leader has to sync each of them.
+   * Returns how long a leader has had unsynced proposals. A proposal is pending once Raft has appended it to the log, and a leader must sync every proposal.
    *
-   * @param since when the first reading was answered after which no fdatasync ended
+   * @param since the time of the earliest reading since which no fdatasync has completed
    */
   private static long proposalsWait(List<ReadResult<MetricsReading>> readings, long since) {
     double before = Double.NaN;

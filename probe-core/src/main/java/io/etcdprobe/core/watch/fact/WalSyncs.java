@@ -13,16 +13,24 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 
-/** Reads the histograms of a member's WAL fdatasyncs. */
+/**
+ * Derives facts from the histogram of a member's WAL fdatasync calls.
+ */
 public final class WalSyncs {
 
-  /** The bucket bound above the 10ms that etcd recommends for the fdatasync p99 (faq.md). */
+  /**
+   * The first bucket bound above 10ms, which is etcd's recommended limit for the fdatasync p99 (faq.md).
+   */
   public static final double SLOW_SECONDS = 0.016;
 
-  /** The second bucket bound above the 25ms that etcd recommends for backend commits (faq.md). */
+  /**
+   * The second bucket bound above 25ms, which is etcd's recommended limit for backend commits (faq.md).
+   */
   public static final double SLOW_COMMIT_SECONDS = 0.064;
 
-  /** An fdatasync and the commit of what it made durable may lie one step apart. */
+  /**
+   * The number of polling intervals with commits but no fdatasync that proves that a member never syncs. An fdatasync and its commit may fall in adjacent intervals.
+   */
   private static final int ENOUGH_STEPS = 3;
 
   private WalSyncs() {}
@@ -58,13 +66,15 @@ public final class WalSyncs {
     return committing >= ENOUGH_STEPS;
   }
 
-  /** Returns the length of a member's longest recent fdatasync, in seconds; 0 without any. */
+  /**
+   * Returns the duration of a member's longest recent fdatasync in seconds, or 0 if there was none.
+   */
   static double longestSeconds(MemberWindow member, ClusterWindow cluster) {
     double longest = 0;
     for (Lookback.Step step :
         Lookback.steps(
             member, EtcdMetric.WAL_FSYNC, cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS)) {
-      // The exact estimate reads all other steps, which is not worth it for a fast one.
+      // The precise estimate reads all other steps, so skip it if the fdatasync was fast.
       boolean fast = step.events().slowestOver() <= SLOW_SECONDS;
       longest =
           Math.max(
@@ -77,9 +87,7 @@ public final class WalSyncs {
   }
 
   /**
-   * Returns whether the sidecar's own write shows that a member waits for its disk. Either that
-   * write hangs now, or it hung for at least half of the member's present silence and of each
-   * recent pause.
+   * Returns whether the sidecar's own write shows that a member is waiting for its disk. Either that write is hanging now, or it hung for at least half of the member's current silence and half of each recent pause.
    */
   static boolean blockedOnDisk(MemberWindow member, ClusterWindow cluster, List<Pause> pauses) {
     DiskProbeReport probe = member.local().probe();
@@ -104,7 +112,7 @@ public final class WalSyncs {
   private static boolean stalledDuring(
       DiskProbeReport probe, ClusterWindow cluster, long toNanos, long nanos) {
     for (Stall stall : probe.lastStalls()) {
-      // Relative to the end of the period.
+      // Times here are relative to the end of the period.
       long start = cluster.nanosAt(stall.at()) - toNanos;
       long overlap = Math.min(start + stall.nanos(), 0) - Math.max(start, -nanos);
       if (stall.origin() == StallOrigin.DISK && overlap >= nanos / 2) {

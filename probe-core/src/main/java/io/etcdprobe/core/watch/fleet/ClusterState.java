@@ -12,27 +12,33 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest state of one of many clusters.
+ * The latest state of one cluster in a fleet.
  *
- * @param name as in the user's list
- * @param labels from the user's list, by name
- * @param report null before the first report
- * @param trouble why it cannot be watched properly, one sentence; empty without a problem
+ * @param name the cluster's name in the user's list
+ * @param labels the cluster's labels in the user's list, by label name
+ * @param report the latest report; null before the first one
+ * @param trouble one sentence that explains why the cluster cannot be watched properly; empty if there is no problem
  */
 public record ClusterState(
     String name, Map<String, String> labels, @Nullable WatchReport report, String trouble) {
 
-  /** Takes a copy of the labels, sorted by their names. */
+  /**
+   * Copies the labels and sorts them by name.
+   */
   public ClusterState {
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
   }
 
-  /** The status of the latest report; {@link WatchStatus#UNKNOWN} before the first one. */
+  /**
+   * Returns the status of the latest report, or {@link WatchStatus#UNKNOWN} before the first report.
+   */
   public WatchStatus status() {
     return report == null ? WatchStatus.UNKNOWN : report.status();
   }
 
-  /** The worst finding that needs action. */
+  /**
+   * Returns the worst finding that needs action.
+   */
   public Optional<Finding> worst() {
     return report == null
         ? Optional.empty()
@@ -42,7 +48,7 @@ public record ClusterState(
   }
 
   /**
-   * The trouble if it is new; empty without one.
+   * Returns the trouble text if it changed since the earlier state, or an empty string otherwise.
    *
    * @param before an earlier state of the same cluster; null if there is none
    */
@@ -51,15 +57,17 @@ public record ClusterState(
   }
 
   /**
-   * The cluster in JSON.
+   * Returns the cluster's report for JSON output, including its name and labels.
    *
-   * @param now the time of a cluster that was not judged yet
+   * @param now the time to use if the cluster has no report yet
    */
   public WatchReport summary(Instant now) {
     return (report == null ? WatchReport.unknown(now) : report).named(name, labels, trouble);
   }
 
-  /** The same cluster with another problem. */
+  /**
+   * Returns a copy with a different trouble text.
+   */
   ClusterState with(String otherTrouble) {
     return new ClusterState(name, labels, report, otherTrouble);
   }

@@ -12,12 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Many clusters, the most urgent first. A fault that was seen comes before a cluster that cannot be
- * reached, because that may be a problem of the network path to it, or a cluster that was retired.
- * Among equals, those that cannot be watched properly come first, then the order is by name.
+ * The states of many clusters, most urgent first. An observed fault ranks above an unreachable cluster, because the latter may be a network problem or a retired cluster. With equal urgency, clusters that cannot be watched properly come first, and the rest are sorted by name.
  *
- * @param time wall clock
- * @param clusters each name once
+ * @param time the wall-clock time of the report
+ * @param clusters the clusters, each with a unique name
  */
 public record FleetReport(Instant time, List<ClusterState> clusters) {
 
@@ -26,12 +24,16 @@ public record FleetReport(Instant time, List<ClusterState> clusters) {
           .thenComparing(cluster -> cluster.trouble().isEmpty())
           .thenComparing(ClusterState::name);
 
-  /** Takes a copy of the list. */
+  /**
+   * Copies the list.
+   */
   public FleetReport {
     clusters = List.copyOf(clusters);
   }
 
-  /** Ranks the clusters. If two of them have the same identifier, both get a warning. */
+  /**
+   * Ranks the clusters. If two clusters have the same cluster ID, both get a warning.
+   */
   public static FleetReport of(Instant time, Collection<ClusterState> clusters) {
     Map<String, List<String>> names = new HashMap<>();
     for (ClusterState cluster : clusters) {
@@ -65,7 +67,7 @@ public record FleetReport(Instant time, List<ClusterState> clusters) {
     return switch (cluster.status()) {
       case CRITICAL -> 4;
       case WARNING -> 3;
-      // A cluster that stopped responding comes before one that was never seen.
+      // A cluster that stopped responding ranks above one that never responded.
       case UNKNOWN ->
           cluster.worst().filter(found -> found.severity() == Severity.CRITICAL).isPresent()
               ? 2
@@ -74,24 +76,32 @@ public record FleetReport(Instant time, List<ClusterState> clusters) {
     };
   }
 
-  /** The status of the most urgent cluster; {@link WatchStatus#UNKNOWN} without any. */
+  /**
+   * Returns the status of the most urgent cluster, or {@link WatchStatus#UNKNOWN} if there are no clusters.
+   */
   public WatchStatus status() {
     return clusters.isEmpty() ? WatchStatus.UNKNOWN : clusters.getFirst().status();
   }
 
-  /** How many clusters have this status. */
+  /**
+   * Returns the number of clusters with the given status.
+   */
   public int count(WatchStatus status) {
     return (int) clusters.stream().filter(cluster -> cluster.status() == status).count();
   }
 
-  /** How many members are watched. */
+  /**
+   * Returns the total number of watched members.
+   */
   public int members() {
     return clusters.stream()
         .mapToInt(cluster -> cluster.report() == null ? 0 : cluster.report().members().size())
         .sum();
   }
 
-  /** The cluster of a name. */
+  /**
+   * Returns the cluster with the given name.
+   */
   public Optional<ClusterState> cluster(String name) {
     return clusters.stream().filter(cluster -> cluster.name().equals(name)).findFirst();
   }

@@ -6,15 +6,17 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Many clusters at one moment, in JSON.
+ * The state of many clusters at one moment, as written to JSON.
  *
- * @param time when, UTC
- * @param status that of the first cluster
- * @param clusters each as {@code watch} writes it, worst first
+ * @param time the time of the report, in UTC
+ * @param status the status of the first cluster, which is the most urgent
+ * @param clusters the report of each cluster in the format of {@code watch}, worst first
  */
 public record FleetSummary(Instant time, WatchStatus status, List<WatchReport> clusters) {
 
-  /** Those of a report. */
+  /**
+   * Converts a fleet report to its JSON representation.
+   */
   public static FleetSummary of(FleetReport report) {
     return new FleetSummary(
         report.time(),

@@ -1,6 +1,5 @@
 /**
- * The state of many clusters, the most urgent first. {@link
- * io.etcdprobe.core.watch.fleet.FleetReport} combines the clusters' own reports.
+ * The state of many clusters, most urgent first. {@link io.etcdprobe.core.watch.fleet.FleetReport} combines the reports of the individual clusters.
  */
 @NullMarked
 package io.etcdprobe.core.watch.fleet;

@@ -9,18 +9,22 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The findings of a heat map with one member and one cause.
+ * The findings in a heat map that have the same member and cause.
  *
  * @param member the member's etcd name, or {@code cluster}
- * @param severity of the worst of them
- * @param starts when each began, oldest first
+ * @param severity the severity of the worst finding
+ * @param starts the start time of each finding, oldest first
  */
 public record FindingTimes(String member, Cause cause, Severity severity, List<Instant> starts) {
 
-  /** Times that are listed; the rest is counted. */
+  /**
+   * The maximum number of start times to list. The rest are only counted.
+   */
   private static final int LISTED = 4;
 
-  /** Returns them in the order in which they began first. */
+  /**
+   * Groups the heat map's findings by member and cause, in order of first occurrence.
+   */
   public static List<FindingTimes> of(Heatmap map) {
     return map.pastFindings().stream()
         .collect(
@@ -46,7 +50,9 @@ public record FindingTimes(String member, Cause cause, Severity severity, List<I
         group.stream().map(PastFinding::since).toList());
   }
 
-  /** When they began, UTC: {@code at 13:31, 14:31, 15:31, 16:31 and 10 more times}. */
+  /**
+   * Formats the start times in UTC, for example {@code at 13:31, 14:31, 15:31, 16:31 and 10 more times}.
+   */
   public String text() {
     int more = starts.size() - LISTED;
     return starts.stream()

@@ -8,18 +8,16 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fdatasyncs of the last 24 hours: how many took how long, in columns of some minutes.
+ * The fdatasync latency distribution of the last 24 hours, in columns of a few minutes each.
  *
- * @param time the end of the 24 hours, UTC
- * @param name the member or the cluster; empty if unknown
- * @param directory where etcd-probe made these fdatasyncs itself; null if they are those of etcd's
- *     WAL, from the metrics of all members
- * @param timing heartbeat interval and election timeout
- * @param interval the time that a column covers
- * @param boundsNanos how long the fdatasyncs of each row took at most, nanoseconds, ascending;
- *     those of a last row took longer
- * @param columns those in which an fdatasync was measured, oldest first
- * @param pastFindings findings that began in these hours, oldest first
+ * @param time the end of the 24 hours, in UTC
+ * @param name the name of the member or cluster; empty if unknown
+ * @param directory the directory in which etcd-probe made these fdatasync calls itself; null if they are etcd's WAL fdatasync calls, taken from the metrics of all members
+ * @param timing the heartbeat interval and election timeout
+ * @param interval the time that one column covers
+ * @param boundsNanos the upper latency bound of each row, in nanoseconds and ascending order. One extra row counts all slower calls
+ * @param columns the columns in which at least one fdatasync was measured, oldest first
+ * @param pastFindings the findings that started during the 24 hours, oldest first
  */
 public record Heatmap(
     Instant time,
@@ -31,25 +29,28 @@ public record Heatmap(
     List<Column> columns,
     List<PastFinding> pastFindings) {
 
-  /** The time that a heat map covers. */
+  /**
+   * The period that a heat map covers.
+   */
   public static final Duration DAY = Duration.ofDays(1);
 
   /**
-   * Bounds of the rows, nanoseconds: 31.25 µs to 8.192 s, each twice the one before. From 1 ms on
-   * they are those of etcd's histogram (server/storage/wal/metrics.go).
+   * The upper bounds of the rows in nanoseconds, doubling from 31.25µs to 8.192s. From 1ms up, they match the buckets of etcd's histogram (server/storage/wal/metrics.go).
    */
   public static final List<Long> BOUNDS =
       LongStream.range(0, 19).map(row -> 31_250L << row).boxed().toList();
 
-  /** Number of rows. */
+  /**
+   * The number of rows, including one for latencies above the last bound.
+   */
   public static final int ROWS = BOUNDS.size() + 1;
 
   private static final Duration SHORTEST_INTERVAL = Duration.ofMinutes(1);
 
   /**
-   * Takes copies of the lists.
+   * Copies the lists and validates the heat map.
    *
-   * @throws IllegalArgumentException if the columns are not those of a day, or the rows are others
+   * @throws IllegalArgumentException if the columns do not fit into one day, or the row bounds differ from the expected ones
    */
   public Heatmap {
     boundsNanos = List.copyOf(boundsNanos);
@@ -71,18 +72,18 @@ public record Heatmap(
   }
 
   /**
-   * The fdatasyncs of some minutes.
+   * The fdatasync calls during one interval of a few minutes.
    *
-   * @param start when it begins, UTC
-   * @param longestNanos the longest fdatasync, nanoseconds; estimated if they are from metrics
-   * @param counts fdatasyncs in each row, the quickest first
+   * @param start the start of the interval, in UTC
+   * @param longestNanos the duration of the longest fdatasync, in nanoseconds. It is an estimate if the data comes from metrics
+   * @param counts the number of fdatasync calls in each row, fastest row first
    */
   public record Column(Instant start, long longestNanos, List<Long> counts) {
 
     /**
-     * Takes a copy of the list.
+     * Copies the list and validates the column.
      *
-     * @throws IllegalArgumentException if a number cannot be, or if there is no fdatasync
+     * @throws IllegalArgumentException if a value is invalid, or if the column has no fdatasync
      */
     public Column {
       counts = List.copyOf(counts);
@@ -94,12 +95,16 @@ public record Heatmap(
       }
     }
 
-    /** All fdatasyncs. */
+    /**
+     * Returns the total number of fdatasync calls.
+     */
     public double total() {
       return counts.stream().mapToDouble(Long::doubleValue).sum();
     }
 
-    /** The row of the slowest fdatasyncs. */
+    /**
+     * Returns the index of the slowest row that is not empty.
+     */
     public int slowestRow() {
       int row = ROWS - 1;
       while (counts.get(row) == 0) {
@@ -109,14 +114,15 @@ public record Heatmap(
     }
   }
 
-  /** Whether an fdatasync of a column surely took longer than a limit in nanoseconds. */
+  /**
+   * Returns whether any fdatasync in the column definitely took longer than {@code nanos}.
+   */
   public boolean longer(Column column, long nanos) {
     return longer(column, column.slowestRow(), nanos);
   }
 
   /**
-   * Whether an fdatasync of a row surely took longer than a limit. Of etcd's own, only the bucket
-   * is known.
+   * Returns whether any fdatasync in the row definitely took longer than a limit. For etcd's own fdatasync calls, only the histogram bucket is known.
    *
    * @param nanos the limit
    */
@@ -126,7 +132,9 @@ public record Heatmap(
         && (measured ? column.longestNanos > nanos : row > 0 && BOUNDS.get(row - 1) >= nanos);
   }
 
-  /** The row of an fdatasync that took this long. */
+  /**
+   * Returns the row index for an fdatasync of the given duration.
+   */
   static int row(long nanos) {
     int row = 0;
     while (row < BOUNDS.size() && nanos > BOUNDS.get(row)) {

@@ -20,26 +20,32 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts fdatasyncs for a {@link Heatmap}. It takes all its memory at once, and counting allocates
- * nothing. Any thread may use it.
+ * Counts fdatasync calls for a {@link Heatmap}. It allocates all its memory up front, so counting allocates nothing. Thread-safe.
  *
- * <p>Times are those of the wall clock, which may jump. After a jump back, the columns of the time
- * that now lies ahead are dropped.
+ * <p>Times come from the wall clock, which may jump. After a backward jump, columns that are now in the future are dropped.
  */
 public final class HeatmapRecorder {
 
-  /** Columns of a single cluster's heat map. */
+  /**
+   * The column width for the heat map of a single cluster.
+   */
   public static final Duration FINE = Duration.ofMinutes(5);
 
-  /** Columns of the heat maps of many clusters, which take less memory. */
+  /**
+   * The column width for the heat maps of many clusters. Wider columns use less memory.
+   */
   public static final Duration COARSE = Duration.ofMinutes(10);
 
-  /** Findings kept; the oldest is dropped for a new one. */
+  /**
+   * The maximum number of findings to keep. At this limit, a new finding replaces the oldest.
+   */
   static final int MOST_FINDINGS = 100;
 
   private static final int LONGEST_NAME = 100;
 
-  /** A finding that begins again so soon is the same one. */
+  /**
+   * A finding that starts again within this time counts as the same finding.
+   */
   private static final Duration SAME = Duration.ofMinutes(30);
 
   private static final long NONE = Long.MIN_VALUE;
@@ -48,7 +54,9 @@ public final class HeatmapRecorder {
   private final Duration interval;
   private final long intervalMillis;
 
-  /** The interval since the epoch that each column has, or {@link #NONE}. */
+  /**
+   * For each column, the number of its interval since the epoch, or {@link #NONE} if it is unused.
+   */
   private final long[] numbers;
 
   private final long[] longest;
@@ -57,8 +65,10 @@ public final class HeatmapRecorder {
   private long latest = NONE;
 
   /**
-   * @param directory where etcd-probe makes the fdatasyncs itself; null if they are etcd's
-   * @param interval the time that a column covers, a part of a day
+   * Creates an empty recorder.
+   *
+   * @param directory the directory in which etcd-probe makes its own fdatasync calls; null to record etcd's calls
+   * @param interval the time that one column covers, a fraction of a day
    */
   public HeatmapRecorder(@Nullable String directory, Duration interval) {
     this.directory = directory;
@@ -72,8 +82,7 @@ public final class HeatmapRecorder {
   }
 
   /**
-   * Counts the fdatasync of a sample, unless this process or the host paused meanwhile and made it
-   * long.
+   * Counts the sample's fdatasync, unless a pause of this process or the host inflated its latency.
    */
   public void add(DiskSample sample) {
     if (sample.origin() == StallOrigin.DISK) {
@@ -82,11 +91,10 @@ public final class HeatmapRecorder {
   }
 
   /**
-   * Counts an fdatasync in each column in which it was under way, so that a disk that hangs leaves
-   * no gap.
+   * Counts an fdatasync in every column during which it was running, so that a hung disk leaves no gap.
    *
-   * @param startMillis when it began, milliseconds since the epoch
-   * @param nanos how long it took
+   * @param startMillis the start time, in milliseconds since the epoch
+   * @param nanos the duration
    */
   public synchronized void add(long startMillis, long nanos) {
     long last = Math.floorDiv(startMillis + nanos / 1_000_000, intervalMillis);
@@ -99,11 +107,11 @@ public final class HeatmapRecorder {
   }
 
   /**
-   * Counts the fdatasyncs between two readings of a histogram.
+   * Counts the fdatasync calls between two readings of a histogram.
    *
-   * @param millis the time of the later one, milliseconds since the epoch
-   * @param events in seconds
-   * @param longestNanos about the longest of them
+   * @param millis the time of the later reading, in milliseconds since the epoch
+   * @param events the latencies of the calls, in seconds
+   * @param longestNanos the estimated duration of the longest call
    */
   public synchronized void add(long millis, Buckets events, long longestNanos) {
     if (events.count() > 0) {
@@ -113,7 +121,9 @@ public final class HeatmapRecorder {
     }
   }
 
-  /** The place of an interval, emptied if it had another one. */
+  /**
+   * Returns the column index for an interval, and clears the column if it held a different interval.
+   */
   private int column(long number) {
     if (latest != NONE && number < latest - 1) {
       // The clock was set back.
@@ -142,10 +152,9 @@ public final class HeatmapRecorder {
   }
 
   /**
-   * Keeps when findings began, except those of {@link Severity#INFO}. Drops those that begin later
-   * than now, as the clock was set back.
+   * Records the start times of findings, except for {@link Severity#INFO} findings. Drops findings that start in the future, which happens after the clock is set back.
    *
-   * @param now wall clock
+   * @param now the wall-clock time
    */
   public synchronized void mark(List<Finding> present, Instant now) {
     findings.removeIf(finding -> finding.since().isAfter(now));
@@ -183,9 +192,9 @@ public final class HeatmapRecorder {
   }
 
   /**
-   * Adds what an earlier process recorded, if it is about the same.
+   * Adds the heat map that an earlier process recorded, if it has the same directory and interval.
    *
-   * @param now wall clock
+   * @param now the wall-clock time
    */
   public synchronized void restore(Heatmap earlier, Instant now) {
     if (!Objects.equals(earlier.directory(), directory) || !earlier.interval().equals(interval)) {
@@ -219,10 +228,10 @@ public final class HeatmapRecorder {
   }
 
   /**
-   * The last 24 hours.
+   * Returns the heat map of the last 24 hours.
    *
-   * @param now wall clock
-   * @param name of the member or the cluster
+   * @param now the wall-clock time
+   * @param name the name of the member or cluster
    */
   public synchronized Heatmap snapshot(Instant now, String name, ElectionTiming timing) {
     long last = Math.floorDiv(now.toEpochMilli(), intervalMillis);
@@ -249,13 +258,11 @@ public final class HeatmapRecorder {
   }
 
   /**
-   * The last 24 hours, with an fdatasync that has not ended. It counts with its time so far if that
-   * is longer than the heartbeat interval. It is not recorded: {@link #add(long, long)} does that
-   * when it ends.
+   * Returns the heat map of the last 24 hours, including an fdatasync that is still running. That call is shown with its elapsed time if this exceeds the heartbeat interval. It is not stored, because {@link #add(long, long)} stores it when it ends.
    *
-   * @param now wall clock
-   * @param name of the member or the cluster
-   * @param underWayNanos how long it has taken so far; 0 if there is none
+   * @param now the wall-clock time
+   * @param name the name of the member or cluster
+   * @param underWayNanos the elapsed time of the running fdatasync; 0 if none is running
    */
   public Heatmap snapshot(Instant now, String name, ElectionTiming timing, long underWayNanos) {
     Heatmap ended = snapshot(now, name, timing);

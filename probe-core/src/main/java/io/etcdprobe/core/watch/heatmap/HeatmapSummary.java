@@ -14,16 +14,18 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a heat map shows, in a sentence: since when fdatasyncs take longer than the heartbeat
- * interval, how long, and how often. Of several such times it takes the present one, else the
- * worst.
+ * Summarizes a heat map in one sentence. It says when fdatasync calls took longer than the heartbeat interval, how long they took, and how often. If there are several such episodes, it describes the current one, or else the worst.
  */
 public final class HeatmapSummary {
 
-  /** Two columns with long fdatasyncs are about one event if no more time lies between them. */
+  /**
+   * Two columns with slow fdatasync calls belong to the same episode if they are at most this far apart.
+   */
   private static final Duration TOGETHER = Duration.ofHours(1);
 
-  /** Shortest period in columns: a column does not have the time of a single fdatasync. */
+  /**
+   * The shortest detectable period, in columns. A column does not record the exact time of each fdatasync.
+   */
   private static final int SHORTEST_PERIOD = 3;
 
   private static final DateTimeFormatter TIME =
@@ -37,17 +39,23 @@ public final class HeatmapSummary {
     this.heartbeat = map.timing().heartbeatNanos();
   }
 
-  /** Returns the sentence, with a full stop. Times are UTC. */
+  /**
+   * Returns the summary with a final period. Times are in UTC.
+   */
   public static String of(Heatmap map) {
     return new HeatmapSummary(map).text();
   }
 
-  /** The time of day of a moment, UTC: {@code 02:00}. */
+  /**
+   * Formats the time of day in UTC, for example {@code 02:00}.
+   */
   public static String time(Instant moment) {
     return TIME.format(moment);
   }
 
-  /** How long the longest fdatasync of a column took: {@code 1.4 s}, or {@code about 1.4 s}. */
+  /**
+   * Formats the duration of a column's longest fdatasync as {@code 1.4s}, or as {@code about 1.4s} if it is an estimate.
+   */
   public static String longest(Heatmap map, Column column) {
     return (map.directory() == null ? "about " : "") + LatencyText.of(column.longestNanos());
   }
@@ -88,7 +96,7 @@ public final class HeatmapSummary {
   }
 
   /**
-   * Whether the bucket of the slowest fdatasync also has longer ones than the heartbeat interval.
+   * Returns whether the histogram bucket of the slowest fdatasync extends beyond the heartbeat interval.
    */
   private boolean mayBeLonger(Column column) {
     int row = column.slowestRow();
@@ -100,7 +108,9 @@ public final class HeatmapSummary {
     return columns.stream().max(Comparator.comparingLong(Column::longestNanos)).orElseThrow();
   }
 
-  /** The columns of the present event, or of the worst one if there is none now. */
+  /**
+   * Returns the columns of the current episode, or of the worst episode if none is ongoing.
+   */
   private List<Column> event(List<Column> late) {
     List<List<Column>> events = new ArrayList<>();
     for (Column column : late) {
@@ -118,12 +128,16 @@ public final class HeatmapSummary {
             .orElseThrow();
   }
 
-  /** From the end of a column to a moment. */
+  /**
+   * Returns the time from the end of a column to the given instant.
+   */
   private Duration after(Column column, Instant moment) {
     return Duration.between(column.start().plus(map.interval()), moment);
   }
 
-  /** Whether no more time has passed since an event than between two columns of it. */
+  /**
+   * Returns whether an episode is ongoing, meaning that the time since its last column is not much longer than its longest internal gap.
+   */
   private boolean lasts(List<Column> event) {
     Duration longest = Duration.ZERO;
     for (int i = 1; i < event.size(); i++) {
@@ -134,7 +148,9 @@ public final class HeatmapSummary {
     return now.compareTo(longest.plus(map.interval())) <= 0;
   }
 
-  /** The period of columns with long fdatasyncs. Those that follow each other count as one. */
+  /**
+   * Returns the period at which slow columns repeat, if there is one. Adjacent columns count as one.
+   */
   private Optional<Periodicity> period(List<Column> late) {
     List<Long> starts = new ArrayList<>();
     for (int i = 0; i < late.size(); i++) {
@@ -149,7 +165,7 @@ public final class HeatmapSummary {
     Instant start = event.getFirst().start();
     String since = time(start);
     if (lasts(event)) {
-      // Without a column before it, the event may have begun earlier.
+      // If the previous column has no data, the episode may have started earlier.
       boolean seen =
           map.columns().stream()
               .anyMatch(column -> column.start().equals(start.minus(map.interval())));

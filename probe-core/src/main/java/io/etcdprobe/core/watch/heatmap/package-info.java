@@ -1,4 +1,6 @@
-/** The fdatasyncs of the last day, as the heat map that pages show. */
+/**
+ * Records the fdatasync latencies of the last 24 hours for the heat map shown on web pages.
+ */
 @NullMarked
 package io.etcdprobe.core.watch.heatmap;
 

@@ -27,13 +27,19 @@ public final class ClusterHistory {
 
   private static final Duration LATENCY_SLOT = Duration.ofSeconds(2);
 
-  /** From this bucket on, an fsync is estimated as the rules do it, which takes more CPU time. */
+  /**
+   * From this bucket up, an fsync's duration is estimated with the method that the rules use, which takes more CPU time.
+   */
   private static final double SLOW_FSYNC_SECONDS = 0.032;
 
-  /** Marks a failed test request. It outranks every latency in its slot. */
+  /**
+   * Marks a failed test request. It is larger than any latency, so it always wins in its slot.
+   */
   private static final float FAILED = Float.POSITIVE_INFINITY;
 
-  /** Marks a failed request for metrics. Every latency in its slot outranks it. */
+  /**
+   * Marks a failed metrics request. It is smaller than any latency, so a measured value in the same slot replaces it.
+   */
   private static final float UNREAD = Float.MIN_VALUE;
 
   private static final List<WatchStatus> BEST_FIRST =
@@ -41,13 +47,17 @@ public final class ClusterHistory {
 
   private final PeakRing statuses = new PeakRing(Duration.ofMinutes(1), Duration.ofHours(1));
 
-  /** By endpoint, because a member's name is unknown until it responds. */
+  /**
+   * The members are keyed by endpoint, because a member's name is unknown until it responds.
+   */
   private final Map<String, Member> members = new HashMap<>();
 
   private boolean testsWrites;
   private long nowNanos;
 
-  /** Adds the readings that are new since the last call, and the status that they led to. */
+  /**
+   * Adds the readings that are new since the last call, and the resulting status.
+   */
   public synchronized void add(ClusterWindow window, WatchStatus status) {
     nowNanos = window.nowNanos();
     statuses.add(nowNanos, BEST_FIRST.indexOf(status) + 1f);
@@ -65,12 +75,16 @@ public final class ClusterHistory {
     return testsWrites;
   }
 
-  /** Returns the latencies of test writes, or of linearizable reads if nothing is written. */
+  /**
+   * Returns the latencies of test writes, or of linearizable reads if there are no test writes.
+   */
   public synchronized List<LatencySeries> requests() {
     return series(member -> testsWrites ? member.writes : member.reads);
   }
 
-  /** Returns the slowest WAL fsync between two readings, estimated from etcd's histogram. */
+  /**
+   * Returns each member's slowest WAL fsync per time slot, estimated from etcd's histogram.
+   */
   public synchronized List<LatencySeries> fsyncs() {
     return series(member -> member.fsyncs);
   }
@@ -111,7 +125,9 @@ public final class ClusterHistory {
     final PeakRing fsyncs = new PeakRing(LATENCY_SLOT, LATENCY_SPAN);
     String name = "";
 
-    /** When the newest metrics that were added arrived. */
+    /**
+     * The arrival time of the newest metrics that have been added.
+     */
     private long metricsNanos;
 
     Member(long now) {
@@ -120,7 +136,7 @@ public final class ClusterHistory {
 
     void add(MemberWindow member, long now) {
       name = member.name();
-      // A learner refuses both requests by design.
+      // A learner rejects writes and linearizable reads by design.
       if (!member.learner()) {
         addRequests(writes, member.canary().puts());
         addRequests(reads, member.canary().linearizable());
@@ -139,7 +155,9 @@ public final class ClusterHistory {
       }
     }
 
-    /** Adding a result again changes nothing, because the ring keeps peaks. */
+    /**
+     * Adds request latencies. Adding the same result twice has no effect, because the ring keeps only maximums.
+     */
     private static void addRequests(PeakRing ring, List<ReadResult<Long>> results) {
       for (ReadResult<Long> result : results) {
         ring.add(result.endNanos(), result.ok() ? (float) result.nanos() : FAILED);

@@ -4,17 +4,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One latency of one member over time.
+ * A time series of one kind of latency for one member.
  *
  * @param member the member's name
- * @param points oldest first
+ * @param points the values, oldest first
  */
 public record LatencySeries(String member, List<Point> points) {
 
   /**
-   * The slowest value of one time slot.
+   * The highest latency in one time slot.
    *
-   * @param age how long before the latest report it was measured
+   * @param age the time from the measurement to the latest report
    * @param nanos the latency; NaN if the request failed
    */
   public record Point(Duration age, double nanos) {

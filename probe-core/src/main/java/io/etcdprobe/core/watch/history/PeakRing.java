@@ -8,7 +8,9 @@ final class PeakRing {
   private final long slotNanos;
   private final float[] peaks;
 
-  /** The number of the newest slot, counted from the monotonic clock's origin. */
+  /**
+   * The number of the newest slot, counted from the origin of the monotonic clock.
+   */
   private long newest = Long.MIN_VALUE / 2;
 
   PeakRing(Duration slot, Duration span) {
@@ -16,7 +18,9 @@ final class PeakRing {
     peaks = new float[(int) span.dividedBy(slot)];
   }
 
-  /** Adds a positive value at a time of the monotonic clock. Ignores it if it is too old. */
+  /**
+   * Adds a positive value at the given monotonic time. Ignores the value if it is older than the oldest slot.
+   */
   void add(long atNanos, float value) {
     long slot = advance(atNanos);
     if (newest - slot < peaks.length) {
@@ -25,7 +29,9 @@ final class PeakRing {
     }
   }
 
-  /** Returns the peaks, oldest first, with 0 for a slot without a value. */
+  /**
+   * Returns the maximum of each slot, oldest first, with 0 for an empty slot.
+   */
   float[] peaks(long nowNanos) {
     advance(nowNanos);
     float[] ordered = new float[peaks.length];

@@ -39,10 +39,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Derives from a window what matters if a member is to be stopped. */
+/**
+ * Derives from the readings the cluster state that decides whether a member can be stopped.
+ */
 public final class AvailabilityFacts {
 
-  /** A database this close to its quota needs a larger one. */
+  /**
+   * A database that uses this fraction of its quota needs a larger quota.
+   */
   private static final double NEARLY_FULL = 0.9;
 
   private final Facts facts;
@@ -50,7 +54,9 @@ public final class AvailabilityFacts {
   private final List<Finding> findings;
   private final Inspection inspection;
 
-  /** Whether each listed member serves, in the order of the list. */
+  /**
+   * The serving state of each member, in the order of the member list.
+   */
   private final Map<MemberInfo, Service> services = new LinkedHashMap<>();
 
   private AvailabilityFacts(Facts facts, List<Finding> findings, Inspection inspection) {
@@ -61,11 +67,10 @@ public final class AvailabilityFacts {
   }
 
   /**
-   * Returns the facts of a window.
+   * Returns the cluster's availability according to the readings.
    *
-   * @param list the cluster's member list, or why it could not be read; null before the first
-   *     result
-   * @param findings of this window, the worst first
+   * @param list the result of reading the cluster's member list; null before the first result
+   * @param findings the current findings, worst first
    */
   public static ClusterAvailability of(
       Facts facts,
@@ -111,7 +116,9 @@ public final class AvailabilityFacts {
         member.id(), member.name(), List.of(member.endpoint()), List.of(), member.learner());
   }
 
-  /** The status names alarms too, and a write that is accepted rules them out. */
+  /**
+   * Returns whether an active alarm would be noticed. A status response lists alarms, and a successful write rules them out.
+   */
   private boolean alarmsSeen() {
     return window.members().stream()
         .anyMatch(member ->
@@ -119,7 +126,9 @@ public final class AvailabilityFacts {
                 || Lookback.fresh(member.canary().puts(), window.nowNanos()) != null);
   }
 
-  /** Members learn of a new cluster version one after the other, and the highest one counts. */
+  /**
+   * Returns the highest cluster version that any member reports, because members learn a new version one after another.
+   */
   private @Nullable String clusterVersion() {
     return window.members().stream()
         .map(AvailabilityFacts::clusterVersion)
@@ -129,7 +138,7 @@ public final class AvailabilityFacts {
   }
 
   /**
-   * Without metrics, only the target of a downgrade shows it. Returns an empty string otherwise.
+   * Returns the cluster version from the member's metrics, or else from the downgrade target in its status. Returns an empty string if neither is available.
    */
   private static String clusterVersion(MemberWindow member) {
     MetricsReading page = member.metrics().isEmpty() ? null : member.metrics().getLast().answer();
@@ -171,7 +180,9 @@ public final class AvailabilityFacts {
         started);
   }
 
-  /** Takes the uptime from the member's own clock, which may differ from the probe's. */
+  /**
+   * Returns the member's start time. The uptime is computed from the member's own clock, which may differ from the probe's.
+   */
   private Optional<Instant> started(MemberWindow member) {
     ReadResult<MetricsReading> latest =
         member.metrics().isEmpty() ? null : member.metrics().getLast();

@@ -7,29 +7,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one evaluation, with the steps that led to it.
+ * The result of one evaluation, including its intermediate steps.
  *
- * @param facts what the readings showed
+ * @param facts the facts derived from the readings
  * @param fired every suspicion of every rule, including suppressed ones
- * @param findings the open findings, worst first
+ * @param findings the open findings, most severe first
  * @param longestCommitStallNanos the longest {@link Facts#commitStallNanos} of the last minute
  */
 public record Evaluation(
     Facts facts, List<Fired> fired, List<Finding> findings, long longestCommitStallNanos) {
 
   /**
-   * A suspicion and what became of it.
+   * A suspicion, the rule that raised it, and whether it was suppressed.
    *
    * @param rule the name of the rule's class
-   * @param suppressed null if nothing suppressed it
+   * @param suppressed why the suspicion was suppressed; null if it was not
    */
   public record Fired(String rule, Suspicion suspicion, @Nullable Suppressed suppressed) {}
 
   /**
-   * Why a suspicion is not reported.
+   * The reason why a suspicion is not reported.
    *
-   * @param by the cause that explains it
-   * @param recent whether that cause is a recent finding instead of a present suspicion
+   * @param by the cause that explains the suspicion
+   * @param recent whether that cause is a recent finding instead of a current suspicion
    */
   public record Suppressed(Suspicion by, boolean recent, Suppression row) {}
 }

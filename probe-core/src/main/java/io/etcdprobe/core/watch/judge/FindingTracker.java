@@ -16,12 +16,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Opens and closes findings by suspicions, without flapping.
+ * Turns suspicions into findings, and opens and closes them without flapping.
  *
- * <p>A suspicion becomes a finding once it has lasted as long as its rule requires. It still lasts
- * if it was seen within the linger time. A finding keeps the time when it began, and its worst
- * severity until it ends. It ends when there was no evidence for the linger time, and is remembered
- * for a while after that. Not thread-safe; time is passed in.
+ * <p>A suspicion becomes a finding once it has lasted as long as its rule requires. Gaps up to the linger time do not interrupt it. A finding keeps its start time, and keeps its highest severity for the linger time. It ends when there has been no evidence for the linger time, and is remembered for a while after that. Not thread-safe. The caller passes in the time.
  */
 public final class FindingTracker {
 

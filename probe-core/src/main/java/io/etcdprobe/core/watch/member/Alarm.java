@@ -1,10 +1,10 @@
 package io.etcdprobe.core.watch.member;
 
 /**
- * An alarm that is raised.
+ * An active etcd alarm.
  *
- * @param memberId the member that raised it, lower-case hexadecimal
- * @param type NOSPACE or CORRUPT; TYPE_ and etcd's number for a type that a later etcd adds
+ * @param memberId the ID of the member that raised the alarm, in lower-case hexadecimal
+ * @param type NOSPACE or CORRUPT; for a type added by a newer etcd, TYPE_ followed by etcd's number
  */
 public record Alarm(String memberId, String type) {
 

@@ -4,15 +4,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Kubernetes API server, as its key in etcd shows it.
+ * A Kubernetes API server, as seen through its key in etcd.
  *
- * @param address the IP address that it advertises
+ * @param address the IP address that the API server advertises
  * @param member the name of the etcd member on the same node; null if there is none
  * @param memberId the ID of that member; null if there is none
- * @param alive whether its key exists. The key outlives a dead API server by up to 15s
- * @param renewed it renewed its key after this time, UTC; null if no recent renewal is proven
- * @param writes how often it has written its key, once every 10s, since it started or the key last
- *     expired; 0 without a key
+ * @param alive whether its key exists. The key remains for up to 15s after the API server dies
+ * @param renewed the API server renewed its key after this time, UTC; null if no recent renewal is proven
+ * @param writes the number of writes to its key (one every 10s) since the API server started or the key last expired; 0 without a key
  */
 public record ApiServer(
     String address,

@@ -24,7 +24,6 @@ public record ApiServerKeys(boolean kubernetes, List<Key> keys) {
    */
   public record Key(String address, long createRevision, long modRevision, long version) {}
 
-  /** Copies the list. */
   public ApiServerKeys {
     keys = List.copyOf(keys);
   }

@@ -5,11 +5,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A Prometheus histogram as it was read. The counts are cumulative: each counts the events that
- * took at most its bound.
+ * A snapshot of a Prometheus histogram. The counts are cumulative, so each bucket counts all events up to its upper bound.
  *
- * <p>A single event is known only by its bucket. That is enough to detect an event above a bound,
- * even one too rare for any quantile.
+ * <p>Only the bucket of an event is known, not its exact value. That is enough to detect an event above a bound, even if it is too rare to affect any quantile.
  */
 public final class Buckets {
 
@@ -26,10 +24,10 @@ public final class Buckets {
   /**
    * Creates a histogram from copies of the arrays.
    *
-   * @param bounds upper bounds, ascending, the last positive infinity
-   * @param cumulative how many events took at most each bound
-   * @param sum sum of all events, in the unit of the bounds
-   * @throws IllegalArgumentException if the arrays do not fit together
+   * @param bounds the upper bounds in ascending order, ending with positive infinity
+   * @param cumulative the number of events up to each bound
+   * @param sum the sum of all events, in the unit of the bounds
+   * @throws IllegalArgumentException if the arrays differ in length or the last bound is not infinity
    */
   public static Buckets of(double[] bounds, long[] cumulative, double sum) {
     if (bounds.length == 0
@@ -41,8 +39,7 @@ public final class Buckets {
   }
 
   /**
-   * The same numbers in less memory: parts that are equal to an earlier reading's share its memory.
-   * Most histograms of a quiet member do not change.
+   * Returns an equal histogram that reuses the unchanged parts of an earlier reading to save memory. Most histograms of an idle member do not change.
    */
   Buckets sharing(Buckets earlier) {
     if (!Arrays.equals(bounds, earlier.bounds)) {
@@ -53,19 +50,23 @@ public final class Buckets {
         : new Buckets(earlier.bounds, cumulative, sum);
   }
 
-  /** Takes the events of a bucket. */
+  /**
+   * Receives the event count of each bucket.
+   */
   @FunctionalInterface
   public interface Reader {
     /**
-     * Takes them.
+     * Handles one bucket.
      *
-     * @param bound how long they took at most, in the bounds' unit; infinity for the last bucket
-     * @param events how many, 1 or more
+     * @param bound the bucket's upper bound; infinity for the last bucket
+     * @param events the number of events in the bucket, 1 or more
      */
     void take(double bound, long events);
   }
 
-  /** Passes on each bucket that has events, the quickest first. */
+  /**
+   * Passes each non-empty bucket to the reader, fastest first.
+   */
   public void each(Reader reader) {
     for (int i = 0; i < bounds.length; i++) {
       if (inBucket(i) > 0) {
@@ -74,24 +75,29 @@ public final class Buckets {
     }
   }
 
-  /** The number of all events. */
+  /**
+   * Returns the total number of events.
+   */
   public long count() {
     return cumulative[cumulative.length - 1];
   }
 
-  /** The sum of all events, in the bounds' unit. */
+  /**
+   * Returns the sum of all events, in the unit of the bounds.
+   */
   public double sum() {
     return sum;
   }
 
-  /** The mean event, 0 if there is none. */
+  /**
+   * Returns the mean of all events, or 0 if there are none.
+   */
   public double mean() {
     return count() == 0 ? 0 : sum / count();
   }
 
   /**
-   * The events since an earlier reading. If a count went down or the bounds changed, the process is
-   * a new one, and all events of this reading are new.
+   * Returns the events since an earlier reading. If a count decreased or the bounds changed, the process has restarted, so all events of this reading are returned.
    */
   public Buckets since(Buckets earlier) {
     if (!Arrays.equals(bounds, earlier.bounds)) {
@@ -108,10 +114,9 @@ public final class Buckets {
   }
 
   /**
-   * Whether {@link #since} may hold an event that took the limit or longer. It creates nothing:
-   * minutes of readings are searched every second, and most are quiet.
+   * Returns whether the result of {@link #since} may contain an event at or above the limit. Allocates nothing, because minutes of readings are searched every second and most have no slow event.
    *
-   * @param limit in the bounds' unit
+   * @param limit the threshold, in the unit of the bounds
    */
   public boolean slowSince(Buckets earlier, double limit) {
     if (!Arrays.equals(bounds, earlier.bounds)) {
@@ -124,12 +129,16 @@ public final class Buckets {
     return above(faster) != earlier.above(faster) || count() < earlier.count();
   }
 
-  /** How many events are in this bucket or slower ones. */
+  /**
+   * Returns the number of events in this bucket and all slower ones.
+   */
   private long above(int bucket) {
     return count() - (bucket == 0 ? 0 : cumulative[bucket - 1]);
   }
 
-  /** The events of both histograms, which must have equal bounds. */
+  /**
+   * Returns the sum of both histograms, which must have equal bounds.
+   */
   public Buckets plus(Buckets other) {
     long[] counts = cumulative.clone();
     for (int i = 0; i < counts.length; i++) {
@@ -139,8 +148,7 @@ public final class Buckets {
   }
 
   /**
-   * The number of events that certainly took longer than the limit: those above the first bound
-   * that is not below it.
+   * Returns the number of events that certainly exceeded the limit. It counts the events above the first bound at or above the limit.
    */
   public long surelyOver(double limit) {
     for (int i = 0; i < bounds.length; i++) {
@@ -151,14 +159,15 @@ public final class Buckets {
     return 0;
   }
 
-  /** The first bound that is not below the limit; infinity if there is none. */
+  /**
+   * Returns the first bound at or above the limit, which may be infinity.
+   */
   public double boundFrom(double limit) {
     return Arrays.stream(bounds).filter(bound -> bound >= limit).findFirst().orElseThrow();
   }
 
   /**
-   * How many events may have taken longer than the limit: those above the last bound that is not
-   * above it.
+   * Returns the number of events that may have exceeded the limit. It counts the events above the last bound at or below the limit.
    */
   public long maybeOver(double limit) {
     long below = 0;
@@ -168,7 +177,9 @@ public final class Buckets {
     return count() - below;
   }
 
-  /** The lower bound of the slowest event's bucket: the slowest event took longer than this. */
+  /**
+   * Returns the lower bound of the slowest event's bucket, or 0 if there are no events.
+   */
   public double slowestOver() {
     for (int i = bounds.length - 1; i >= 0; i--) {
       if (inBucket(i) > 0) {
@@ -179,8 +190,7 @@ public final class Buckets {
   }
 
   /**
-   * An upper bound of the slowest event: its bucket's upper bound, and the sum of all events. 0 if
-   * there are no events.
+   * Returns the longest time that the slowest event can have taken, or 0 if there are no events. That is the upper bound of its bucket or the sum of all events, whichever is smaller.
    */
   public double slowestAtMost() {
     for (int i = bounds.length - 1; i >= 0; i--) {
@@ -192,17 +202,14 @@ public final class Buckets {
   }
 
   /**
-   * The slowest event, estimated from the sum. All events of faster buckets are taken to be in the
-   * middle of theirs. The rest of the sum is shared by the events of the slowest bucket, within its
-   * bounds.
+   * Estimates the slowest event from the sum. Events in faster buckets are assumed to be in the middle of their bucket. The rest of the sum is divided among the events in the slowest bucket, within its bounds.
    */
   public double slowestAbout() {
     return slowestAbout(Double.NaN);
   }
 
   /**
-   * The slowest event, estimated from the sum and from what the faster events usually take. Among
-   * thousands of faster events, a small error in each may add up to more than a stall.
+   * Estimates the slowest event from the sum and the usual duration of the faster events. The usual duration matters because small errors in thousands of fast events can add up to more than a stall.
    *
    * @param usual the usual mean of the faster events, in the unit of the bounds; NaN if unknown
    */
@@ -246,8 +253,7 @@ public final class Buckets {
   }
 
   /**
-   * The bound that the given part of events does not exceed; infinity if it lies in the last
-   * bucket, 0 if there are no events.
+   * Returns the upper bound of the bucket that contains the quantile. Returns infinity for the last bucket, and 0 if there are no events.
    *
    * @param quantile 0 to 1
    */

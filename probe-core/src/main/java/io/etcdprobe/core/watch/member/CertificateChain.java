@@ -4,27 +4,34 @@ import io.etcdprobe.core.common.json.Keyed;
 import java.util.List;
 
 /**
- * A certificate that is in use, with the CAs above it.
+ * A certificate that is in use, with its CA certificates.
  *
- * @param use what it is used for
- * @param member the name of the member that presents it; cluster for the client certificate
- * @param source the URL or the file where it was read
- * @param certificates the certificate itself, then its CAs as far as they are known
+ * @param use the purpose of the certificate
+ * @param member the name of the member that presents the certificate; cluster for the client certificate
+ * @param source the URL or file from which it was read
+ * @param certificates the certificate itself, followed by its known CA certificates
  */
 public record CertificateChain(
     Use use, String member, String source, List<Certificate> certificates) {
 
-  /** What a certificate is used for. */
+  /**
+   * The purpose of a certificate.
+   */
   public enum Use implements Keyed {
-    /** A member presents it to its peers. */
+    /**
+     * The certificate that a member presents to its peers.
+     */
     PEER,
-    /** A member presents it to clients. */
+    /**
+     * The certificate that a member presents to clients.
+     */
     SERVER,
-    /** etcd-probe presents it to the members. */
+    /**
+     * The certificate that etcd-probe presents to the members.
+     */
     CLIENT
   }
 
-  /** Copies the list. */
   public CertificateChain {
     certificates = List.copyOf(certificates);
   }

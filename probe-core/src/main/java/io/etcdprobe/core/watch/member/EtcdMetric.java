@@ -50,8 +50,7 @@ public final class EtcdMetric {
   public static final String SERVER_ID = "etcd_server_id";
 
   /**
-   * Finished requests. Streams are left out: etcd before 3.7 counts each stream of lease renewals
-   * that its client ends as Unavailable (v3rpc/lease.go, LeaseKeepAlive).
+   * Completed requests. Streams are excluded, because etcd before 3.7 counts every lease renewal stream that the client closes as Unavailable (v3rpc/lease.go, LeaseKeepAlive).
    */
   public static final String HANDLED = "grpc_server_handled_total";
 
@@ -61,12 +60,13 @@ public final class EtcdMetric {
   public static final String SENT = "grpc_server_msg_sent_total";
 
   /**
-   * The messages of {@link #SENT} that carried the database to clients: etcd sends it in parts of
-   * 32 KiB (v3rpc/maintenance.go).
+   * The messages of {@link #SENT} that carried snapshots to clients. etcd sends the database in chunks of 32 KiB (v3rpc/maintenance.go).
    */
   public static final String SNAPSHOT_MESSAGES = SENT + "{grpc_method=\"Snapshot\"}";
 
-  /** Writes to the v2 store, which no v3 watch sees. Membership changes are among them. */
+  /**
+   * Writes to the v2 store, including membership changes. A v3 watch does not see them.
+   */
   public static final String V2_WRITES = "etcd_debugging_store_writes_total";
 
   /**
@@ -138,25 +138,37 @@ public final class EtcdMetric {
   /** Counters with a label {@code action}. */
   public static final Set<String> BY_ACTION = Set.of(V2_WRITES);
 
-  /** Gauges of 1 with a label {@code server_version}. */
+  /**
+   * Gauges with a label {@code server_version}. Their value is always 1.
+   */
   public static final Set<String> BY_VERSION = Set.of(SERVER_VERSION);
 
   /** Gauges with a label {@code cluster_version}: 1 for the current version, 0 for earlier ones. */
   public static final Set<String> BY_CLUSTER_VERSION = Set.of(CLUSTER_VERSION);
 
-  /** Gauges with a label {@code Remote}: the other member's identifier. */
+  /**
+   * Gauges with a label {@code Remote}, which is the other member's ID.
+   */
   public static final Set<String> BY_REMOTE = Set.of(ACTIVE_PEERS);
 
-  /** Gauges with a label {@code server_id}: the member's own identifier. */
+  /**
+   * Gauges with a label {@code server_id}, which is the member's own ID.
+   */
   public static final Set<String> BY_SERVER = Set.of(SERVER_ID);
 
-  /** Counters of unary requests with a label {@code grpc_code}. Codes with 0 are left out. */
+  /**
+   * Counters of unary requests with a label {@code grpc_code}. Codes with a count of 0 are omitted.
+   */
   public static final Set<String> BY_CODE = Set.of(HANDLED);
 
-  /** Counters with a label {@code grpc_method}. Methods with 0 are left out. */
+  /**
+   * Counters with a label {@code grpc_method}. Methods with a count of 0 are omitted.
+   */
   public static final Set<String> BY_METHOD = Set.of(REQUESTS);
 
-  /** Counters of which only one value of a label is read. Those with 0 are left out. */
+  /**
+   * Counters that are read for only one label value. Series with a count of 0 are omitted.
+   */
   public static final Set<String> IN_PART = Set.of(SENT);
 
   /** Histograms without labels. */

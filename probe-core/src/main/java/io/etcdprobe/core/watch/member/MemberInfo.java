@@ -4,24 +4,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member as the cluster lists it.
+ * An entry in the cluster's member list.
  *
- * @param id lower-case hexadecimal
- * @param name empty until it has started for the first time
- * @param clientUrls where clients reach it
- * @param peerUrls where other members reach it
- * @param learner whether it does not vote
+ * @param id the member's ID, in lower-case hexadecimal
+ * @param name the member's name; empty until it has started for the first time
+ * @param clientUrls the URLs that clients connect to
+ * @param peerUrls the URLs that other members connect to
+ * @param learner whether the member is a learner, which does not vote
  */
 public record MemberInfo(
     String id, String name, List<String> clientUrls, List<String> peerUrls, boolean learner) {
 
-  /** Takes copies of the lists. */
   public MemberInfo {
     clientUrls = List.copyOf(clientUrls);
     peerUrls = List.copyOf(peerUrls);
   }
 
-  /** Whether it has never been started since it was added. */
+  /**
+   * Returns whether the member was added but has never started.
+   */
   public boolean neverStarted() {
     return name.isEmpty() && clientUrls.isEmpty();
   }
@@ -31,7 +32,9 @@ public record MemberInfo(
     return peerUrls.stream().filter(url -> url.startsWith("https://")).findFirst().orElse(null);
   }
 
-  /** Its name. Without a name, the host and port of its peer URL, or its id. */
+  /**
+   * Returns the member's name. Falls back to the host and port of its peer URL, and then to its ID.
+   */
   public String displayName() {
     if (!name.isEmpty()) {
       return name;

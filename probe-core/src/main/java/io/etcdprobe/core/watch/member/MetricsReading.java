@@ -7,17 +7,13 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The relevant metric families of a member's {@code /metrics}. Families that its version lacks are
- * absent.
+ * The relevant metric families from a member's {@code /metrics}. Families that its etcd version lacks are absent.
  *
- * @param values gauges and counters without labels, and single series such as {@link
- *     EtcdMetric#SNAPSHOT_MESSAGES}
- * @param byLabel gauges and counters by the value of one label: the other member's identifier, or
- *     the code that a request ended with
+ * @param values gauges and counters without labels, and single series such as {@link EtcdMetric#SNAPSHOT_MESSAGES}
+ * @param byLabel gauges and counters by the value of one label, such as a peer's ID or a gRPC status code
  * @param histograms histograms without labels
- * @param histogramsByLabel histograms by the other member's identifier
- * @param serverSeconds the member's clock when it answered, whole seconds since the epoch, rounded
- *     down; null if unknown
+ * @param histogramsByLabel histograms by peer ID
+ * @param serverSeconds the member's clock when it responded, in whole seconds since the epoch, rounded down; null if unknown
  */
 public record MetricsReading(
     Map<String, Double> values,
@@ -29,7 +25,6 @@ public record MetricsReading(
   /** The quota of a member without {@code --quota-backend-bytes} (2 GiB). */
   private static final double DEFAULT_QUOTA = 2147483648.0;
 
-  /** Takes copies of the maps. */
   public MetricsReading {
     values = Map.copyOf(values);
     byLabel = Map.copyOf(byLabel);
@@ -38,8 +33,7 @@ public record MetricsReading(
   }
 
   /**
-   * The same reading in less memory, as many readings of a member are kept: parts that are equal to
-   * an earlier reading's share its memory.
+   * Returns an equal reading that reuses the unchanged parts of an earlier one. This saves memory, because many readings are kept per member.
    */
   public MetricsReading sharing(MetricsReading earlier) {
     return new MetricsReading(
@@ -67,33 +61,37 @@ public record MetricsReading(
     return same ? earlier : Map.copyOf(shared);
   }
 
-  /** A value, NaN if there is none. */
+  /**
+   * Returns the value of a metric, or NaN if it is absent.
+   */
   public double value(String family) {
     return values.getOrDefault(family, Double.NaN);
   }
 
   /**
-   * The database's quota in bytes; infinite if it is unknown, or switched off, which etcd reports
-   * as -1.
+   * Returns the database quota in bytes. Returns infinity if the quota is unknown or disabled, which etcd reports as -1.
    */
   public double quotaBytes() {
     double quota = value(EtcdMetric.QUOTA);
     return quota > 0 ? quota : quota == 0 ? DEFAULT_QUOTA : Double.POSITIVE_INFINITY;
   }
 
-  /** The values of a family by its label; empty if there are none. */
+  /**
+   * Returns the values of a metric by label, or an empty map if it is absent.
+   */
   public Map<String, Double> byLabel(String family) {
     return byLabel.getOrDefault(family, Map.of());
   }
 
-  /** A histogram, null if there is none. */
+  /**
+   * Returns a histogram, or null if it is absent.
+   */
   public @Nullable Buckets histogram(String family) {
     return histograms.get(family);
   }
 
   /**
-   * How much a counter grew since an earlier reading. If it was reset, its whole value; NaN if it
-   * is not in both readings.
+   * Returns the increase of a counter since an earlier reading. Returns its whole value if it was reset, and NaN if either reading lacks it.
    */
   public double growth(String family, MetricsReading earlier) {
     double now = value(family);
@@ -101,7 +99,9 @@ public record MetricsReading(
     return now >= before ? now - before : now < before ? now : Double.NaN;
   }
 
-  /** How much a counter grew since an earlier reading, for each value of the label. */
+  /**
+   * Returns the increase of a counter since an earlier reading, for each label value.
+   */
   public Map<String, Double> growthByLabel(String family, MetricsReading earlier) {
     Map<String, Double> before = earlier.byLabel(family);
     Map<String, Double> growth = new HashMap<>();
@@ -114,14 +114,15 @@ public record MetricsReading(
   }
 
   /**
-   * What a histogram counted since an earlier reading; null if it is not in both readings, or if
-   * they are of two processes: a new one counts its start, which reads the whole log.
+   * Returns the events that a histogram recorded since an earlier reading. Returns null if either reading lacks the histogram. Also returns null after a restart, because a new process counts its startup, in which it reads the whole log.
    */
   public @Nullable Buckets histogramGrowth(String family, MetricsReading earlier) {
     return growth(histogram(family), earlier.histogram(family), earlier);
   }
 
-  /** The same of the histogram for one peer. */
+  /**
+   * Returns the events that one peer's histogram recorded since an earlier reading. Returns null if either reading lacks the histogram, or after a restart.
+   */
   public @Nullable Buckets histogramGrowth(String family, String peer, MetricsReading earlier) {
     return growth(
         histogramsByLabel.getOrDefault(family, Map.of()).get(peer),
@@ -134,7 +135,9 @@ public record MetricsReading(
     return now == null || before == null || !sameProcess(earlier) ? null : now.since(before);
   }
 
-  /** The identifier of the member whose page this is, lower-case hexadecimal; empty if unknown. */
+  /**
+   * Returns the ID of the member that served these metrics, in lower-case hexadecimal; empty if unknown.
+   */
   public String memberId() {
     Map<String, Double> ids = byLabel(EtcdMetric.SERVER_ID);
     return ids.size() == 1 ? ids.keySet().iterator().next() : "";
@@ -158,7 +161,9 @@ public record MetricsReading(
         .orElse("");
   }
 
-  /** Whether this reading and another are of the same process. */
+  /**
+   * Returns whether both readings come from the same etcd process.
+   */
   public boolean sameProcess(MetricsReading other) {
     double start = value(EtcdMetric.PROCESS_START);
     return Double.isNaN(start) || start == other.value(EtcdMetric.PROCESS_START);

@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * The validity period of the certificate chain that a member presents to its peers.
  *
- * @param notBefore when the last certificate of the chain becomes valid, UTC
- * @param notAfter when the first certificate of the chain expires, UTC
+ * @param notBefore the latest start of validity in the chain, UTC
+ * @param notAfter the earliest expiry in the chain, UTC
  * @param verified whether peers check the dates. They do not with --peer-auto-tls
  */
 public record PeerCertificate(Instant notBefore, Instant notAfter, boolean verified) {

@@ -5,23 +5,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live state of a member's raft machine ({@code /debug/vars}). It is current even while the
- * raft loop is stuck in the disk and the metrics are frozen.
+ * A member's live Raft state ({@code /debug/vars}). It is current even while the Raft loop is blocked on the disk and the metrics are frozen.
  *
- * @param memberId lower-case hexadecimal
- * @param term current term
- * @param commit last committed index
- * @param applied last applied index
- * @param leaderId the leader it follows, "0" if none; empty if there is a leader but its identifier
- *     is unknown
- * @param state as raft names it: StateLeader, StateFollower, StateCandidate, StatePreCandidate
- * @param match on the leader, the last index known to be on each member; empty elsewhere
- * @param timing the timing in its command line, or null if it has none there
- * @param unsafe whether its command line has {@code --unsafe-no-fsync}: confirmed writes are then
- *     not on its disk
- * @param walDir whether its command line has {@code --wal-dir}
- * @param serverSeconds the member's clock when it responded, whole seconds since the epoch, rounded
- *     down; null if unknown
+ * @param memberId the member's ID, in lower-case hexadecimal
+ * @param term the current term
+ * @param commit the last committed index
+ * @param applied the last applied index
+ * @param leaderId the ID of the member's leader, "0" if none; empty if there is a leader but its ID is unknown
+ * @param state the Raft state: StateLeader, StateFollower, StateCandidate or StatePreCandidate
+ * @param match on the leader, the last index known to be replicated to each member; empty on other members
+ * @param timing the heartbeat interval and election timeout on the member's command line, or null if they are not set there
+ * @param unsafe whether the command line has {@code --unsafe-no-fsync}, so that acknowledged writes are not synced to disk
+ * @param walDir whether the command line has {@code --wal-dir}
+ * @param serverSeconds the member's clock when it responded, in whole seconds since the epoch, rounded down; null if unknown
  * @param vote the member that it voted for in this term, "0" if none; empty if unknown
  */
 public record RaftReading(
@@ -38,12 +34,13 @@ public record RaftReading(
     @Nullable Long serverSeconds,
     String vote) {
 
-  /** Takes a copy of the map. */
   public RaftReading {
     match = Map.copyOf(match);
   }
 
-  /** The state of a member that is not known to run with {@code --wal-dir}. */
+  /**
+   * Creates a reading without {@code --wal-dir}, and with an unknown clock and vote.
+   */
   public RaftReading(
       String memberId,
       long term,
@@ -58,8 +55,7 @@ public record RaftReading(
   }
 
   /**
-   * The raft state of a status. It dates from the last applied entry, and lacks the followers'
-   * progress and the timing.
+   * Returns the Raft state from a status response. That state dates from the last applied entry, and lacks the followers' progress and the election timing.
    */
   public static RaftReading of(StatusReading status) {
     boolean leads = status.leaderId().equals(status.memberId());
@@ -76,9 +72,7 @@ public record RaftReading(
   }
 
   /**
-   * The raft state of a metrics page, if there is no other source: whether the member leads and
-   * whether it has a leader, as set by the raft loop. The term is unknown and 0; another leader's
-   * identifier is unknown and empty.
+   * Returns the Raft state from metrics, for use when there is no other source. Metrics show whether the member leads and whether it has a leader, as last set by the Raft loop. The term is 0, and the leader's ID is empty if another member leads.
    */
   public static RaftReading of(MetricsReading metrics) {
     boolean leads = metrics.value(EtcdMetric.IS_LEADER) == 1;
@@ -99,19 +93,25 @@ public record RaftReading(
     return value > 0 ? (long) value : 0;
   }
 
-  /** Returns the same state with the member's clock, in whole seconds since the epoch. */
+  /**
+   * Returns a copy with the member's clock, in whole seconds since the epoch.
+   */
   public RaftReading at(long seconds) {
     return new RaftReading(
         memberId, term, commit, applied, leaderId, state, match, timing, unsafe, walDir, seconds,
         vote);
   }
 
-  /** Whether it leads. */
+  /**
+   * Returns whether the member is the leader.
+   */
   public boolean leads() {
     return state.equals("StateLeader");
   }
 
-  /** Whether it has a leader. */
+  /**
+   * Returns whether the member has a leader.
+   */
   public boolean hasLeader() {
     return !leaderId.equals("0");
   }

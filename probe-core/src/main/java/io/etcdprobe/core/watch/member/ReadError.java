@@ -1,24 +1,32 @@
 package io.etcdprobe.core.watch.member;
 
 /**
- * A failed request to a member.
+ * The error of a failed request to a member.
  *
- * @param kind kind of the failure
- * @param text one line for the user
+ * @param kind the type of failure
+ * @param text a one-line message for the user
  */
 public record ReadError(Kind kind, String text) {
 
   /** Kinds of failures. */
   public enum Kind {
-    /** The name does not resolve. */
+    /**
+     * The host name does not resolve.
+     */
     UNRESOLVABLE,
     /** The connection was refused, or the host is unreachable. */
     REFUSED,
-    /** The prober's own machine has no route to the host, as while its network is down. */
+    /**
+     * The probe's machine has no route to the host, for example because its network is down.
+     */
     NO_ROUTE,
-    /** The connection was accepted, but no answer came in time. */
+    /**
+     * The connection was accepted, but the request timed out.
+     */
     TIMEOUT,
-    /** No connection was made in time: the host or a firewall is silent, or the member hangs. */
+    /**
+     * The connection attempt timed out, because the host or a firewall does not respond or the member hangs.
+     */
     NO_CONNECTION,
     /** The certificates do not match. */
     TLS,
@@ -26,23 +34,39 @@ public record ReadError(Kind kind, String text) {
     UNAUTHENTICATED,
     /** The user lacks the permission. */
     FORBIDDEN,
-    /** The endpoint is not etcd's. */
+    /**
+     * The endpoint is not an etcd server.
+     */
     NOT_ETCD,
-    /** The answer is malformed. */
+    /**
+     * The response is malformed.
+     */
     GARBAGE,
-    /** The answer exceeds the size limit. */
+    /**
+     * The response exceeds the size limit.
+     */
     TOO_LARGE,
-    /** The member cannot serve the request: no leader, too many requests, or stopping. */
+    /**
+     * The member cannot serve the request because it has no leader, has too many requests, or is stopping.
+     */
     UNAVAILABLE,
-    /** The database is full: the member takes no writes. */
+    /**
+     * The database is full, so the member rejects writes.
+     */
     NO_SPACE,
-    /** The CORRUPT alarm is raised: the member takes no writes. */
+    /**
+     * The CORRUPT alarm is active, so the member rejects writes.
+     */
     CORRUPT,
-    /** Anything else. */
+    /**
+     * Any other error.
+     */
     OTHER
   }
 
-  /** Whether it refused the request for lack of permission, which does not concern its state. */
+  /**
+   * Returns whether the request failed authentication or authorization, which says nothing about the member's health.
+   */
   public boolean refusal() {
     return kind == Kind.FORBIDDEN || kind == Kind.UNAUTHENTICATED;
   }
@@ -52,7 +76,9 @@ public record ReadError(Kind kind, String text) {
     return kind == Kind.NO_SPACE || kind == Kind.CORRUPT;
   }
 
-  /** Whether the cause may be the member's state rather than our configuration. */
+  /**
+   * Returns whether the cause may be the member's state rather than the probe's configuration.
+   */
   public boolean ofMember() {
     return switch (kind) {
       case REFUSED, NO_ROUTE, TIMEOUT, NO_CONNECTION, UNAVAILABLE, NO_SPACE, CORRUPT, OTHER -> true;
@@ -60,7 +86,9 @@ public record ReadError(Kind kind, String text) {
     };
   }
 
-  /** Returns the text without the endpoint that it starts with, if it does. */
+  /**
+   * Returns the error text without its endpoint prefix, if it has one.
+   */
   public String textWithout(String endpoint) {
     int reason = text.indexOf(": ");
     return text.startsWith(endpoint) && reason >= 0 ? text.substring(reason + 2) : text;

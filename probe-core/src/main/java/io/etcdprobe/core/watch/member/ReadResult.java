@@ -4,19 +4,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one request to a member: an answer or an error.
+ * The result of one request to a member, which is either a response or an error.
  *
- * @param startNanos start of the request, monotonic
- * @param endNanos when the answer came or the request failed
- * @param answer the answer, or null
- * @param error the error, or null
- * @param <T> type of the answer
+ * @param startNanos the monotonic time at which the request started
+ * @param endNanos the monotonic time at which the response arrived or the request failed
+ * @param answer the response, or null if the request failed
+ * @param error the error, or null if the request succeeded
+ * @param <T> the type of the response
  */
 public record ReadResult<T>(
     long startNanos, long endNanos, @Nullable T answer, @Nullable ReadError error) {
 
   /**
-   * @throws IllegalArgumentException unless there is exactly one of answer and error
+   * Validates the result.
+   *
+   * @throws IllegalArgumentException unless exactly one of {@code answer} and {@code error} is set
    */
   public ReadResult {
     if ((answer == null) == (error == null)) {
@@ -24,34 +26,46 @@ public record ReadResult<T>(
     }
   }
 
-  /** A successful request. */
+  /**
+   * Creates the result of a successful request.
+   */
   public static <T> ReadResult<T> answered(long startNanos, long endNanos, T answer) {
     return new ReadResult<>(startNanos, endNanos, answer, null);
   }
 
-  /** A failed request. */
+  /**
+   * Creates the result of a failed request.
+   */
   public static <T> ReadResult<T> failed(long startNanos, long endNanos, ReadError error) {
     return new ReadResult<>(startNanos, endNanos, null, error);
   }
 
-  /** The same result with another form of the answer, if there is one. */
+  /**
+   * Returns a copy with the response converted by the function. An error is kept unchanged.
+   */
   public <U> ReadResult<U> map(Function<? super T, ? extends U> form) {
     return answer == null
         ? new ReadResult<>(startNanos, endNanos, null, error)
         : answered(startNanos, endNanos, form.apply(answer));
   }
 
-  /** The same request with an error in place of its result. */
+  /**
+   * Returns a failed result with the same start and end times.
+   */
   public ReadResult<T> failed(ReadError reason) {
     return failed(startNanos, endNanos, reason);
   }
 
-  /** Whether there is an answer. */
+  /**
+   * Returns whether the request succeeded.
+   */
   public boolean ok() {
     return answer != null;
   }
 
-  /** Duration of the request, nanoseconds. */
+  /**
+   * Returns the duration of the request in nanoseconds.
+   */
   public long nanos() {
     return endNanos - startNanos;
   }

@@ -1,8 +1,7 @@
 /**
- * The answers of an etcd member, with their times.
+ * The responses of an etcd member, with their timestamps.
  *
- * <p>A failed request is a result too, with a {@link io.etcdprobe.core.watch.member.ReadError}.
- * Times are monotonic nanoseconds of the prober; the wall clock is only for people.
+ * <p>A failed request also has a result, with a {@link io.etcdprobe.core.watch.member.ReadError}. Times are nanoseconds on the probe's monotonic clock. The wall clock is used only for display.
  */
 @NullMarked
 package io.etcdprobe.core.watch.member;

@@ -5,10 +5,10 @@ import io.etcdprobe.core.watch.protect.Situation.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to do about a member that should not lead.
+ * The decision about a member that should not be the leader.
  *
- * @param target the member to move the leadership to; null to leave it where it is
- * @param problem what is wrong with the member, as a phrase that follows its name
+ * @param target the member to move the leadership to; null if the leadership is not moved
+ * @param problem the member's problem, as a phrase that follows its name
  * @param obstacle why the leadership is not moved, as a clause; empty for a move
  */
 public record Decision(

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProtectionPolicy {
 
-  /** The minimum time between moves. It is longer than the 20s in which findings see a stall. */
+  /**
+   * The minimum time between moves. It is longer than the 20s for which the rules still see a past stall.
+   */
   static final Duration MIN_INTERVAL = Duration.ofSeconds(30);
 
   /** No move is made after this many leader changes of any kind in {@link #BUDGET_PERIOD}. */
@@ -32,10 +34,14 @@ public final class ProtectionPolicy {
 
   static final Duration BUDGET_PERIOD = Duration.ofHours(1);
 
-  /** How long a member stays suspect after its last finding, and how long to stand down. */
+  /**
+   * The length of a member's recovery period after its last finding. Protection also pauses this long after a move that failed or did not help.
+   */
   static final Duration RECOVERY = Duration.ofMinutes(10);
 
-  /** A new leader is left alone for this long, so that the readings are from its term. */
+  /**
+   * The minimum time before a new leader may be moved, so that the readings come from its term.
+   */
   static final Duration SETTLED = Duration.ofSeconds(1);
 
   private final Situation situation;
@@ -55,9 +61,8 @@ public final class ProtectionPolicy {
   /**
    * Returns a decision for each member that should not lead. At most one of them is a move.
    *
-   * @param state after this situation
-   * @param local the ID of the only member whose leadership this process may move, which is empty
-   *     while it is unknown; null for any member
+   * @param state the state after this situation was applied
+   * @param local the ID of the only member whose leadership this process may move; empty while that ID is unknown; null for any member
    */
   static List<Decision> decide(Situation situation, ProtectionState state, @Nullable String local) {
     List<Decision> decisions = new ArrayList<>();
@@ -80,7 +85,9 @@ public final class ProtectionPolicy {
         || !state.changes().getLast().plus(SETTLED).isAfter(situation.now());
   }
 
-  /** Returns no decision while the only thing missing is the first read of the hold. */
+  /**
+   * Returns the decision about the leader, or empty if only the first read of the hold key is still missing.
+   */
   private Optional<Decision> decide(@Nullable String local) {
     if (situation.voters() == 0) {
       return stay(
@@ -114,7 +121,7 @@ public final class ProtectionPolicy {
     if (state.budgetLeft() <= 0) {
       return stay(Reason.BUDGET, "the leader has changed " + BUDGET + " times in the last hour");
     }
-    // The change that gave a recovering member the leadership does not delay its correction.
+    // Ignore the change that made a recovering member the leader, so that it can be undone sooner.
     int index = state.changes().size() - (state.reelected(leader.id()) ? 2 : 1);
     if (index >= 0 && state.changes().get(index).plus(MIN_INTERVAL).isAfter(situation.now())) {
       return stay(
@@ -161,7 +168,9 @@ public final class ProtectionPolicy {
     };
   }
 
-  /** Without a quorum of healthy members, writes would still wait for a sick one after a move. */
+  /**
+   * Decides against a move. Without a quorum of healthy members, writes would still wait for an unhealthy one.
+   */
   private Optional<Decision> withoutHealthyQuorum(List<Member> others) {
     long ruledOut = others.stream().filter(this::ruledOut).count();
     String objections =
@@ -193,7 +202,9 @@ public final class ProtectionPolicy {
     return null;
   }
 
-  /** The count of links does not say which they are, so each other member may be one of them. */
+  /**
+   * Returns whether the target certainly reaches a healthy quorum. Only the number of its working links is known, so this assumes that they may lead to unhealthy or unwatched members.
+   */
   private boolean reachesQuorum(Member target, List<Member> healthy) {
     long useless =
         situation.members().stream()
@@ -205,7 +216,9 @@ public final class ProtectionPolicy {
         && 1L + target.heard() - useless - unwatched >= situation.quorum();
   }
 
-  /** Returns whether a member has a confirmed problem that a quorum of the others is free of. */
+  /**
+   * Returns whether a member has a confirmed problem that a quorum of the other members does not have.
+   */
   static boolean sickAlone(Member member, Situation situation) {
     Problem problem = confirmed(member);
     return problem != null

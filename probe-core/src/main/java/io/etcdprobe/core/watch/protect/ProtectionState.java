@@ -11,16 +11,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What protection remembers, also across restarts.
+ * The state of leadership protection, which is kept across restarts.
  *
- * <p>The limits count Raft terms, because every move starts a new term and every member knows the
- * term. So all sidecars count the same changes without talking to each other. A change that a
- * sidecar missed counts from the moment when it notices, so old state only makes it stricter.
+ * <p>The limits count Raft terms, because every move starts a new term and every member knows the term. So all sidecars count the same changes without talking to each other. A sidecar counts a missed change from the moment it notices it, so outdated state only makes the limits stricter.
  *
- * @param term the term of the latest leader that was seen; 0 before the first
- * @param changes when the leader changes of the last hour were seen, oldest first
+ * @param term the term of the latest observed leader; 0 before the first
+ * @param changes when the leader changes of the last hour were observed, oldest first
  * @param recovering the members in their recovery period, by ID
- * @param standingDownUntil null unless a recent move failed or did not help
+ * @param standingDownUntil when protection resumes; null unless a recent move failed or did not help
  */
 public record ProtectionState(
     long term,
@@ -28,27 +26,28 @@ public record ProtectionState(
     Map<String, Recovery> recovering,
     @Nullable Instant standingDownUntil) {
 
-  /** The state before anything was seen. */
+  /**
+   * The initial state, before any observation.
+   */
   public static final ProtectionState EMPTY = new ProtectionState(0, List.of(), Map.of(), null);
 
   /**
-   * The time in which a member should not lead.
+   * The period in which a member should not be the leader.
    *
-   * @param since when its problem was confirmed
-   * @param lastSeen when it last had a disk or CPU finding
+   * @param since when the member's problem was confirmed
+   * @param lastSeen when the member last had a disk or CPU finding
    */
   public record Recovery(Instant since, Instant lastSeen) {}
 
-  /** Copies the collections. */
   public ProtectionState {
     changes = List.copyOf(changes);
     recovering = Map.copyOf(recovering);
   }
 
   /**
-   * Returns the state after a situation.
+   * Returns the state updated with a new situation.
    *
-   * @param blind how long ago a leader was last seen; null if not since the process started
+   * @param blind the time since a leader was last seen; null if none was seen since the process started
    */
   ProtectionState after(Situation situation, @Nullable Duration blind) {
     Instant now = situation.now();
@@ -74,8 +73,7 @@ public record ProtectionState(
   }
 
   /**
-   * Without pre-vote, a member that was cut off raises the term by dozens in one election. Only a
-   * leader that has settled is moved, which limits the moves that such a jump can hide.
+   * Estimates the number of leader changes up to a new term. Without pre-vote, a partitioned member can raise the term by dozens in one election. A new leader is never moved right away, so the time without a known leader limits how many moves such a jump can hide.
    */
   private int changesUpTo(long newTerm, @Nullable Duration blind) {
     long possible = blind == null ? Long.MAX_VALUE : 1 + blind.dividedBy(ProtectionPolicy.SETTLED);
@@ -101,12 +99,16 @@ public record ProtectionState(
     return next;
   }
 
-  /** Saved times lie in the future if the clock was set back between two runs. */
+  /**
+   * Caps a time, because saved times are in the future if the clock was set back between two runs.
+   */
   private static Instant notAfter(Instant time, Instant latest) {
     return time.isAfter(latest) ? latest : time;
   }
 
-  /** Returns the same state, standing down for a recovery period from this time on. */
+  /**
+   * Returns a copy in which protection is paused for one recovery period from {@code now}.
+   */
   public ProtectionState standingDown(Instant now) {
     return new ProtectionState(term, changes, recovering, now.plus(ProtectionPolicy.RECOVERY));
   }

@@ -25,24 +25,34 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Protector {
 
-  /** The test writes of the last five of these seconds show whether a move helped. */
+  /**
+   * The time after a move at which it is reviewed. The test writes of the last 5s show whether it helped.
+   */
   private static final Duration REVIEW_AFTER = Duration.ofSeconds(10);
 
   /** Writes that take less than half of etcd's default heartbeat interval need no help. */
   private static final long FAST_NANOS = 50_000_000;
 
-  /** A move away from a slow leader must bring the write latency down to this share. */
+  /**
+   * A move away from a slow leader must reduce the write latency to this fraction.
+   */
   private static final double IMPROVED = 0.75;
 
   private static final int KEPT_EVENTS = 5;
 
-  /** A member that should not lead, and the median write while it did; null if not measured. */
+  /**
+   * A member that should not lead, and the median write latency while it led (null if not measured).
+   */
   private record Case(Reason reason, Member member, @Nullable Long beforeNanos) {}
 
-  /** A case whose member lost the leadership at this time. */
+  /**
+   * A pending check of whether writes improved after a member lost the leadership.
+   */
   private record Review(Case of, String successor, Instant since, boolean requested) {}
 
-  /** A decision that was reported. It is not reported again while the problem and term last. */
+  /**
+   * A decision that was reported. It is not reported again until the problem ends or the term changes.
+   */
   private record Reported(String member, Reason reason) {}
 
   private final Mode mode;
@@ -53,20 +63,26 @@ public final class Protector {
   private List<Member> members = List.of();
   private @Nullable Instant leaderSeen;
 
-  /** The case of the present leader, if it has one. */
+  /**
+   * The current leader's problem, or null if it has none.
+   */
   private @Nullable Case open;
 
   /** The move whose request has not returned yet. */
   private @Nullable Decision moving;
 
-  /** The case of the requested move, until the leader changes or the request fails. */
+  /**
+   * The problem that a move was requested for. Cleared when the leader changes or the request fails.
+   */
   private @Nullable Case requested;
 
   private @Nullable Review review;
 
   /**
+   * Creates a protector.
+   *
    * @param mode on or dry-run
-   * @param state that of the previous run, or {@link ProtectionState#EMPTY}
+   * @param state the state of the previous run, or {@link ProtectionState#EMPTY}
    */
   public Protector(Mode mode, ProtectionState state) {
     this.mode = mode;
@@ -74,11 +90,9 @@ public final class Protector {
   }
 
   /**
-   * Takes the next situation, and returns the move to request, if any. The caller must report its
-   * result to {@link #finished}. A dry run never returns one.
+   * Processes the next situation and returns the move to request, if any. The caller must report the result to {@link #finished}. A dry run never returns a move.
    *
-   * @param local the ID of the only member whose leadership this process may move, which is empty
-   *     while it is unknown; null for any member
+   * @param local the ID of the only member whose leadership this process may move; empty while that ID is unknown; null for any member
    */
   public Optional<Decision> update(Situation situation, @Nullable String local) {
     Instant now = situation.now();
@@ -116,10 +130,12 @@ public final class Protector {
         : new Case(reason, leader, situation.writeNanosExcept(leader.id()));
   }
 
-  /** Every sidecar reviews a move, so that the one beside the new leader stands down too. */
+  /**
+   * Schedules the review of a move. Every sidecar reviews it, so that the sidecar on the new leader also pauses protection if the move did not help.
+   */
   private void leaderChanged(Situation situation) {
     reported.removeIf(said -> said.reason != Reason.FOLLOWER);
-    // A move that a person made for another reason does not have to make writes faster.
+    // A manual move for another reason does not have to make writes faster.
     boolean sick = open != null && state.recovering().containsKey(open.member.id());
     Case left = requested != null ? requested : sick ? open : null;
     Member successor = situation.member(situation.leader()).orElse(null);
@@ -160,9 +176,9 @@ public final class Protector {
   }
 
   /**
-   * Takes the result of the request that {@link #update} returned.
+   * Records the result of the move that {@link #update} returned.
    *
-   * @param error why it failed, as a phrase; null if it succeeded
+   * @param error why the request failed, as a phrase; null if it succeeded
    * @throws IllegalStateException if no request is in progress
    */
   public void finished(Instant now, @Nullable String error) {
@@ -185,7 +201,7 @@ public final class Protector {
           null);
       return;
     }
-    // A request that an election overtook has done no harm.
+    // A request that failed because an election came first has done no harm.
     String next = requested == null ? " The leader changed anyway." : standDown(now);
     requested = null;
     review = null;
@@ -203,7 +219,7 @@ public final class Protector {
     review = null;
     Long before = due.of.beforeNanos;
     Long after = situation.writeNanosExcept(due.of.member.id());
-    // An election is not a move, and without test writes there is nothing to compare.
+    // An election is not reviewed, and without test writes there is nothing to compare.
     if (mode != Mode.ON || !(due.requested || situation.planned()) || before == null) {
       return;
     }
@@ -222,7 +238,9 @@ public final class Protector {
     }
   }
 
-  /** A move that prevents the next stall cannot make writes faster. It must not double them. */
+  /**
+   * Returns the highest acceptable write latency after a move, in nanoseconds. A move that only prevents the next stall cannot make writes faster, but it must not more than double their latency.
+   */
   private static double acceptable(Case reviewed, long beforeNanos) {
     Situation.Problem problem = reviewed.member.problem();
     boolean slow = problem != null && problem.symptom() != Situation.Symptom.STALL;
@@ -259,12 +277,16 @@ public final class Protector {
     }
   }
 
-  /** Returns whether it needs readings of all members every second to decide or to review. */
+  /**
+   * Returns whether a decision or review is pending, which needs readings of all members every second.
+   */
   public boolean attentive() {
     return open != null || review != null || moving != null;
   }
 
-  /** Returns what should survive a restart. */
+  /**
+   * Returns the state to save across restarts.
+   */
   public ProtectionState state() {
     return state;
   }

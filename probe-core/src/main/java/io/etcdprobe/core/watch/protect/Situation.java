@@ -8,14 +8,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What protection knows about a cluster at one moment. {@link SituationReader} makes it.
+ * The input of leadership protection at one moment. {@link SituationReader} creates it.
  *
- * @param now the time of the evaluation. It must not jump while the process runs
+ * @param now the time of the evaluation, from a clock that does not jump while the process runs
  * @param leader the leader's ID; null if there is none
- * @param term that leader's Raft term
+ * @param term the leader's Raft term
  * @param voters the number of voting members; 0 if the member list is unknown
  * @param members the watched members
- * @param probeLate whether etcd-probe itself was late in the last seconds
+ * @param probeLate whether etcd-probe itself was delayed in the last few seconds
  * @param planned whether the latest leader change is proven to be a requested move
  * @param hold whether a {@code can-stop --hold} is active
  */
@@ -29,7 +29,9 @@ public record Situation(
     boolean planned,
     Hold hold) {
 
-  /** The result of reading the hold. */
+  /**
+   * The result of reading the key that {@code can-stop --hold} sets.
+   */
   public enum Hold {
     NONE,
     ACTIVE,
@@ -42,14 +44,13 @@ public record Situation(
   /**
    * One watched member.
    *
-   * @param id lower-case hexadecimal
+   * @param id the member's ID, in lower-case hexadecimal
    * @param problem its disk or CPU finding; null if it has none
-   * @param delays null without recent metrics that cover at least five seconds
-   * @param obstacle another reason why it should not lead, as a phrase that follows its name; null
-   *     if there is none
-   * @param heard how many peers it certainly hears from; null if that is not known yet
-   * @param unheard the IDs of the peers that it is known not to hear from
-   * @param writesNanos the durations of the test writes through it in the last five seconds
+   * @param delays its recent delays; null without recent metrics that cover at least 5s
+   * @param obstacle another reason why it should not lead, as a phrase that follows its name; null if there is none
+   * @param heard the minimum number of peers that it receives messages from; null if not known yet
+   * @param unheard the IDs of the peers that it is known not to receive messages from
+   * @param writesNanos the latencies of the test writes through it in the last 5s
    */
   public record Member(
       String id,
@@ -73,15 +74,16 @@ public record Situation(
    * A disk or CPU finding.
    *
    * @param reason {@link Reason#DISK} or {@link Reason#CPU}
-   * @param nanos the size of the symptom
-   * @param confirmed whether it has lasted five seconds, and either still goes on or was a stall
-   *     long enough to trigger an election
-   * @param hanging whether the member is stuck at this moment
+   * @param nanos the length of the delay
+   * @param confirmed whether the problem has lasted 5s, and either continues or was a stall long enough to trigger an election
+   * @param hanging whether the member is stuck right now
    */
   public record Problem(
       Reason reason, Symptom symptom, long nanos, boolean confirmed, boolean hanging) {}
 
-  /** How much a member has recently shown of each {@link Symptom}. */
+  /**
+   * A member's recent delay for each {@link Symptom}.
+   */
   public record Delays(long meanFsyncNanos, long longestStallNanos, long latenessNanos) {
 
     long of(Symptom symptom) {
@@ -106,7 +108,9 @@ public record Situation(
     return members.stream().filter(other -> !other.learner && !other.id.equals(member.id)).toList();
   }
 
-  /** Returns the median test write through the other voters in nanoseconds; null without any. */
+  /**
+   * Returns the median latency of the test writes through the other voters in nanoseconds, or null if there are none.
+   */
   @Nullable Long writeNanosExcept(String id) {
     long[] writes =
         members.stream()

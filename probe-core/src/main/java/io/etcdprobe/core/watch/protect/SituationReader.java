@@ -35,13 +35,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reduces an evaluation of the watch to the {@link Situation} that protection decides on. */
+/**
+ * Extracts the {@link Situation} that leadership protection needs from an evaluation.
+ */
 public final class SituationReader {
 
   private static final Set<Cause> PROBLEMS =
       EnumSet.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.CPU_STARVED);
 
-  /** These affect the cluster alike whichever member leads. */
+  /**
+   * Causes that affect the cluster equally, regardless of which member leads.
+   */
   private static final Set<Cause> IRRELEVANT = EnumSet.of(Cause.QUOTA, Cause.FRAGMENTATION);
 
   private final Facts facts;
@@ -73,7 +77,7 @@ public final class SituationReader {
             .map(this::member)
             .toList();
     RaftReading raft = leaderReading(members);
-    // The probe explains a wait if it was late by half as much.
+    // A delay of the probe explains a wait of up to twice its length.
     long lateNanos = cluster.otherwise().timing().lateHeartbeatNanos();
     List<Long> changes = cluster.leaderChangesNanos();
     return new Situation(
@@ -88,7 +92,9 @@ public final class SituationReader {
         hold);
   }
 
-  /** Returns the leader's own reading, or a follower's if the leader hangs; null without either. */
+  /**
+   * Returns the leader's Raft reading, or a follower's if the leader hangs. Returns null if neither is available.
+   */
   private @Nullable RaftReading leaderReading(List<Member> members) {
     MemberWindow leader = cluster.leader().orElse(null);
     if (leader != null) {
@@ -134,8 +140,7 @@ public final class SituationReader {
   }
 
   /**
-   * A finding starts with its first notice and stays open after its cause has gone. So the readings
-   * decide whether the problem has lasted, and whether it still goes on.
+   * Returns a member's disk or CPU problem, or null. A finding starts at the first INFO suspicion and stays open after its cause is gone, so the readings decide whether the problem has lasted and continues.
    */
   private @Nullable Problem problem(MemberFacts state) {
     MemberWindow member = state.member();
@@ -180,7 +185,9 @@ public final class SituationReader {
     return fsyncs.mean() >= Thresholds.SLOW_FSYNC_MEAN_SECONDS;
   }
 
-  /** The five seconds since the stall give the other members time to show that they shared it. */
+  /**
+   * Returns whether a stall long enough to trigger an election ended at least 5s ago. The wait shows whether the other members stalled too.
+   */
   private boolean stalledEarlier(MemberFacts state) {
     MemberWindow member = state.member();
     long risky = cluster.timing(member).leadershipAtRiskNanos();
@@ -222,9 +229,7 @@ public final class SituationReader {
   }
 
   /**
-   * Returns a member's fdatasyncs since its latest reading of at least this age. A sidecar reads
-   * other members rarely while all is quiet, so the period can be longer. After a start it can be
-   * as short as five seconds. Returns null without such readings, or without a recent one.
+   * Returns a member's fdatasyncs since its latest reading of at least this age. The period can be longer, because a sidecar rarely polls other members while the cluster is healthy. After a start it can be as short as 5s. Returns null if there is no such reading, or no recent one.
    */
   private @Nullable Buckets fsyncs(MemberWindow member, long ageNanos) {
     MetricsReading last = Lookback.fresh(member.metrics(), now);
@@ -275,7 +280,9 @@ public final class SituationReader {
     return null;
   }
 
-  /** A follower responds only between two fdatasyncs, so half the election timeout is too long. */
+  /**
+   * Returns whether a member is too slow to count as healthy. A follower responds only between two fdatasyncs, so a stall of half the election timeout is too long.
+   */
   private boolean isSlow(Delays delays, MemberWindow member) {
     return delays.meanFsyncNanos() > nanos(WalSyncs.SLOW_SECONDS)
         || delays.longestStallNanos() >= cluster.timing(member).election().toNanos() / 2;
@@ -297,7 +304,9 @@ public final class SituationReader {
     return index;
   }
 
-  /** A write that timed out counts with the time that it waited. */
+  /**
+   * Returns the latencies of the recent test writes. A write that timed out counts with the time that it waited.
+   */
   private List<Long> writes(MemberWindow member) {
     return Lookback.within(member.canary().puts(), now, Thresholds.FRESH_NANOS).stream()
         .filter(put -> put.error() == null || put.error().kind() == ReadError.Kind.TIMEOUT)

@@ -47,7 +47,9 @@ public final class Advice {
                 .orElseThrow());
   }
 
-  /** Returns a reminder for the sentence before the first etcdctl command; empty without TLS. */
+  /**
+   * Returns a reminder about TLS flags to put before the first etcdctl command; empty without TLS.
+   */
   public static String tls(ClusterWindow cluster) {
     return cluster.members().stream().anyMatch(member -> member.endpoint().startsWith("https"))
         ? EtcdctlTls.REMINDER
@@ -80,8 +82,7 @@ public final class Advice {
   }
 
   /**
-   * Returns a sentence that moves the leadership away, with a trailing space. It is empty if the
-   * member does not lead, or if no other voter is in better shape.
+   * Returns a sentence that advises moving the leadership away, with a trailing space. It is empty if the member is not the leader, or if no other voter is healthier.
    */
   public static String moveLeader(MemberWindow member, Facts facts) {
     ClusterWindow cluster = facts.window();
@@ -110,8 +111,7 @@ public final class Advice {
   }
 
   /**
-   * Returns the advice for a slow or stalling disk. A measurement adds writes, so the member should
-   * not lead meanwhile.
+   * Returns the advice for a slow or stalling disk. Measuring the disk adds writes, so the member should give up the leadership first.
    *
    * @param hopeless whether the disk is so slow that there is no point in measuring it
    */
@@ -125,7 +125,9 @@ public final class Advice {
             : Cause.DISK_SLOW.advice(member.name()));
   }
 
-  /** Returns how to read the log of a member that is down. */
+  /**
+   * Returns advice on how to read the log of a member that is down.
+   */
   public static String readLog(String member, Facts facts) {
     String check =
         "Log in to " + member + " and check why etcd exited, such as a full disk or an OOM kill";

@@ -23,11 +23,10 @@ public final class Failover {
   private Failover() {}
 
   /**
-   * Returns the advice, or empty if the member leads or the cluster is not proven to work without
-   * it.
+   * Returns the advice, or empty if the member leads or the cluster is not proven to work without it.
    *
-   * @param fromNanos monotonic start of the time in which the member was seen to hang
-   * @param toNanos monotonic end of that time
+   * @param fromNanos the monotonic start of the period in which the member was seen to hang
+   * @param toNanos the monotonic end of that period
    */
   public static Optional<String> advice(
       MemberWindow member, Facts facts, long fromNanos, long toNanos) {
@@ -38,7 +37,7 @@ public final class Failover {
         || !othersServed(member, cluster, fromNanos, toNanos)) {
       return Optional.empty();
     }
-    // etcd cannot tell which endpoints an API server has.
+    // etcd does not know which endpoints an API server is configured with.
     String check =
         facts.apiServers().on(member).isPresent()
             ? "If its API server uses only this member (kubeadm), take that server out of the load"
@@ -59,7 +58,9 @@ public final class Failover {
         .formatted(endpoint.contains("[") ? "ip6tables" : "iptables", port, port);
   }
 
-  /** Returns whether a request through another member began and succeeded within the time. */
+  /**
+   * Returns whether a request through another member started and succeeded within the period.
+   */
   private static boolean othersServed(
       MemberWindow member, ClusterWindow cluster, long fromNanos, long toNanos) {
     return cluster.members().stream()

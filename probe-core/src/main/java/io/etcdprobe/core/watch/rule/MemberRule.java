@@ -6,10 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A rule that looks at one member after the other and suspects each of them at most once. */
+/**
+ * A rule that checks each member separately and raises at most one suspicion per member.
+ */
 public interface MemberRule extends Rule {
 
-  /** The suspicion of a member; null if there is none. */
+  /**
+   * Returns the suspicion about a member, or null if there is none.
+   */
   @Nullable Suspicion suspect(MemberWindow member, Facts facts);
 
   @Override

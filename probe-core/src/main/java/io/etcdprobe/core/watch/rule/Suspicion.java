@@ -10,15 +10,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A problem suspected by a rule at one moment. If it lasts, it becomes a finding.
+ * A problem that a rule suspects at one moment. If it lasts, it becomes a finding.
  *
  * @param member the member's name, or {@link io.etcdprobe.core.finding.Finding#CLUSTER}
- * @param afterNanos shortest duration before it is reported
- * @param unrelatedToDisk whether it never explains problems of the member's disk. Either it
- *     concerns the whole machine, not necessarily the member, or the disk's rules already exclude
- *     the moments in question
- * @param measured whether it is measured directly, so that it cannot be the effect of another
- *     problem
+ * @param afterNanos how long the suspicion must last before it is reported
+ * @param unrelatedToDisk whether the suspicion never explains problems of the member's disk. Either it concerns the whole machine and not necessarily the member, or the disk rules already exclude the affected periods
+ * @param measured whether the problem was measured directly, so that it cannot be the effect of another problem
  */
 public record Suspicion(
     String member,
@@ -31,53 +28,61 @@ public record Suspicion(
     boolean unrelatedToDisk,
     boolean measured) {
 
-  /** Takes a copy of the list. */
   public Suspicion {
     evidence = List.copyOf(evidence);
   }
 
   /**
-   * A suspicion from the member's own figures that is reported at once, still without a text. It
-   * has the cause's advice.
+   * Creates a suspicion that is reported immediately. It has the default advice of its cause, and no text or evidence yet.
    */
   public static Suspicion of(String member, Cause cause, Severity severity) {
     return new Suspicion(
         member, cause, severity, "", List.of(), cause.advice(member), 0, false, false);
   }
 
-  /** Returns such a suspicion of a watched member. */
+  /**
+   * Creates a suspicion about a watched member, with the default advice and no text yet.
+   */
   public static Suspicion of(MemberWindow member, Cause cause, Severity severity) {
     return of(member.name(), cause, severity);
   }
 
-  /** The same with this text. */
+  /**
+   * Returns a copy with the given text.
+   */
   public Suspicion text(String other) {
     return new Suspicion(
         member, cause, severity, other, evidence, advice, afterNanos, unrelatedToDisk, measured);
   }
 
-  /** The same with one more figure. */
+  /**
+   * Returns a copy with one more evidence value.
+   */
   public Suspicion evidence(String key, double value, String source) {
     return evidence(List.of(new Evidence(key, value, source)));
   }
 
-  /** The same with more figures. */
+  /**
+   * Returns a copy with additional evidence.
+   */
   public Suspicion evidence(List<Evidence> more) {
     List<Evidence> all = Stream.concat(evidence.stream(), more.stream()).toList();
     return new Suspicion(
         member, cause, severity, text, all, advice, afterNanos, unrelatedToDisk, measured);
   }
 
-  /** Returns the same with more specific advice than that of the cause. */
+  /**
+   * Returns a copy with advice that replaces the default advice of the cause.
+   */
   public Suspicion advice(String other) {
     return new Suspicion(
         member, cause, severity, text, evidence, other, afterNanos, unrelatedToDisk, measured);
   }
 
   /**
-   * Returns the same with the work that keeps etcd busy, and advice about that work.
+   * Returns a copy that also describes the load that keeps etcd busy, with advice about that load.
    *
-   * @param load null leaves the suspicion as it is
+   * @param load the load; null leaves the suspicion unchanged
    */
   public Suspicion under(@Nullable OwnLoad load) {
     return load == null
@@ -87,25 +92,33 @@ public record Suspicion(
             .advice(Cause.CLIENT_LOAD.advice(member));
   }
 
-  /** The same, reported only if it lasts so long. */
+  /**
+   * Returns a copy that is reported only after it has lasted this long.
+   */
   public Suspicion after(long nanos) {
     return new Suspicion(
         member, cause, severity, text, evidence, advice, nanos, unrelatedToDisk, measured);
   }
 
-  /** The same, as no explanation of problems of the member's disk. */
+  /**
+   * Returns a copy that never explains problems of the member's disk.
+   */
   public Suspicion asUnrelatedToDisk() {
     return new Suspicion(
         member, cause, severity, text, evidence, advice, afterNanos, true, measured);
   }
 
-  /** The same, as measured directly. */
+  /**
+   * Returns a copy that is marked as measured directly.
+   */
   public Suspicion asMeasured() {
     return new Suspicion(
         member, cause, severity, text, evidence, advice, afterNanos, unrelatedToDisk, true);
   }
 
-  /** The same with another severity. */
+  /**
+   * Returns a copy with the given severity.
+   */
   public Suspicion withSeverity(Severity other) {
     return new Suspicion(
         member, cause, other, text, evidence, advice, afterNanos, unrelatedToDisk, measured);

@@ -8,22 +8,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state and latencies of the low-rate probe.
+ * The state and latencies of the low-rate disk probe.
  *
- * @param state what it is doing
- * @param reason why it does not run at its full rate; null if it does
- * @param directory where it writes
- * @param intervalNanos present time between two samples, on average, nanoseconds
- * @param samples samples since the start
- * @param failures writes or syncs that the disk refused
- * @param skipped samples that were due but not made, because the probe backed off or a sync hung
- * @param writtenBytes bytes handed to the kernel since the start
- * @param bytesPerDay bytes per day at its full rate, including the file system's own blocks
- * @param last when the last sample began, UTC
- * @param underWayNanos how long the sample under way has taken so far, nanoseconds; 0 if there is
- *     none
- * @param latency of the last five minutes
- * @param lastStalls the latest stalls beyond a heartbeat interval, newest first, at most 20
+ * @param state the current state of the probe
+ * @param reason why the probe is not running at its full rate; null if it is
+ * @param directory the directory that the probe writes to
+ * @param intervalNanos the current average time between two samples, in nanoseconds
+ * @param samples the number of samples since the start
+ * @param failures the number of writes or syncs that failed
+ * @param skipped the number of samples that were skipped because the probe backed off or a sync hung
+ * @param writtenBytes the bytes passed to the kernel since the start
+ * @param bytesPerDay the bytes written per day at the full rate, including file system overhead
+ * @param last when the last sample started, UTC; null if there is none
+ * @param underWayNanos how long the sample in progress has taken so far, in nanoseconds; 0 if there is none
+ * @param latency the latencies of the last five minutes
+ * @param lastStalls the latest stalls longer than a heartbeat interval, newest first, at most 20
  */
 public record DiskProbeReport(
     ProbeState state,
@@ -41,24 +40,27 @@ public record DiskProbeReport(
     List<Stall> lastStalls) {
 
   /**
-   * Latencies of the disk probe.
+   * The latencies of the disk probe.
    *
-   * @param write of write(2)
-   * @param fsync of fdatasync(2)
+   * @param write the latency of write(2)
+   * @param fsync the latency of fdatasync(2)
    */
   public record Latency(LatencyProfile write, LatencyProfile fsync) {}
 
-  /** Takes a copy of the list. */
   public DiskProbeReport {
     lastStalls = List.copyOf(lastStalls);
   }
 
-  /** A probe that is switched off. */
+  /**
+   * Returns the report of a disabled probe.
+   */
   public static DiskProbeReport off() {
     return withoutSamples(ProbeState.OFF, "switched off", "", 0);
   }
 
-  /** A probe that has written nothing. */
+  /**
+   * Returns the report of a probe that has not written anything.
+   */
   public static DiskProbeReport withoutSamples(
       ProbeState state, String reason, String directory, long intervalNanos) {
     return new DiskProbeReport(

@@ -4,15 +4,14 @@ import io.etcdprobe.core.common.stall.StallOrigin;
 import java.time.Instant;
 
 /**
- * One write of the low-rate probe, made durable. The four times are monotonic nanoseconds. The
- * service times and the response time come from them, so coordinated omission needs no correction.
+ * One write and fdatasync of the low-rate disk probe. The four times are monotonic nanoseconds. Both the service time and the response time are derived from them, so no correction for coordinated omission is needed.
  *
- * @param at when it began, wall clock
- * @param intendedNanos when it was due
- * @param startNanos before write(2)
- * @param writtenNanos after write(2), before fdatasync(2)
- * @param endNanos after fdatasync(2)
- * @param origin the origin of a stall; otherwise {@code DISK}
+ * @param at the wall-clock time at which the sample started
+ * @param intendedNanos when the sample was scheduled to start
+ * @param startNanos the time before write(2)
+ * @param writtenNanos the time after write(2) and before fdatasync(2)
+ * @param endNanos the time after fdatasync(2)
+ * @param origin the origin of a stall; {@code DISK} if the sample did not stall
  */
 public record DiskSample(
     Instant at,
@@ -22,22 +21,30 @@ public record DiskSample(
     long endNanos,
     StallOrigin origin) {
 
-  /** Duration of write(2) alone, nanoseconds. */
+  /**
+   * Returns the duration of write(2) in nanoseconds.
+   */
   public long writeNanos() {
     return writtenNanos - startNanos;
   }
 
-  /** Duration of fdatasync(2) alone, as in etcd's wal_fsync histogram; nanoseconds. */
+  /**
+   * Returns the duration of fdatasync(2) in nanoseconds, as in etcd's wal_fsync histogram.
+   */
   public long fsyncNanos() {
     return endNanos - writtenNanos;
   }
 
-  /** Duration of both: how long etcd's raft loop would have been blocked; nanoseconds. */
+  /**
+   * Returns the duration of the write and the fdatasync in nanoseconds. etcd's Raft loop would have been blocked this long.
+   */
   public long serviceNanos() {
     return endNanos - startNanos;
   }
 
-  /** From the time it was due to its end, nanoseconds. */
+  /**
+   * Returns the nanoseconds from the scheduled start to the end of the sample.
+   */
   public long responseNanos() {
     return endNanos - intendedNanos;
   }

@@ -5,14 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reading of the machine that a member runs on. Totals only grow; the difference of two
- * readings is what happened in between. Null: unavailable.
+ * One reading of a member's machine. The counters are cumulative, so subtract two readings to get the activity between them. Null means unavailable.
  *
  * @param volume the volume of the probe's directory
- * @param cpus its processors
- * @param busyNanos time in use of all processors together, nanoseconds
- * @param stealNanos time that the hypervisor gave to others, nanoseconds
- * @param pressure time in which something waited
+ * @param cpus the number of CPUs
+ * @param busyNanos the total busy time of all CPUs, in nanoseconds
+ * @param stealNanos the CPU time that the hypervisor gave to other guests, in nanoseconds
+ * @param pressure the time that tasks waited for CPU, I/O and memory
  * @param device the volume's block device
  * @param memberVolumes the volumes of the member's database and WAL; null if they are unknown
  */
@@ -25,7 +24,9 @@ public record HostReading(
     @Nullable Device device,
     @Nullable MemberVolumes memberVolumes) {
 
-  /** A reading without the member's own volumes. */
+  /**
+   * Creates a reading without the member's own volumes.
+   */
   public HostReading(
       Volume volume,
       int cpus,
@@ -36,12 +37,16 @@ public record HostReading(
     this(volume, cpus, busyNanos, stealNanos, pressure, device, null);
   }
 
-  /** Returns the same reading with the member's own volumes. */
+  /**
+   * Returns a copy with the member's own volumes.
+   */
   public HostReading with(@Nullable MemberVolumes volumes) {
     return new HostReading(volume, cpus, busyNanos, stealNanos, pressure, device, volumes);
   }
 
-  /** Returns the device under the WAL, or the probe's device if that is unknown. */
+  /**
+   * Returns the block device of the WAL, or the probe's device if that is unknown.
+   */
   public @Nullable Device walDevice() {
     Device known = memberVolumes == null ? null : memberVolumes.ofWal().device();
     return known == null ? device : known;
@@ -50,11 +55,11 @@ public record HostReading(
   /**
    * A file system.
    *
-   * @param sizeBytes its size
-   * @param freeBytes what is free to an unprivileged user
-   * @param freeInodes free inodes; null if the file system does not count them
-   * @param readOnly whether it is read-only
-   * @param warnings how its file system is known to hurt etcd
+   * @param sizeBytes the total size in bytes
+   * @param freeBytes the bytes available to an unprivileged user
+   * @param freeInodes the number of free inodes; null if the file system does not count them
+   * @param readOnly whether the file system is read-only
+   * @param warnings known problems of this file system for etcd
    */
   public record Volume(
       long sizeBytes,
@@ -63,12 +68,13 @@ public record HostReading(
       boolean readOnly,
       List<TargetWarning> warnings) {
 
-    /** Takes a copy of the list. */
     public Volume {
       warnings = List.copyOf(warnings);
     }
 
-    /** Returns the bytes that a new file can take, or null if the file system reports no size. */
+    /**
+     * Returns the bytes available for a new file, or null if the file system reports no size.
+     */
     public @Nullable Long usableBytes() {
       if (readOnly || (freeInodes != null && freeInodes == 0)) {
         return 0L;
@@ -78,25 +84,25 @@ public record HostReading(
   }
 
   /**
-   * Time in which some task waited (/proc/pressure).
+   * The total time in which at least one task waited for a resource (/proc/pressure).
    *
-   * @param cpuNanos for a processor, nanoseconds
-   * @param ioNanos for I/O, nanoseconds
-   * @param memoryNanos for memory, nanoseconds
+   * @param cpuNanos time waiting for a CPU, in nanoseconds
+   * @param ioNanos time waiting for I/O, in nanoseconds
+   * @param memoryNanos time waiting for memory, in nanoseconds
    */
   public record Pressure(
       @Nullable Long cpuNanos, @Nullable Long ioNanos, @Nullable Long memoryNanos) {}
 
   /**
-   * The device's own totals (/sys/block/DEV/stat).
+   * The cumulative counters of a block device (/sys/block/DEV/stat).
    *
-   * @param name kernel name
-   * @param writes writes completed
-   * @param writtenBytes bytes written
-   * @param writeNanos time of the writes, summed
-   * @param flushes cache flushes completed; null before kernel 5.5
-   * @param flushNanos time of the flushes, summed
-   * @param busyNanos time with I/O under way
+   * @param name the kernel's name for the device
+   * @param writes the number of completed writes
+   * @param writtenBytes the bytes written
+   * @param writeNanos the total duration of all writes, in nanoseconds
+   * @param flushes the number of completed cache flushes; null before kernel 5.5
+   * @param flushNanos the total duration of all flushes, in nanoseconds
+   * @param busyNanos the time with I/O in progress, in nanoseconds
    */
   public record Device(
       String name,

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 public record MemberVolumes(Storage data, @Nullable Storage wal) {
 
   /**
-   * A volume and the device under it.
+   * A volume and its block device.
    *
-   * @param volume its size and free space
-   * @param device its block device; null if it has none
+   * @param volume the size and free space of the volume
+   * @param device the block device; null if the volume has none
    * @param probed whether the probe's directory is on this file system
    */
   public record Storage(

@@ -2,16 +2,28 @@ package io.etcdprobe.core.watch.sidecar;
 
 import io.etcdprobe.core.common.json.Keyed;
 
-/** The state of the low-rate probe. */
+/**
+ * The state of the low-rate disk probe.
+ */
 public enum ProbeState implements Keyed {
-  /** It has no sample yet. */
+  /**
+   * The probe has no sample yet.
+   */
   STARTING,
-  /** It samples at its rate. */
+  /**
+   * The probe samples at its full rate.
+   */
   RUNNING,
-  /** The disk is slow or failing: the probe samples less often, to add no load. */
+  /**
+   * The disk is slow or failing, so the probe samples less often to avoid adding load.
+   */
   BACKING_OFF,
-  /** Switched off by its user. */
+  /**
+   * The user has disabled the probe.
+   */
   OFF,
-  /** It cannot write; it tries again from time to time. */
+  /**
+   * The probe cannot write, and retries periodically.
+   */
   FAILED;
 }

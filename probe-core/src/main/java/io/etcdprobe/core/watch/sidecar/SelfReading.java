@@ -3,19 +3,18 @@ package io.etcdprobe.core.watch.sidecar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resource usage and delays of this process. Totals only grow.
+ * The resource usage and delays of the etcd-probe process. The counters are cumulative.
  *
- * @param cpuNanos processor time used
- * @param residentBytes resident memory, including mapped files
- * @param anonymousBytes the part of it that does not belong to a file
- * @param threads number of threads
- * @param openDescriptors number of open descriptors
- * @param gcCount garbage collections
- * @param gcNanos time spent in them
- * @param longestDelayNanos longest wake-up delay of a sleeping thread in the last 15 s: a pause of
- *     this process or its machine
- * @param droppedEvents events that could not be written
- * @param startSeconds when the process started, seconds since the epoch; null if unknown
+ * @param cpuNanos the CPU time used, in nanoseconds
+ * @param residentBytes the resident memory in bytes, including mapped files
+ * @param anonymousBytes the resident memory that is not backed by a file, in bytes
+ * @param threads the number of threads
+ * @param openDescriptors the number of open file descriptors
+ * @param gcCount the number of garbage collections
+ * @param gcNanos the time spent in garbage collections, in nanoseconds
+ * @param longestDelayNanos the longest wake-up delay of a sleeping thread in the last 15s, in nanoseconds. It shows a pause of this process or its machine
+ * @param droppedEvents the number of events that could not be written
+ * @param startSeconds when the process started, in seconds since the epoch; null if unknown
  */
 public record SelfReading(
     long cpuNanos,

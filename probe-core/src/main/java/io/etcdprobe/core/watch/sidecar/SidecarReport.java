@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * All results of a sidecar at one moment.
  *
- * @param version of etcd-probe
- * @param revision the revision it was built from
- * @param member etcd name of the local member, empty if unknown
- * @param timing the member's timing
- * @param watch the cluster, with the connections of the local member
- * @param probe the volume's latency
- * @param host the machine; null if it was not read yet or cannot be read
- * @param self this process
- * @param quiet whether polling is reduced because nothing unusual happened lately
+ * @param version the etcd-probe version
+ * @param revision the source revision that etcd-probe was built from
+ * @param member the etcd name of the local member; empty if unknown
+ * @param timing the member's heartbeat interval and election timeout
+ * @param watch the report on the cluster, including the local member's connections
+ * @param probe the disk probe's report on the volume
+ * @param host the reading of the machine; null if it was not read yet or cannot be read
+ * @param self the resource usage of this process
+ * @param quiet whether polling is reduced because nothing unusual happened recently
  */
 public record SidecarReport(
     String version,

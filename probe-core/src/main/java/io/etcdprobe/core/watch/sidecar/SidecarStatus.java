@@ -9,16 +9,15 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that a sidecar knows, in JSON. Times are nanoseconds; null means that the value is
- * unknown.
+ * The full status of a sidecar, as served in JSON. Durations are in nanoseconds, and null means that a value is unknown.
  *
- * @param tool what made the result
- * @param member etcd name of the local member
- * @param timing what the sidecar judges with
- * @param watch the cluster, as {@code watch} has it
- * @param probe the disk probe; null if it is off
- * @param host the machine, with totals since its start
- * @param self what etcd-probe itself uses
+ * @param tool the program that produced this result
+ * @param member the etcd name of the local member
+ * @param timing the election timing that the sidecar uses for its thresholds
+ * @param watch the report on the cluster, as in {@code watch}
+ * @param probe the disk probe's results; null if it is off
+ * @param host the machine's readings, with counters since boot
+ * @param self the resource usage of etcd-probe itself
  */
 public record SidecarStatus(
     Build tool,
@@ -30,23 +29,23 @@ public record SidecarStatus(
     SelfReading self) {
 
   /**
-   * What made the result.
+   * The program that produced a result.
    *
    * @param name always etcd-probe
-   * @param version its version
-   * @param revision the revision it was built from
+   * @param version the etcd-probe version
+   * @param revision the source revision that it was built from
    */
   public record Build(String name, String version, String revision) {}
 
   /**
-   * The times that decide. H is the heartbeat interval, E the election timeout in heartbeats.
+   * etcd's election timing and the thresholds derived from it.
    *
-   * @param heartbeat H, nanoseconds
-   * @param election the election timeout, nanoseconds
-   * @param lateHeartbeatNanos 2H, nanoseconds
-   * @param leadershipAtRiskNanos (E-1)H, nanoseconds
-   * @param leadershipLostNanos (2E-1)H, nanoseconds
-   * @param origin how they are known
+   * @param heartbeat the heartbeat interval, in nanoseconds
+   * @param election the election timeout, in nanoseconds
+   * @param lateHeartbeatNanos the delay at which a heartbeat counts as late (two heartbeat intervals), in nanoseconds
+   * @param leadershipAtRiskNanos the stall that can trigger an election (the election timeout minus one heartbeat interval), in nanoseconds
+   * @param leadershipLostNanos the stall that certainly triggers an election (twice the election timeout minus one heartbeat interval), in nanoseconds
+   * @param origin where the timing values came from
    */
   public record Timing(
       Duration heartbeat,
@@ -56,7 +55,9 @@ public record SidecarStatus(
       long leadershipLostNanos,
       MemberTiming.Origin origin) {}
 
-  /** The status of a report. */
+  /**
+   * Converts a report to its JSON form.
+   */
   public static SidecarStatus of(SidecarReport report) {
     return new SidecarStatus(
         new Build("etcd-probe", report.version(), report.revision()),

@@ -5,14 +5,13 @@ import io.etcdprobe.core.finding.WatchReport;
 /**
  * A sidecar's latest report on its cluster, as read from its JSON.
  *
- * @param member etcd name of its local member, empty if unknown
- * @param watch its latest report
+ * @param member the etcd name of the sidecar's local member; empty if unknown
+ * @param watch the sidecar's latest report
  */
 public record SidecarVerdict(String member, WatchReport watch) {
 
   /**
-   * The part of the report on the sidecar's local member. Its name is unknown until it has answered
-   * once; if only one member is watched, it is that one.
+   * Returns the part of the report about the sidecar's local member. The member's name is unknown until it has responded once. Until then, the only watched member is used, if there is just one.
    */
   public WatchReport local() {
     boolean only = member.isEmpty() && watch.members().size() == 1;

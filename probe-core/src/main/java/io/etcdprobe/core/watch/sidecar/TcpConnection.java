@@ -1,17 +1,16 @@
 package io.etcdprobe.core.watch.sidecar;
 
 /**
- * A TCP socket with the kernel's figures (inet_diag and tcp_info of Linux).
+ * A TCP socket with its kernel statistics (Linux inet_diag and tcp_info).
  *
- * @param id the kernel's number for the socket, which no other socket gets (its cookie)
- * @param localAddress an address without a zone; an IPv4 address that is mapped into IPv6 is
- *     written as IPv4
+ * @param id the kernel's unique number for the socket (its cookie)
+ * @param localAddress the local address without a zone. An IPv4-mapped IPv6 address is written as IPv4
  * @param localPort 1 to 65535
- * @param remoteAddress as the local address; meaningless without a connection
+ * @param remoteAddress the remote address in the same format; meaningless without a connection
  * @param remotePort 0 without a connection
- * @param sending figures of sent data
- * @param path figures of the path
- * @param receiving figures of received data
+ * @param sending statistics of sent data
+ * @param path statistics of the network path
+ * @param receiving statistics of received data
  */
 public record TcpConnection(
     long id,
@@ -24,28 +23,34 @@ public record TcpConnection(
     Path path,
     Receiving receiving) {
 
-  /** The states that matter here. */
+  /**
+   * The TCP states that etcd-probe distinguishes.
+   */
   public enum State {
-    /** Takes connections. */
+    /**
+     * The socket accepts connections.
+     */
     LISTENING,
-    /** Waits for the answer to its connection request. */
+    /**
+     * The socket waits for the response to its connection request.
+     */
     DIALLING,
-    /** Connected. */
+    /**
+     * The connection is established.
+     */
     OPEN
   }
 
   /**
-   * Sent data.
+   * Statistics of sent data.
    *
-   * @param queuedBytes bytes written by the process and not acknowledged by the other host
-   * @param unackedSegments how many of them are on their way or lost
-   * @param timeouts how many times in a row the same segment was sent again because its time ran
-   *     out; 0 if the last one was acknowledged
-   * @param sentSegments how many segments with data were sent, those sent again included
-   * @param resentSegments how many segments were retransmitted
-   * @param duplicateSegments how many segments the other host reported as received twice (DSACK,
-   *     RFC 2883); 0 before Linux 4.19
-   * @param acknowledgedAgoNanos how long ago anything was acknowledged
+   * @param queuedBytes the bytes that the process wrote and the other host has not acknowledged
+   * @param unackedSegments the number of segments that are in flight or lost
+   * @param timeouts the number of consecutive retransmission timeouts of the same segment; 0 if the last segment was acknowledged
+   * @param sentSegments the number of data segments sent, including retransmissions
+   * @param resentSegments the number of retransmitted segments
+   * @param duplicateSegments the number of segments that the other host reported as received twice (DSACK, RFC 2883); 0 before Linux 4.19
+   * @param acknowledgedAgoNanos the time since the last acknowledgment, in nanoseconds
    */
   public record Sending(
       long queuedBytes,
@@ -67,14 +72,13 @@ public record TcpConnection(
   }
 
   /**
-   * The kernel's figures of the path.
+   * The kernel's statistics of the network path.
    *
-   * @param roundTripNanos smoothed round trip, 0 if there was none
-   * @param leastRoundTripNanos shortest round trip of the last minutes, 0 if there was none
-   * @param resendNanos how long the kernel waits for an acknowledgement before it sends a segment
-   *     again (RTO)
-   * @param segmentBytes the most data that one segment carries
-   * @param mtuBytes the path's MTU as known to the kernel
+   * @param roundTripNanos the smoothed round-trip time; 0 if none was measured
+   * @param leastRoundTripNanos the shortest round-trip time of the last few minutes; 0 if none was measured
+   * @param resendNanos the retransmission timeout (RTO)
+   * @param segmentBytes the maximum data size of one segment
+   * @param mtuBytes the path MTU as known to the kernel
    */
   public record Path(
       long roundTripNanos,
@@ -84,14 +88,16 @@ public record TcpConnection(
       int mtuBytes) {}
 
   /**
-   * Received data.
+   * Statistics of received data.
    *
-   * @param bytes data received so far
-   * @param agoNanos how long ago data came
+   * @param bytes the bytes received so far
+   * @param agoNanos the time since data was last received, in nanoseconds
    */
   public record Receiving(long bytes, long agoNanos) {}
 
-  /** Whether it is connected. */
+  /**
+   * Returns whether the connection is established.
+   */
   public boolean open() {
     return state == State.OPEN;
   }

@@ -18,21 +18,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest answers of a cluster's members, with its membership, alarms and timing.
+ * The recent responses of a cluster's members, with the cluster's membership, alarms and election timing.
  *
- * @param nowNanos the time of evaluation, monotonic
- * @param now the same moment, wall clock
+ * @param nowNanos the monotonic time of the evaluation
+ * @param now the wall-clock time of the evaluation
  * @param members the watched members
  * @param membership the cluster's members
- * @param alarms raised alarms
- * @param otherwise the timing of members that do not show their own
- * @param leaderChangesNanos when the leader changed, monotonic, oldest first
- * @param leaderMovesNanos those of the leader changes that somebody requested with {@code etcdctl
- *     move-leader}. A change is added only once that is proven, usually within a polling interval
+ * @param alarms the active alarms
+ * @param otherwise the election timing to use for members that do not report their own
+ * @param leaderChangesNanos the monotonic times of the leader changes, oldest first
+ * @param leaderMovesNanos the leader changes that were requested with {@code etcdctl move-leader}. A change is added only once that is proven, usually within a polling interval
  * @param probeDelays the recent delays of the probe itself, oldest first
- * @param clockStepNanos how far the prober's wall clock jumped lately, 0 if it did not
- * @param kubernetes what was read about API servers; null before the first result
- * @param revisionDrop the latest time that the revision went back; null if it never did
+ * @param clockStepNanos how far the probe's wall clock jumped recently; 0 if it did not
+ * @param kubernetes the readings about API servers; null before the first result
+ * @param revisionDrop the latest decrease of the revision; null if there was none
  * @param certificates the certificates that could be read
  * @param comparison the readings that compare the members' data
  */
@@ -52,7 +51,9 @@ public record ClusterWindow(
     List<CertificateChain> certificates,
     DataComparison comparison) {
 
-  /** Whether another member could take the leadership from a leader. */
+  /**
+   * Indicates whether another member could take over the leadership.
+   */
   public enum OtherVoters {
     /** The leader is the only member that votes. */
     NONE,
@@ -62,36 +63,43 @@ public record ClusterWindow(
     UNKNOWN
   }
 
-  /** Takes copies of the lists. */
+  /**
+   * Copies the lists and fills in a missing comparison.
+   */
   public ClusterWindow {
     members = List.copyOf(members);
     alarms = List.copyOf(alarms);
     certificates = List.copyOf(certificates);
-    // Older traces lack it.
+    // Older traces have no comparison.
     comparison = Objects.requireNonNullElse(comparison, DataComparison.NONE);
     probeDelays = List.copyOf(probeDelays);
     leaderChangesNanos = List.copyOf(leaderChangesNanos);
     leaderMovesNanos = List.copyOf(leaderMovesNanos);
   }
 
-  /** How many members vote, as far as is known: see {@link Membership}. */
+  /**
+   * Returns the known number of voting members. See {@link Membership}.
+   */
   public int voters() {
     return membership.voters();
   }
 
-  /** Voting members needed to decide. */
+  /**
+   * Returns the number of voters that form a quorum.
+   */
   public int quorum() {
     return membership.quorum();
   }
 
-  /** A member's timing. */
+  /**
+   * Returns a member's heartbeat interval and election timeout.
+   */
   public ElectionTiming timing(MemberWindow member) {
     return knownTiming(member).timing();
   }
 
   /**
-   * A member's timing and its source: the member, else the user, else another member, as etcd
-   * requires the same for all.
+   * Returns a member's election timing and its source. The member's own setting comes first, then the user's, and then that of the other members, because etcd requires the same timing on all.
    */
   public MemberTiming knownTiming(MemberWindow member) {
     ElectionTiming own = member.timing();
@@ -113,8 +121,7 @@ public record ClusterWindow(
   }
 
   /**
-   * The members without metrics of their disks, which may be the cause of slow requests. Members
-   * that do not answer are left out: no request waits for their disks.
+   * Returns the members without disk metrics, whose disks may be the cause of slow requests. Unresponsive members are excluded, because no request waits for their disks.
    */
   public List<MemberWindow> disksUnseen() {
     return members.stream()
@@ -123,8 +130,7 @@ public record ClusterWindow(
   }
 
   /**
-   * Whether other members vote besides this one. Without the right to list members, a leader's
-   * progress list counts.
+   * Returns whether the cluster has voters other than this member. Without permission to list members, it uses the leader's replication progress.
    */
   public OtherVoters otherVoters(MemberWindow member) {
     if (voters() > 1) {
@@ -144,14 +150,15 @@ public record ClusterWindow(
   }
 
   /**
-   * Returns whether the leader changed less than so long ago. Planned moves count, because etcd
-   * drops proposals during those too (raft.go, stepLeader).
+   * Returns whether the leader changed within the given time. Planned moves count, because etcd drops proposals during those too (raft.go, stepLeader).
    */
   public boolean leaderChangedWithin(long nanos) {
     return leaderChangesNanos.stream().anyMatch(change -> nowNanos - change < nanos);
   }
 
-  /** The name of the member with this identifier, watched or not; the identifier if it has none. */
+  /**
+   * Returns the name of the watched or unwatched member with this ID, or the ID itself if there is none.
+   */
   public String displayName(String id) {
     return Stream.concat(
             members.stream().filter(member -> member.id().equals(id)).map(MemberWindow::name),
@@ -162,7 +169,9 @@ public record ClusterWindow(
         .orElse(id);
   }
 
-  /** The leader, according to recent answers; of several, the one with the highest term. */
+  /**
+   * Returns the leader according to recent responses. If several members claim to lead, the highest term wins.
+   */
   public Optional<MemberWindow> leader() {
     MemberWindow leader = null;
     long term = -1;
@@ -176,7 +185,9 @@ public record ClusterWindow(
     return Optional.ofNullable(leader);
   }
 
-  /** The leader's identifier, also if only its followers answer; empty if there is none. */
+  /**
+   * Returns the leader's ID, even if only its followers respond. Returns an empty string if there is no leader.
+   */
   public String leaderId() {
     return members.stream()
         .map(member -> Lookback.fresh(member.raft(), nowNanos))
@@ -186,17 +197,23 @@ public record ClusterWindow(
         .orElse("");
   }
 
-  /** When a moment of the wall clock was, by the monotonic clock. */
+  /**
+   * Converts a wall-clock time to monotonic nanoseconds.
+   */
   public long nanosAt(Instant time) {
     return nowNanos - Duration.between(time, now).toNanos();
   }
 
-  /** Returns the wall-clock time of a moment of the monotonic clock. */
+  /**
+   * Converts monotonic nanoseconds to a wall-clock time.
+   */
   public Instant instantAt(long nanos) {
     return now.minusNanos(nowNanos - nanos);
   }
 
-  /** Whether this member is the leader. */
+  /**
+   * Returns whether this member is the leader.
+   */
   public boolean leads(MemberWindow member) {
     return leader().filter(member::is).isPresent();
   }

@@ -8,15 +8,16 @@ import java.util.Map;
 /**
  * The latest readings that compare the members' data.
  *
- * @param revisions a series of reads that visits each member twice, in the order of time
- * @param hashes by member ID; empty unless there was a reason to request them
+ * @param revisions a series of reads that visits each member twice, oldest first
+ * @param hashes the data hashes by member ID; empty unless there was a reason to request them
  */
 public record DataComparison(List<RevisionRead> revisions, Map<String, DataHash> hashes) {
 
-  /** No readings. */
+  /**
+   * A comparison without any readings.
+   */
   public static final DataComparison NONE = new DataComparison(List.of(), Map.of());
 
-  /** Copies the collections. */
   public DataComparison {
     revisions = List.copyOf(revisions);
     hashes = Map.copyOf(hashes);

@@ -6,14 +6,16 @@ import io.etcdprobe.core.watch.member.ReadResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much of a member's database is in use at one moment.
+ * The used size of a member's database at one moment.
  *
- * @param nanos when, monotonic
- * @param inUseBytes without the free pages that compaction leaves, which the next writes take
+ * @param nanos the monotonic time of the reading
+ * @param inUseBytes the size without the free pages that compaction leaves for later writes
  */
 public record DatabaseSize(long nanos, double inUseBytes) {
 
-  /** The size in a reading of metrics; null if it has none. */
+  /**
+   * Returns the size from a metrics reading, or null if the reading lacks it.
+   */
   public static @Nullable DatabaseSize of(ReadResult<MetricsReading> metrics) {
     MetricsReading reading = metrics.answer();
     double inUse = reading == null ? Double.NaN : reading.value(EtcdMetric.DB_IN_USE);

@@ -9,13 +9,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Readings that only matter before a member is stopped, and that are taken rarely or on demand. The
- * maps are by member ID. A reading that was not taken yet is absent.
+ * Readings that matter only before a member is stopped, and that are taken rarely or on demand. The maps are keyed by member ID. A reading that was not taken yet is absent.
  *
- * @param certificates of the members whose peer URL is https
- * @param v2Stores what the v2 API of each watched member shows
+ * @param certificates the peer certificates of the members whose peer URL uses https
+ * @param v2Stores the state of each watched member's v2 store
  * @param hashing whether hashes of the members' data are being computed
- * @param hold the latest on-demand read of the hold; null if there is no recent one
+ * @param hold the latest on-demand read of the hold key; null if there is no recent one
  */
 public record Inspection(
     Map<String, ReadResult<PeerCertificate>> certificates,
@@ -23,10 +22,11 @@ public record Inspection(
     boolean hashing,
     @Nullable ReadResult<Optional<StopHold>> hold) {
 
-  /** No readings. */
+  /**
+   * An inspection without any readings.
+   */
   public static final Inspection NONE = new Inspection(Map.of(), Map.of(), false, null);
 
-  /** Copies the maps. */
   public Inspection {
     certificates = Map.copyOf(certificates);
     v2Stores = Map.copyOf(v2Stores);

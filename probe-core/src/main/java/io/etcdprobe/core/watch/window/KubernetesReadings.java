@@ -8,13 +8,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the watch has read about the Kubernetes API servers that use a cluster.
+ * The readings about the Kubernetes API servers that use a cluster.
  *
- * @param served whether any read since the watch began has found Kubernetes data
+ * @param served whether any read since the watch started has found Kubernetes data
  * @param latest the latest successful read; null if there was none
- * @param error why the latest read failed; null if it did not
- * @param nodes the ID of the member that shares a node with an API server, by that server's
- *     address. An entry stays when the server's key expires
+ * @param error why the latest read failed; null if it succeeded
+ * @param nodes the ID of the member on each API server's node, by the API server's address. An entry stays when the server's key expires
  */
 public record KubernetesReadings(
     boolean served,
@@ -22,7 +21,6 @@ public record KubernetesReadings(
     @Nullable ReadError error,
     Map<String, String> nodes) {
 
-  /** Copies the map. */
   public KubernetesReadings {
     nodes = Map.copyOf(nodes);
   }

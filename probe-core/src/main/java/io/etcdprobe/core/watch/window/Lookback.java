@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Searches lists of results, which are in order of time. */
+/**
+ * Provides queries over lists of results that are ordered by time, oldest first.
+ */
 public final class Lookback {
 
   public static final long SECOND = 1_000_000_000L;
@@ -23,7 +25,9 @@ public final class Lookback {
 
   private Lookback() {}
 
-  /** The last answer, however old. */
+  /**
+   * Returns the last successful response regardless of its age, or null if there is none.
+   */
   public static <T> @Nullable T last(List<ReadResult<T>> outcomes) {
     for (int i = outcomes.size() - 1; i >= 0; i--) {
       if (outcomes.get(i).ok()) {
@@ -33,7 +37,9 @@ public final class Lookback {
     return null;
   }
 
-  /** The answer of the last outcome; null if that failed or is old. */
+  /**
+   * Returns the response to the last request, or null if that request failed or is too old.
+   */
   public static <T> @Nullable T fresh(List<ReadResult<T>> outcomes, long now) {
     if (outcomes.isEmpty()) {
       return null;
@@ -42,7 +48,9 @@ public final class Lookback {
     return now - last.endNanos() <= Thresholds.FRESH_NANOS ? last.answer() : null;
   }
 
-  /** Outcomes that ended within the last {@code nanos}. */
+  /**
+   * Returns the results of the requests that ended within the last {@code nanos}.
+   */
   public static <T> List<ReadResult<T>> within(List<ReadResult<T>> outcomes, long now, long nanos) {
     List<ReadResult<T>> recent = new ArrayList<>();
     for (ReadResult<T> outcome : outcomes) {
@@ -53,7 +61,9 @@ public final class Lookback {
     return recent;
   }
 
-  /** Answers that came within the last {@code nanos}. */
+  /**
+   * Returns the successful responses that arrived within the last {@code nanos}.
+   */
   public static <T> List<T> answers(List<ReadResult<T>> outcomes, long now, long nanos) {
     List<T> answers = new ArrayList<>();
     for (ReadResult<T> outcome : within(outcomes, now, nanos)) {
@@ -66,8 +76,7 @@ public final class Lookback {
   }
 
   /**
-   * How long a source has failed without a break, from the start of the first failure. 0 if it
-   * answers, also with a refusal.
+   * Returns how long a source has been failing continuously, in nanoseconds from the start of the first failed request. Returns 0 if the last request succeeded or was only denied.
    */
   public static <T> long failing(List<ReadResult<T>> outcomes, long now) {
     long since = now;
@@ -78,8 +87,7 @@ public final class Lookback {
   }
 
   /**
-   * How long requests have been accepted but not answered, without a break. 0 if the latest one was
-   * answered. Also 0 if it was refused or broken off, as its waiting time is then unknown.
+   * Returns how long requests have been timing out continuously, in nanoseconds. Returns 0 if the last request succeeded. Also returns 0 if it was refused or aborted, because its wait is then unknown.
    */
   public static <T> long unanswered(List<ReadResult<T>> outcomes, long now) {
     long since = now;
@@ -94,8 +102,7 @@ public final class Lookback {
   }
 
   /**
-   * Whether a process was down, as its port refused connections, and has not answered since, or not
-   * for {@code nanos}: it reads its log and waits for the others.
+   * Returns whether a process is starting. That is the case if its port refused connections, and it has not responded since or first responded within the last {@code nanos}. A starting member reads its log and waits for its peers.
    */
   public static <T> boolean startedWithin(List<ReadResult<T>> outcomes, long now, long nanos) {
     ReadResult<T> refused = null;
@@ -112,7 +119,9 @@ public final class Lookback {
     return refused != null && (answered == null || now - answered.endNanos() <= nanos);
   }
 
-  /** The number of latest failures in a row of a source. */
+  /**
+   * Returns how many of a source's latest requests failed in a row. Denied requests do not count as failures.
+   */
   public static <T> int failures(List<ReadResult<T>> outcomes) {
     int failures = 0;
     for (int i = outcomes.size() - 1; i >= 0 && fails(outcomes.get(i)); i--) {
@@ -126,7 +135,9 @@ public final class Lookback {
     return error != null && !error.refusal();
   }
 
-  /** Whether the last result is a recent refusal. */
+  /**
+   * Returns whether the last request is recent and failed authentication or authorization.
+   */
   public static <T> boolean refuses(List<ReadResult<T>> outcomes, long now) {
     ReadError error = outcomes.isEmpty() ? null : outcomes.getLast().error();
     return error != null
@@ -135,9 +146,7 @@ public final class Lookback {
   }
 
   /**
-   * Whether the latest request that needs the quorum was answered, and lately. A missing permission
-   * is an answer too: etcd checks it only after the quorum has confirmed the request (v3_server.go,
-   * Range; apply_auth.go, Put).
+   * Returns whether the latest request that needs the quorum is recent and reached the quorum. A permission error counts too, because etcd checks permissions only after the quorum has confirmed the request (v3_server.go, Range; apply_auth.go, Put).
    */
   public static boolean decided(List<ReadResult<Long>> outcomes, long now) {
     ReadError error = outcomes.isEmpty() ? null : outcomes.getLast().error();
@@ -146,33 +155,33 @@ public final class Lookback {
         : error.kind() == ReadError.Kind.FORBIDDEN && refuses(outcomes, now);
   }
 
-  /** The median duration of the outcomes, nanoseconds; 0 if there are none. */
+  /**
+   * Returns the median duration of the requests in nanoseconds, or 0 if there are none.
+   */
   public static <T> long median(List<ReadResult<T>> outcomes) {
     long[] times = outcomes.stream().mapToLong(ReadResult::nanos).sorted().toArray();
     return times.length == 0 ? 0 : times[times.length / 2];
   }
 
   /**
-   * How much a histogram grew from one reading to the next.
+   * The events that a histogram recorded between two consecutive readings.
    *
    * @param fromNanos when the first reading was requested
-   * @param toNanos when the second reading was answered
+   * @param toNanos when the second reading arrived
    */
   public record Step(long fromNanos, long toNanos, Buckets events) {}
 
   /**
-   * The events that a histogram counted within the last {@code nanos}, without a step across a
-   * restart; null if unknown.
+   * Returns the events that a histogram recorded within the last {@code nanos}, or null if unknown. A step across a restart is excluded.
    */
   public static @Nullable Buckets growth(MemberWindow member, String family, long now, long nanos) {
     return sum(steps(member, family, now, nanos));
   }
 
   /**
-   * The slowest event of a step, as exactly as it can be known. The faster events of the step are
-   * taken to be like those of the surrounding steps that had no event nearly as slow.
+   * Estimates the slowest event of a step. The step's faster events are assumed to be like those in nearby steps that had no event nearly as slow.
    *
-   * @return in the histogram's unit
+   * @return the duration in the histogram's unit
    */
   public static double slowest(MemberWindow member, String family, long now, Step step) {
     double from = step.events().slowestOver();
@@ -190,7 +199,9 @@ public final class Lookback {
     return step.events().slowestAbout(count < Thresholds.ENOUGH_SAMPLES ? Double.NaN : sum / count);
   }
 
-  /** The events of all steps together; null if there are no steps. */
+  /**
+   * Returns the events of all steps combined, or null if there are no steps.
+   */
   public static @Nullable Buckets sum(List<Step> steps) {
     Buckets sum = null;
     for (Step step : steps) {
@@ -200,18 +211,16 @@ public final class Lookback {
   }
 
   /**
-   * The events from each reading to the next, even if there were none. A step across a restart of
-   * the process is left out.
+   * Returns one step for each pair of consecutive readings, including steps without events. A step across a restart is excluded.
    */
   public static List<Step> steps(MemberWindow member, String family, long now, long nanos) {
     return steps(member, family, now, nanos, (before, after) -> true);
   }
 
   /**
-   * The {@link #steps} with an event that may have taken the limit or longer. Nothing is created
-   * for the other steps, which are most: every second, minutes of readings are searched.
+   * Returns the {@link #steps} with an event that may have reached the limit. It allocates nothing for the many other steps, because minutes of readings are searched every second.
    *
-   * @param limit in the histogram's unit
+   * @param limit the threshold, in the histogram's unit
    */
   public static List<Step> slowSteps(
       MemberWindow member, String family, long now, long nanos, double limit) {
@@ -224,8 +233,7 @@ public final class Lookback {
   }
 
   /**
-   * Extends a window to the start of a long gap between two readings that ends within it. Otherwise
-   * a stall of a member that was rarely polled until then would be in no window.
+   * Extends a window to the start of a long gap between two readings, if the gap ends within the window. Otherwise no window would contain a stall of a member that was rarely polled until then.
    */
   private static long sinceGap(List<ReadResult<MetricsReading>> pages, long now, long nanos) {
     for (int i = pages.size() - 1; i > 0 && now - pages.get(i).endNanos() <= nanos; i--) {
@@ -238,6 +246,8 @@ public final class Lookback {
   }
 
   /**
+   * Returns the steps within the last {@code nanos} that match a filter.
+   *
    * @param wanted whether to keep the events between two histograms
    */
   private static List<Step> steps(
@@ -272,13 +282,15 @@ public final class Lookback {
     }
     Buckets then = before.histogram(family);
     Buckets now = after.histogram(family);
-    // A new process's first reading includes its start, which reads the whole log.
+    // The first reading of a new process includes its startup, in which it reads the whole log.
     return then == null || now == null || !wanted.test(then, now) || !after.sameProcess(before)
         ? null
         : now.since(then);
   }
 
-  /** How much a counter grew within the last {@code nanos}; 0 if unknown. */
+  /**
+   * Returns the increase of a counter within the last {@code nanos}, or 0 if unknown.
+   */
   public static double growthOf(MemberWindow member, String family, long now, long nanos) {
     List<MetricsReading> readings = answers(member.metrics(), now, nanos);
     double sum = 0;

@@ -17,23 +17,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest answers of one member, of each source oldest first.
+ * The recent responses of one member. Each list is ordered oldest first.
  *
- * @param name its etcd name, or the endpoint if the name is unknown
- * @param id lower-case hexadecimal, empty if unknown
- * @param endpoint its watched endpoint
- * @param learner whether it does not vote
- * @param everAnswered whether it has ever answered
- * @param status Maintenance.Status
- * @param metrics {@code /metrics}
- * @param raft {@code /debug/vars}
- * @param live whether {@code raft} is from {@code /debug/vars}. If the member does not serve that,
- *     {@code raft} is made from {@code status}, which may wait for other work
- * @param health {@code /health}
- * @param canary writes and reads of the canary key
- * @param stalls its stalls of the last day that took longer than a heartbeat interval
- * @param local what can be read only on the member's machine
- * @param sizes of its database since its process started, for {@link QuotaForecast}
+ * @param name the member's etcd name, or its endpoint if the name is unknown
+ * @param id the member's ID in lower-case hexadecimal; empty if unknown
+ * @param endpoint the endpoint that is watched
+ * @param learner whether the member is a learner, which does not vote
+ * @param everAnswered whether the member has ever responded
+ * @param status the results of Maintenance.Status
+ * @param metrics the results of {@code /metrics}
+ * @param raft the Raft state from {@code /debug/vars}
+ * @param live whether {@code raft} comes from {@code /debug/vars}. If the member does not serve that, {@code raft} is derived from {@code status}, which may wait for other work
+ * @param health the results of {@code /health}
+ * @param canary the writes and reads of the canary key
+ * @param stalls the member's stalls of the last day that were longer than a heartbeat interval
+ * @param local the readings that are available only on the member's machine
+ * @param sizes the database sizes since the process started, for {@link QuotaForecast}
  */
 public record MemberWindow(
     String name,
@@ -52,13 +51,13 @@ public record MemberWindow(
     List<DatabaseSize> sizes) {
 
   /**
-   * Writes and reads of the canary key.
+   * The writes and reads of the canary key.
    *
-   * @param puts canary writes through this member
-   * @param linearizable reads through this member that need the quorum
-   * @param serializable reads, answered by this member alone
+   * @param puts the writes through this member
+   * @param linearizable the reads through this member that need the quorum
+   * @param serializable the reads that this member serves alone
    * @param putWaitingNanos how long the write in progress has waited; 0 if there is none
-   * @param linearizableWaitingNanos the same for the linearizable read
+   * @param linearizableWaitingNanos how long the linearizable read in progress has waited; 0 if there is none
    */
   public record CanaryResults(
       List<ReadResult<Long>> puts,
@@ -67,7 +66,6 @@ public record MemberWindow(
       long putWaitingNanos,
       long linearizableWaitingNanos) {
 
-    /** Copies the lists. */
     public CanaryResults {
       puts = List.copyOf(puts);
       linearizable = List.copyOf(linearizable);
@@ -76,12 +74,12 @@ public record MemberWindow(
   }
 
   /**
-   * What can be read only on the member's machine.
+   * The readings that are available only on the member's machine.
    *
-   * @param host readings of its machine, for the local member only
-   * @param connections the kernel's counters of its peer connections, for the local member only
-   * @param probe the low-rate probe's report on its volume, for the local member only, else null
-   * @param start its start options, for the local member only, else null
+   * @param host the readings of the machine; empty for a remote member
+   * @param connections the kernel's counters of the peer connections; empty for a remote member
+   * @param probe the low-rate disk probe's report on the member's volume; null for a remote member
+   * @param start the member's command-line flags; null for a remote member
    */
   public record LocalReadings(
       List<ReadResult<HostReading>> host,
@@ -89,14 +87,12 @@ public record MemberWindow(
       @Nullable DiskProbeReport probe,
       @Nullable FlagsReading start) {
 
-    /** Copies the lists. */
     public LocalReadings {
       host = List.copyOf(host);
       connections = List.copyOf(connections);
     }
   }
 
-  /** Takes copies of the lists. */
   public MemberWindow {
     status = List.copyOf(status);
     metrics = List.copyOf(metrics);
@@ -106,7 +102,9 @@ public record MemberWindow(
     sizes = List.copyOf(sizes);
   }
 
-  /** The timing in its start options; null if unknown. */
+  /**
+   * Returns the election timing from the member's flags, or null if unknown.
+   */
   public @Nullable ElectionTiming timing() {
     if (local.start() != null && local.start().timing() != null) {
       return local.start().timing();
@@ -116,8 +114,7 @@ public record MemberWindow(
   }
 
   /**
-   * The shortest time of an answer that needs no other member, nanoseconds; 0 without an answer. It
-   * is about the round trip between the member and the probe, which may be on another continent.
+   * Returns the lowest latency of a request that needs no other member, in nanoseconds, or 0 if none succeeded. This approximates the round-trip time between the member and the probe, which may be on another continent.
    */
   public long distanceNanos() {
     return Stream.of(raft, canary.serializable())
@@ -129,8 +126,7 @@ public record MemberWindow(
   }
 
   /**
-   * Whether figures of its disk are available: the histogram of its fdatasyncs in one of the last
-   * two answers, or a low-rate probe.
+   * Returns whether disk metrics are available, either from the fdatasync histogram in one of the last two responses or from the low-rate disk probe.
    */
   public boolean diskSeen() {
     if (local.probe() != null && local.probe().samples() > 0) {
@@ -146,19 +142,25 @@ public record MemberWindow(
     return false;
   }
 
-  /** Returns the version of its etcd; empty if unknown. The status may require root. */
+  /**
+   * Returns the member's etcd version, or an empty string if unknown. Falls back to the metrics, because the status may require root.
+   */
   public String version() {
     StatusReading last = Lookback.last(status);
     MetricsReading page = Lookback.last(metrics);
     return last != null ? last.version() : page != null ? page.serverVersion() : "";
   }
 
-  /** Whether both windows are of the same member. */
+  /**
+   * Returns whether both windows belong to the same member.
+   */
   public boolean is(MemberWindow other) {
     return endpoint.equals(other.endpoint);
   }
 
-  /** Returns whether it reported itself as the leader between two monotonic times. */
+  /**
+   * Returns whether the member reported itself as the leader between two monotonic times.
+   */
   public boolean ledBetween(long fromNanos, long toNanos) {
     return raft.stream()
         .anyMatch(result ->

@@ -4,14 +4,13 @@ import io.etcdprobe.core.watch.member.MemberInfo;
 import java.util.List;
 
 /**
- * The cluster's members, as far as known.
+ * The known members of a cluster.
  *
- * @param voters how many members vote, including those that have never been started. If the
- *     cluster's list is not available, the number of voters among known members, perhaps 0
- * @param learners how many members do not vote
- * @param known whether this is from the cluster's own list; if not, there may be more members
- * @param unwatched listed members that are not watched, without those never started
- * @param neverStarted members that were added and have never been started
+ * @param voters the number of voting members, including those that have never started. Without the member list, this is the number of known voters, which may be 0
+ * @param learners the number of non-voting members
+ * @param known whether the data comes from the cluster's member list; if not, there may be more members
+ * @param unwatched the listed members that are not watched, except those that have never started
+ * @param neverStarted the members that were added but have never started
  */
 public record Membership(
     int voters,
@@ -21,25 +20,28 @@ public record Membership(
     List<NeverStarted> neverStarted) {
 
   /**
-   * A member that was added and has never been started: the cluster lists it without a name.
+   * A member that was added but has never started, so the cluster lists it without a name.
    *
-   * @param member as the cluster lists it
-   * @param seenNanos how long it has been listed so, from the first answer to the latest
+   * @param member the entry in the member list
+   * @param seenNanos how long it has been listed without a name, from the first such response to the latest
    */
   public record NeverStarted(MemberInfo member, long seenNanos) {}
 
-  /** Takes a copy of the list. */
   public Membership {
     unwatched = List.copyOf(unwatched);
     neverStarted = List.copyOf(neverStarted);
   }
 
-  /** A cluster with this many listed voters, all of them started. */
+  /**
+   * Returns a membership with this many listed voters, all of which have started.
+   */
   public static Membership of(int voters) {
     return new Membership(voters, 0, true, List.of(), List.of());
   }
 
-  /** Voting members needed to decide; 1 if no voter is known. */
+  /**
+   * Returns the number of voters that form a quorum, or 1 if no voter is known.
+   */
   public int quorum() {
     return voters / 2 + 1;
   }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * All inputs of one evaluation. A trace is a sequence of these.
+ * All inputs of one evaluation. A trace is a sequence of these records.
  *
- * @param window the recent readings, which the rules see
- * @param listed the members as the cluster lists them; empty if not known yet
+ * @param window the recent readings, which the rules evaluate
+ * @param listed the cluster's member list; empty if not known yet
  * @param unwatched the parts of the cluster that are not watched, each with the reason
- * @param term the latest Raft term, 0 if none was seen
- * @param leaderChanges the number of leader changes since the watch began
- * @param leaderMoves how many of them were planned moves
+ * @param term the latest Raft term; 0 if none was seen
+ * @param leaderChanges the number of leader changes since the watch started
+ * @param leaderMoves how many of the leader changes were planned moves
  */
 public record WatchReadings(
     ClusterWindow window,
@@ -23,7 +23,6 @@ public record WatchReadings(
     long leaderChanges,
     long leaderMoves) {
 
-  /** Copies the lists. */
   public WatchReadings {
     Objects.requireNonNull(window);
     listed = List.copyOf(listed);

@@ -1,6 +1,5 @@
 /**
- * The recent readings of a cluster, which are the only input of the rules. A trace records these
- * records, so renaming a component changes the trace format.
+ * The recent readings of a cluster, which are the only input of the rules. These records are written to traces, so renaming a component changes the trace format.
  */
 @NullMarked
 package io.etcdprobe.core.watch.window;

@@ -12,7 +12,9 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Plays jobs on a machine, and asks who is the cause of a stall. */
+/**
+ * Simulates jobs on a machine and checks which process is named as the cause of a stall.
+ */
 class AttributionTest {
 
   private static List<String> names(Attribution found) {
@@ -21,7 +23,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldNameTheBackupWithItsRateShareAndBegin() {
+  void namesBackupJobWithItsRateShareAndStartTime() {
     Attribution found =
         new ScriptedMachine()
             .writes("etcd", 0, 1000, 2)
@@ -37,7 +39,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldNotNameWhoWritesAsMuchAllDay() {
+  void doesNotBlameASteadyWriter() {
     Attribution found =
         new ScriptedMachine()
             .writes("logs", 0, 1000, 60)
@@ -48,16 +50,18 @@ class AttributionTest {
   }
 
   @Test
-  void shouldMentionWhoHasMostOfTheDiskAllTheTimeIfNobodyWroteMore() {
+  void mentionsDominantSteadyWriterWhenNoUsageRose() {
     Attribution found = new ScriptedMachine().writes("logs", 0, 1000, 60).attribute(600, 605);
 
     assertThat(found.state()).isEqualTo(State.AS_BEFORE);
     assertThat(found.users()).extracting(user -> user.account().process()).containsExactly("logs");
   }
 
-  /** They may have gone to another disk, so they are no use of this one "all the time". */
+  /**
+   * Writes before the first reading may have gone to another disk, so they do not count as steady use of this disk.
+   */
   @Test
-  void shouldNotMentionWhoWroteMuchBeforeTheFirstReading() {
+  void doesNotMentionProcessForWritesBeforeFirstReading() {
     UsageHistory history = new UsageHistory();
     Account other = ScriptedMachine.account("other");
     for (int second = 0; second <= 20; second++) {
@@ -71,9 +75,11 @@ class AttributionTest {
         .isEqualTo(Attribution.of(State.AS_BEFORE));
   }
 
-  /** The disks received none of it since, so it does not wait for them either. */
+  /**
+   * The disks have received none of the old writes since the first reading, so those writes are not pending writeback.
+   */
   @Test
-  void shouldNotNameWhoWroteMuchBeforeTheFirstReadingForWhatNoAccountHas() {
+  void doesNotAttributeUnexplainedLoadToWritesBeforeFirstReading() {
     UsageHistory history = new UsageHistory();
     Account database = ScriptedMachine.account("database");
     long written = 0;
@@ -93,20 +99,20 @@ class AttributionTest {
   }
 
   @Test
-  void shouldNameNobodyOnAnIdleDisk() {
+  void namesNoProcessOnAnIdleDisk() {
     assertThat(new ScriptedMachine().writes("etcd", 0, 1000, 0.2).attribute(600, 605))
         .isEqualTo(Attribution.of(State.AS_BEFORE));
   }
 
   @Test
-  void shouldNameNobodyForWhatNoAccountHas() {
+  void namesNoProcessForUnaccountedWrites() {
     assertThat(
             new ScriptedMachine().writes("etcd", 0, 1000, 0.2).unseen(590, 40).attribute(600, 605))
         .isEqualTo(Attribution.of(State.UNACCOUNTED));
   }
 
   @Test
-  void shouldNameAShortJobOfEachMinute() {
+  void namesShortJobThatRunsEveryMinute() {
     Attribution found =
         new ScriptedMachine()
             .writes("etcd", 0, 1000, 1)
@@ -117,7 +123,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldNameAJobOfEachFewSecondsThatBeganWithTheProblem() {
+  void namesFrequentJobThatStartedShortlyBeforeTheStall() {
     Attribution found =
         new ScriptedMachine()
             .writes("etcd", 0, 1000, 1)
@@ -128,7 +134,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldPreferWhoBeganJustBeforeToWhoBeganMinutesBefore() {
+  void prefersJobThatStartedJustBeforeTheStall() {
     Attribution found =
         new ScriptedMachine()
             .writes("early", 360, 1000, 40)
@@ -139,7 +145,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldNameWhoTakesAPartOfADiskAtItsLimit() {
+  void namesNewWriterOnAlreadySaturatedDisk() {
     Attribution found =
         new ScriptedMachine()
             .writes("logs", 0, 594, 60)
@@ -151,7 +157,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldNameAJobThatTheDiskBoreForMinutes() {
+  void namesJobThatRanForMinutesBeforeTheStall() {
     Attribution found =
         new ScriptedMachine()
             .writes("etcd", 0, 1000, 1)
@@ -164,7 +170,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldNameAJobThatEndedBeforeTheKernelWroteItsPages() {
+  void namesJobThatExitedBeforeItsPagesWereFlushed() {
     Attribution found =
         new ScriptedMachine()
             .writes("etcd", 0, 1000, 1)
@@ -178,9 +184,11 @@ class AttributionTest {
     assertThat(untar.sinceNanos()).isBetween(560 * SECOND, 572 * SECOND);
   }
 
-  /** Its own writes reach the disk at once, as before, while those of the other one wait. */
+  /**
+   * The database's writes reach the disk immediately, as before, while untar's writes wait in the page cache.
+   */
   @Test
-  void shouldNotNameWhoSyncsAllDayWhileTheKernelKeepsThePagesOfAnother() {
+  void doesNotBlameSteadySyncingWriterForAnotherProcessWriteback() {
     Attribution found =
         new ScriptedMachine()
             .writes("database", 0, 1000, 20)
@@ -191,7 +199,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldNameNobodyForPagesThatWereDeletedLongBeforeTheDiskWasBusy() {
+  void namesNoProcessForPagesDeletedLongBeforeTheStall() {
     Attribution found =
         new ScriptedMachine()
             .writes("etcd", 0, 1000, 1)
@@ -202,9 +210,11 @@ class AttributionTest {
     assertThat(found).isEqualTo(Attribution.of(State.UNACCOUNTED));
   }
 
-  /** Something without an account writes then: the kernel swaps, or serves files. */
+  /**
+   * The load comes from a source without an account, such as kernel swapping or file serving.
+   */
   @Test
-  void shouldNameNobodyForPagesThatWereDeletedJustBeforeTheDiskWasBusy() {
+  void namesNoProcessForPagesDeletedJustBeforeTheStall() {
     Attribution found =
         new ScriptedMachine()
             .writes("etcd", 0, 1000, 1)
@@ -216,7 +226,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldNameWhosePagesReachTheDiskAndNotWhoDeletedItsOwn() {
+  void namesWriterOfFlushedPagesButNotWriterOfDeletedPages() {
     Attribution found =
         new ScriptedMachine()
             .writes("etcd", 0, 1000, 1)
@@ -228,7 +238,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldNotKnowAnythingWithoutATimeBefore() {
+  void reportsUnknownWithoutABaseline() {
     assertThat(new ScriptedMachine().writes("logs", 0, 1000, 60).attribute(2, 4).state())
         .isEqualTo(State.UNKNOWN);
     assertThat(new UsageHistory().attribute(Resource.DISK, Stalls.of(0, 5), Set.of()).state())
@@ -236,7 +246,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldNameWhoBeganSecondsAfterTheSidecar() {
+  void namesJobThatStartedSecondsAfterTheSidecar() {
     Attribution found =
         new ScriptedMachine()
             .writes("logs", 0, 1000, 20)
@@ -246,9 +256,11 @@ class AttributionTest {
     assertThat(names(found)).containsExactly("backup");
   }
 
-  /** Whatever else writes all the time, and however it varies. */
+  /**
+   * Runs 300 random scenarios with varying numbers, rates and periods of steady writers.
+   */
   @Test
-  void shouldNameTheOneThatBeganAndNoneOfThoseThatWriteAllTheTime() {
+  void namesTheNewWriterAndNeverASteadyWriter() {
     Random random = new Random(44);
     int first = 0;
     int plays = 300;
@@ -274,7 +286,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldStayBounded() {
+  void limitsHistorySize() {
     UsageHistory history = new UsageHistory();
     for (int second = 0; second < 5000; second++) {
       List<Usage> users = new ArrayList<>();
@@ -293,7 +305,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldNotNameWhoVariesInAShortHistory() {
+  void doesNotBlameFluctuatingWriterInAShortHistory() {
     Attribution found =
         new ScriptedMachine()
             .writes("logs", 0, 1000, 20)
@@ -305,7 +317,7 @@ class AttributionTest {
   }
 
   @Test
-  void shouldNotNameASteadyWriterIfOneReadingHasTheTimeBeforeAndTheProblem() {
+  void doesNotBlameSteadyWriterWhenOneReadingSpansBaselineAndStall() {
     UsageHistory history = new UsageHistory();
     for (int second = 0; second <= 17; second++) {
       long written = 20_000_000L * second + 60_000_000L * Math.max(0, second - 9);
@@ -328,7 +340,7 @@ class AttributionTest {
   }
 
   @Test
-  void namesAJobThatRanBeforeAndOneThatReplacesAnother() {
+  void namesRecurringJobAndJobThatReplacesAnother() {
     for (ScriptedMachine machine :
         List.of(
             new ScriptedMachine().writes("cron-job", 0, 1000, 80, 60, 2),
@@ -343,9 +355,11 @@ class AttributionTest {
         .containsExactly("backup");
   }
 
-  /** The total cannot rise, so only the finding causes a reading after the process became busy. */
+  /**
+   * The CPUs are saturated and the total cannot rise, so only the finding triggers a reading after the process becomes busy.
+   */
   @Test
-  void shouldNameAnOldProcessThatTakesAPartOfBusyProcessors() {
+  void namesExistingProcessThatStartsUsingSaturatedCpus() {
     UsageHistory history = new UsageHistory();
     for (int second = 0; second <= 120; second++) {
       history.total(second * SECOND, new Amounts(0, 0, 2 * second * SECOND, 0), 0);

@@ -105,14 +105,14 @@ class FindingUsersTest {
   }
 
   @Test
-  void dropsTheNameWithTheStall() {
+  void namesNoWriterForAFindingWithoutAStall() {
     Finding over = finding("m3", Cause.DISK_SLOW);
 
     assertThat(completed(node().writes("backup", 594, 610, 31), 700, over)).isEqualTo(over);
   }
 
   @Test
-  void namesAJobAgainThatCausedTheEarlierStallsToo() {
+  void namesAPeriodicJobThatAlsoCausedEarlierStalls() {
     FindingUsers users = users(node().writes("backup", 100, 1000, 50, 50, 35).until(100, 610));
     for (int start = 100; start < 600; start += 50) {
       completed(users, Sight.ALL, start + 35, stall(start, start + 35));
@@ -145,14 +145,14 @@ class FindingUsersTest {
   }
 
   @Test
-  void doesNotNameADeletionThatOnlyWaitsForTheStall() {
+  void doesNotBlameAPodDeletionThatStartedDuringTheStall() {
     Finding found = completed(users(flush(610, 615)), Sight.ALL, 615, stall(600, 615));
 
     assertThat(names(found)).containsExactly("cache");
   }
 
   @Test
-  void tellsAnImagePullFromOtherWritesOfTheRuntime() {
+  void distinguishesAnImagePullFromOtherRuntimeWrites() {
     UsageHistory history = node().writes("containerd", 598, 700, 40).until(600, 605);
     assertThat(completed(users(history), Sight.ALL, 605, stall(600, 605)).text())
         .contains("Meanwhile containerd (containerd.service) wrote");
@@ -166,7 +166,7 @@ class FindingUsersTest {
   }
 
   @Test
-  void leavesOtherFindingsAsTheyAre() {
+  void leavesUnrelatedFindingsUnchanged() {
     FindingUsers users = users(node().writes("backup", 594, 1000, 31).until(600, 605));
     for (Finding other :
         List.of(
@@ -181,7 +181,7 @@ class FindingUsersTest {
   }
 
   @Test
-  void saysWhyNobodyIsNamed() {
+  void explainsWhyNoProcessIsNamed() {
     UsageHistory unseen = new ScriptedMachine().unseen(590, 40).until(600, 605);
     Finding stall = stall(600, 605);
 
@@ -206,7 +206,7 @@ class FindingUsersTest {
   }
 
   @Test
-  void asksForFrequentReadingsOnlyDuringAStall() {
+  void reportsStallingOnlyDuringAnOngoingWarningStall() {
     FindingUsers users = users(node().until(600, 700));
     Finding info = RecordBuilder.from(stall(600, 630)).with("severity", Severity.INFO).build();
 
@@ -226,9 +226,11 @@ class FindingUsersTest {
         .doesNotContain("small", "underlying storage");
   }
 
-  /** A short burst of etcd's own precedes the bystander, and the stalls have a gap. */
+  /**
+   * The disk stalls first. Then etcd writes a short burst, and the unrelated job "late" starts. The stalls pause for 5s in between.
+   */
   @Test
-  void namesNobodyUntilADiskThatWasSlowByItselfHasRecovered() {
+  void blamesNoProcessUntilADiskThatStalledOnItsOwnHasRecovered() {
     FindingUsers users =
         users(
             node()

@@ -39,7 +39,7 @@ class PlaceTest {
           /init                                                                         | -               | -  | -
           /system.slice                                                                 | system.slice    | -  | -
           """)
-  void shouldFindUnitContainerAndPod(
+  void parsesUnitContainerAndPodFromCgroupPath(
       String group, @Nullable String unit, @Nullable String container, @Nullable String pod) {
     assertThat(Place.of(group.replace("ID", ID).replace("\\\\", "\\")))
         .isEqualTo(new Place(unit, container == null ? null : ID, pod));

@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A machine whose jobs write to one disk as a script says. Its accounts are read each 15 s, each
- * second for 10 s after a job has begun, and each second from a given time on, as by a sidecar.
- * Times are seconds.
+ * Simulates a machine whose jobs write to one disk on a schedule. Like a sidecar, it reads the per-process counters every 15s. It reads them every second for 10s after the disk becomes busy, and after the problem starts. All times are in seconds.
  */
 final class ScriptedMachine {
 
@@ -15,7 +13,9 @@ final class ScriptedMachine {
 
   private static final int NEVER = 1_000_000;
 
-  /** A job that writes for a part of each period, and when the disk receives it. */
+  /**
+   * A job that writes during the first {@code active} seconds of each period. Its writes reach the disk {@code delay} seconds later.
+   */
   private record Job(
       Account account,
       int from,
@@ -31,7 +31,9 @@ final class ScriptedMachine {
       return runs ? megabytes * 1e6 : 0;
     }
 
-    /** What the disk has yet to receive. */
+    /**
+     * Returns the bytes that the job has written but that have not reached the disk yet.
+     */
     double dirty(int second) {
       double bytes = 0;
       for (int i = Math.max(0, second - delay); i < second; i++) {
@@ -50,25 +52,33 @@ final class ScriptedMachine {
     return writes(name, from, to, megabytes, 1, 1);
   }
 
-  /** A job that writes for some seconds of each period. */
+  /**
+   * Adds a job that writes during the first {@code active} seconds of each period.
+   */
   ScriptedMachine writes(String name, int from, int to, double megabytes, int period, int active) {
     jobs.add(new Job(account(name), from, to, megabytes, period, active, 0, NEVER));
     return this;
   }
 
-  /** A job whose writes the kernel keeps in memory for so many seconds. */
+  /**
+   * Adds a job whose writes stay in the page cache for {@code delay} seconds.
+   */
   ScriptedMachine writesBack(String name, int from, int to, double megabytes, int delay) {
     jobs.add(new Job(account(name), from, to, megabytes, 1, 1, delay, NEVER));
     return this;
   }
 
-  /** A job whose file is deleted before the kernel writes it to the disk. */
+  /**
+   * Adds a job whose file is deleted before the kernel writes it to the disk.
+   */
   ScriptedMachine deletes(String name, int from, int to, double megabytes, int deleted) {
     jobs.add(new Job(account(name), from, to, megabytes, 1, 1, NEVER, deleted));
     return this;
   }
 
-  /** Writes that no account has. */
+  /**
+   * Adds disk writes that do not appear in the counters of any process.
+   */
   ScriptedMachine unseen(int from, double megabytes) {
     unseenFrom = from;
     unseenMegabytes = megabytes;
@@ -79,7 +89,9 @@ final class ScriptedMachine {
     return new Account(name, "/system.slice/" + name + ".service");
   }
 
-  /** Runs until a time. From the time of the problem on, the accounts are read each second. */
+  /**
+   * Runs the simulation until second {@code now}. The counters are read every second after the problem starts at {@code begin}.
+   */
   UsageHistory until(int begin, int now) {
     double total = 0;
     double[] since = new double[jobs.size()];
@@ -123,7 +135,9 @@ final class ScriptedMachine {
     return users;
   }
 
-  /** Who is named for a problem that began at a time and lasts until now. */
+  /**
+   * Returns the attribution for a disk stall that lasts from {@code begin} to {@code now}.
+   */
   Attribution attribute(int begin, int now) {
     return until(begin, now)
         .attribute(Resource.DISK, Stalls.of(begin * SECOND, now * SECOND), Set.of());

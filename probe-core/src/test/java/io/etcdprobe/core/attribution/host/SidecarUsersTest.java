@@ -52,9 +52,11 @@ class SidecarUsersTest {
         MIDNIGHT.plusSeconds(15));
   }
 
-  /** The sidecar saw it 8 s earlier, and under another cause. */
+  /**
+   * The sidecar reported the same disk problem 8s earlier, with a different cause.
+   */
   @Test
-  void takesTheContributorsOfAnotherFindingAboutTheSameDisk() {
+  void copiesContributorsFromASidecarFindingAboutTheSameDisk() {
     Finding slow = finding("m3", Cause.DISK_SLOW, 7).with("Meanwhile tar ...", List.of(writer(1)));
 
     Finding completed = completed(finding("m3", Cause.DISK_STALL, 15), slow);
@@ -67,7 +69,7 @@ class SidecarUsersTest {
   }
 
   @Test
-  void shouldTakeNothingAboutAnotherMemberOrAnotherResource() {
+  void ignoresSidecarFindingsAboutAnotherMemberOrResource() {
     Finding disk = finding("m3", Cause.DISK_SLOW, 7).with("Meanwhile", List.of(writer(1)));
 
     for (Finding other :
@@ -79,10 +81,12 @@ class SidecarUsersTest {
     }
   }
 
-  /** Then the next place to look is the storage below, or the sidecar's rights. */
+  /**
+   * If the sidecar names no process, the user should check the underlying storage or the sidecar's permissions.
+   */
   @ParameterizedTest
   @EnumSource
-  void shouldSayThatTheSidecarNamesNobody(Resource resource) {
+  void copiesTheSidecarsExplanationWhenNoProcessIsNamed(Resource resource) {
     Finding finding =
         resource == Resource.DISK
             ? finding("m3", Cause.DISK_STALL, 15)
@@ -107,7 +111,7 @@ class SidecarUsersTest {
   }
 
   @Test
-  void shouldTakeOverDiscards() {
+  void copiesTheSidecarsSentenceAboutDiscards() {
     for (List<Contributor> named : List.of(List.<Contributor>of(), List.of(writer(1)))) {
       String sentence =
           UsageText.discarded(1_500_000_000, named.isEmpty() ? "" : UsageText.more(named));

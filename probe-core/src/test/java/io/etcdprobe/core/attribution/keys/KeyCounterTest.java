@@ -20,7 +20,7 @@ class KeyCounterTest {
   }
 
   @Test
-  void shouldNameTheKeyThatFloodsAndTheGroupOfTheOthers() {
+  void reportsAHotKeyByNameAndOtherKeysAsAGroup() {
     KeyCounter counter = new KeyCounter();
     for (int i = 0; i < 50; i++) {
       counter.put(key("/registry/configmaps/kube-system/auth"), 300_000);
@@ -57,7 +57,7 @@ class KeyCounterTest {
   }
 
   @Test
-  void shouldCountAKeyOnlyOnce() {
+  void countsEachKeyInOnlyOneGroup() {
     KeyCounter counter = new KeyCounter();
     for (int i = 0; i < 100; i++) {
       counter.put(key("/registry/pods/a/busy"), 1000);
@@ -71,7 +71,7 @@ class KeyCounterTest {
   }
 
   @Test
-  void shouldShowExpiredLeasesAsDeletes() {
+  void reportsDeleteRateForAGroupOfDeletedKeys() {
     KeyCounter counter = new KeyCounter();
     for (int i = 0; i < 60; i++) {
       counter.delete(key("/registry/events/default/e" + i));
@@ -85,7 +85,7 @@ class KeyCounterTest {
   }
 
   @Test
-  void shouldNameNobodyIfNoneStandsOut() {
+  void namesNoGroupIfNoneStandsOut() {
     KeyCounter counter = new KeyCounter();
     for (int i = 0; i < 100; i++) {
       counter.put(key("key" + i), 10);
@@ -95,16 +95,18 @@ class KeyCounterTest {
     assertThat(new KeyCounter().over(SECOND).groups()).isEmpty();
   }
 
-  /** Against exact counting, with far more keys than are kept. */
+  /**
+   * Compares the result with exact counts, using far more keys than the counter can track.
+   */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void shouldNeverOverstateAndMissLittle(long seed) {
+  void neverOvercountsAndUndercountsOnlyWithinTheReportedError(long seed) {
     Random random = new Random(seed);
     KeyCounter counter = new KeyCounter();
     Map<String, Double> exact = new HashMap<>();
     long all = 0;
     for (int i = 0; i < 60_000; i++) {
-      // Many keys once, few keys often.
+      // Many keys are written once, and a few keys are written often.
       int rank = (int) Math.min(1e9, 1 / Math.pow(random.nextDouble(), 1.0 + seed % 3));
       String name = "r" + rank % 7 + "/n" + rank % 50 + "/k" + rank;
       long size = 1 + random.nextInt(2000);
@@ -137,7 +139,7 @@ class KeyCounterTest {
   }
 
   @Test
-  void shouldKeepFewNamesOfAMillionKeys() {
+  void tracksALimitedNumberOfNamesForAMillionKeys() {
     HeavyHitters figure = new HeavyHitters(100);
     for (int i = 0; i < 1_000_000; i++) {
       figure.add("key" + i, 1);

@@ -34,7 +34,7 @@ class KeyNameTest {
           /calico/ipam/v2/host/a,                           /calico/ipam/v2/host/a
           compact_rev_key,                                  compact_rev_key
           """)
-  void shouldNameObjectsAsKubectlDoes(String key, String name) {
+  void namesObjectsAsKubectlDoes(String key, String name) {
     assertThat(name(key)).isEqualTo(name);
   }
 
@@ -67,7 +67,7 @@ class KeyNameTest {
   }
 
   @Test
-  void shouldGroupByResourceNamespaceAndPrefix() {
+  void groupsByResourceNamespaceAndPrefix() {
     assertThat(KeyName.groups("pods/shop/web-1")).containsExactly("pods/*", "pods/shop/*");
     assertThat(KeyName.groups("pods/shop/*")).containsExactly("pods/*");
     assertThat(KeyName.groups("/a/b/c/d/e")).containsExactly("/a/*", "/a/b/*", "/a/b/c/*");
@@ -76,7 +76,7 @@ class KeyNameTest {
   }
 
   @Test
-  void shouldWriteBytesThatAreNoTextAsGoDoes() {
+  void escapesUnprintableBytesAsGoDoes() {
     assertThat(name("a\nb\u001b[31m")).isEqualTo("a\\x0ab\\x1b[31m");
     assertThat(KeyName.of(new byte[] {'k', (byte) 0xff, 0})).isEqualTo("k\\xff\\x00");
     assertThat(name("/registry/pods/\u202eevil/x")).isEqualTo("pods/\\xe2\\x80\\xaeevil/x");
@@ -85,14 +85,14 @@ class KeyNameTest {
   }
 
   @Test
-  void shouldCutLongKeysBetweenCharacters() {
+  void truncatesLongKeysAtACharacterBoundary() {
     String euros = "€".repeat(500_000);
 
     assertThat(name(euros)).isEqualTo("€".repeat(KeyName.LONGEST / 3) + "...");
   }
 
   @Test
-  void shouldNameAnyBytesOnOneShortLine() {
+  void convertsRandomBytesToAShortSingleLineName() {
     Random random = new Random(7);
     for (int round = 0; round < 20_000; round++) {
       byte[] key = new byte[random.nextInt(40)];

@@ -36,14 +36,14 @@ class SlowRequestTest {
           header:<ID:1 > delete_range:<key:"/registry/events/a/b" > | size:5 | deletion of events/a/b
           header:<ID:1 > lease_revoke:<id:1234> | size:5 | ``
           """)
-  void shouldNameTheKeysOfARequest(String request, String response, String text) {
+  void describesTheOperationAndKeysOfALoggedRequest(String request, String response, String text) {
     assertThat(text(request, response == null ? "" : response)).isEqualTo(text);
     String inJson = request.replace("\\", "\\\\").replace("\"", "\\\"") + "\",\"error\":\"put:<\"}";
     assertThat(text(inJson, response == null ? "" : response)).isEqualTo(text);
   }
 
   @Test
-  void shouldTakeAnyText() {
+  void parsesRandomTextWithoutFailing() {
     Random random = new Random(5);
     String[] parts = {
       "key:\"",

@@ -23,7 +23,9 @@ class SlowRequestsTest {
     return new SlowRequestGroup(Access.WRITE, keys, user, 1, 1, 0, 300_000, 0);
   }
 
-  /** What they did, as an event has them: each line is joined to those before. */
+  /**
+   * Merges the requests one log line at a time, in the same way as an event accumulates them.
+   */
   private static List<SlowRequestGroup> joined(List<SlowRequestGroup> lines) {
     List<SlowRequestGroup> all = List.of();
     for (SlowRequestGroup line : lines) {
@@ -41,7 +43,7 @@ class SlowRequestsTest {
   }
 
   @Test
-  void shouldNameTheListThatTakesMost() {
+  void namesTheListRequestWithTheMostBytes() {
     List<SlowRequestGroup> lines = new ArrayList<>();
     for (int i = 0; i < 62; i++) {
       lines.add(list("pods/*", 4000 + i, 31_000_000));
@@ -54,7 +56,7 @@ class SlowRequestsTest {
   }
 
   @Test
-  void shouldGroupSingleKeysAsTopDoes() {
+  void groupsSingleKeysLikeTheTopCommand() {
     List<SlowRequestGroup> lines = new ArrayList<>();
     for (int i = 0; i < 1000; i++) {
       lines.add(read("leases/kube-node-lease/node" + i, 450));
@@ -68,9 +70,11 @@ class SlowRequestsTest {
                 + " 1000 reads of leases/kube-node-lease/* (450 B on average)");
   }
 
-  /** A client that lists one namespace after the other never lists them all. */
+  /**
+   * Listing namespaces one by one is not the same as listing all namespaces in one request.
+   */
   @Test
-  void shouldNotTakeListsOfNamespacesForAListOfAll() {
+  void doesNotMergeListsOfDifferentNamespaces() {
     List<SlowRequestGroup> lines = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       lines.add(list("pods/shop" + i + "/*", 10, 50_000));
@@ -80,7 +84,7 @@ class SlowRequestsTest {
   }
 
   @Test
-  void shouldNameFewLargeAnswersAmongManySmallOnes() {
+  void namesAFewLargeResponsesAmongManySmallOnes() {
     List<SlowRequestGroup> lines = new ArrayList<>(Collections.nCopies(97, read("nodes/w1", 5000)));
     lines.addAll(Collections.nCopies(3, list("events/*", 90_000, 100_000_000)));
 
@@ -91,14 +95,16 @@ class SlowRequestsTest {
   }
 
   @Test
-  void shouldNotNameWhatIsAFewOfMany() {
+  void omitsGroupsWithASmallShareOfRequests() {
     assertThat(text(List.of(read("nodes/w1", 0)), 10)).isEmpty();
     assertThat(text(List.of(), 10)).isEmpty();
   }
 
-  /** Requests that failed have no size in their line. */
+  /**
+   * The log line of a failed request has no size.
+   */
   @Test
-  void shouldTakeTheSizeOfTheAnswersThatHaveOne() {
+  void averagesOnlyResponsesWithAKnownSize() {
     SlowRequestGroup failed = new SlowRequestGroup(Access.LIST, "pods/*", null, 1, 0, 0, 0, 0);
 
     assertThat(text(List.of(failed, failed), 2)).isEqualTo("2 lists of pods/*");

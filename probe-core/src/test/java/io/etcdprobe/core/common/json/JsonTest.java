@@ -122,7 +122,7 @@ class JsonTest {
           color      | 0                        | color has the wrong type
           by_name    | []                       | by_name has the wrong type
           """)
-  void saysWhereADocumentIsWrong(String key, @Nullable String value, String message)
+  void reportsThePathOfAnInvalidValue(String key, @Nullable String value, String message)
       throws Exception {
     ObjectNode damaged = MAPPER.valueToTree(VALUE);
     damaged.remove(key);

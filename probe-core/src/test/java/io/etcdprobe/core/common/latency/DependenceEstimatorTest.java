@@ -14,7 +14,7 @@ class DependenceEstimatorTest {
 
   @ParameterizedTest
   @ValueSource(ints = {20, 64, 65, 500})
-  void shouldTakeIndependentLatenciesForWhatTheyAre(int seconds) {
+  void estimatesLowDependenceForIndependentLatencies(int seconds) {
     SampleDependence alike = alike(seconds, 1);
 
     assertThat(alike.p50()).isBetween(1.0, 2.5);
@@ -23,7 +23,7 @@ class DependenceEstimatorTest {
 
   @ParameterizedTest
   @ValueSource(ints = {64, 65, 500})
-  void shouldCountLatenciesThatComeTogetherOnce(int seconds) {
+  void countsARunOfEqualLatenciesAsOneSample(int seconds) {
     SampleDependence alike = alike(seconds, 50);
 
     assertThat(alike.p50()).isBetween(15.0, 150.0);
@@ -31,11 +31,13 @@ class DependenceEstimatorTest {
   }
 
   @Test
-  void shouldNotGuessAfterAFewSeconds() {
+  void returnsUnknownForAShortMeasurement() {
     assertThat(alike(19, 1)).isEqualTo(SampleDependence.UNKNOWN);
   }
 
-  /** So many latencies in a row are the same. */
+  /**
+   * Returns the estimate for random latencies in which each value repeats {@code together} times.
+   */
   private static SampleDependence alike(int seconds, int together) {
     SplittableRandom random = new SplittableRandom(5);
     DependenceEstimator log = new DependenceEstimator();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class LatencyProfileTest {
 
   @Test
-  void shouldBeReadableByAnyHdrHistogram() throws Exception {
+  void encodesInTheStandardHdrHistogramFormat() throws Exception {
     Histogram histogram = LatencyRecorder.emptyHistogram();
     histogram.recordValue(1_000);
     histogram.recordValue(2_000_000);
@@ -24,7 +24,7 @@ class LatencyProfileTest {
   }
 
   @Test
-  void shouldNotChangeWithTheHistogramItWasMadeFrom() {
+  void keepsItsOwnCopyOfTheHistogram() {
     Histogram histogram = LatencyRecorder.emptyHistogram();
     histogram.recordValue(5);
     LatencyProfile profile = LatencyProfile.of(histogram, 0);
@@ -35,7 +35,7 @@ class LatencyProfileTest {
   }
 
   @Test
-  void shouldShowZeroForNothing() {
+  void returnsZeroForAnEmptyProfile() {
     LatencyProfile empty = LatencyProfile.empty();
 
     assertThat(empty.isEmpty()).isTrue();
@@ -47,7 +47,7 @@ class LatencyProfileTest {
   }
 
   @Test
-  void shouldCountWhatLastedAtLeastSoLong() {
+  void countsLatenciesAtOrAboveAThreshold() {
     Histogram histogram = LatencyRecorder.emptyHistogram();
     for (long nanos : new long[] {1_000, 10_000_000, 50_000_000}) {
       histogram.recordValue(nanos);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class LatencyRecorderTest {
 
   @Property(tries = 200)
-  void shouldHoldInTotalWhatItsIntervalsHeld(
+  void addsAllIntervalsToTheTotal(
       @ForAll @NotEmpty List<@LongRange(min = 1, max = LatencyRecorder.MAX_NANOS) Long> first,
       @ForAll List<@LongRange(min = 1, max = LatencyRecorder.MAX_NANOS) Long> second) {
     LatencyRecorder recorder = new LatencyRecorder();
@@ -27,7 +27,7 @@ class LatencyRecorderTest {
   }
 
   @Property(tries = 200)
-  void shouldKeepEveryLatencyWithinATenthOfAPercent(
+  void recordsEveryLatencyWithinATenthOfAPercent(
       @ForAll @LongRange(min = 1, max = LatencyRecorder.MAX_NANOS) long nanos) {
     LatencyRecorder recorder = new LatencyRecorder();
     recorder.record(nanos);
@@ -38,7 +38,7 @@ class LatencyRecorderTest {
   }
 
   @Test
-  void shouldKeepTheWorstStallWhateverItsLength() {
+  void clampsOutOfRangeValuesInsteadOfDroppingThem() {
     LatencyRecorder recorder = new LatencyRecorder();
     recorder.record(2 * LatencyRecorder.MAX_NANOS);
     recorder.record(Long.MAX_VALUE);
@@ -52,7 +52,7 @@ class LatencyRecorderTest {
   }
 
   @Test
-  void shouldForgetAWarmUp() {
+  void discardsEarlierValuesOnReset() {
     LatencyRecorder recorder = new LatencyRecorder();
     recorder.record(-1);
     recorder.reset();

@@ -25,12 +25,12 @@ class LatencyTextTest {
     "120000000000,2m",
     "10800000000000,3h"
   })
-  void shouldRenderThreeDigitsAndTheFittingUnit(double nanos, String text) {
+  void formatsWithThreeDigitsAndASuitableUnit(double nanos, String text) {
     assertThat(LatencyText.of(nanos)).isEqualTo(text);
   }
 
   @Property(tries = 500)
-  void shouldNeverNeedMoreThanEightCharacters(
+  void neverUsesMoreThanEightCharacters(
       @ForAll @LongRange(min = 0, max = LatencyRecorder.MAX_NANOS) long nanos) {
     assertThat(LatencyText.of(nanos))
         .hasSizeLessThanOrEqualTo(8)

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class QuantileIntervalTest {
 
   @Test
-  void shouldCoverTheTrueP99NineteenTimesInTwenty() {
+  void coversTheTrueP99InAbout95PercentOfRuns() {
     SplittableRandom random = new SplittableRandom(11);
     long truth = (long) (-Math.log(0.01) * 1e6);
     int covered = 0;
@@ -31,7 +31,7 @@ class QuantileIntervalTest {
   }
 
   @Property(tries = 100)
-  void shouldEncloseTheMeasuredQuantile(
+  void containsTheMeasuredQuantile(
       @ForAll long seed, @ForAll @IntRange(min = 1, max = 5000) int n) {
     SplittableRandom random = new SplittableRandom(seed);
     Histogram histogram = LatencyRecorder.emptyHistogram();
@@ -45,7 +45,7 @@ class QuantileIntervalTest {
   }
 
   @Test
-  void shouldNotBoundFromAboveWhatTooFewSamplesLeaveOpen() {
+  void hasNoUpperBoundWithTooFewSamples() {
     assertThat(QuantileInterval.of(constant(367), 0.99, 0.95).bounded()).isFalse();
     assertThat(QuantileInterval.of(constant(368), 0.99, 0.95).bounded()).isTrue();
     assertThat(QuantileInterval.of(constant(0), 0.99, 0.95))
@@ -53,7 +53,7 @@ class QuantileIntervalTest {
   }
 
   @Test
-  void shouldRejectQuantilesThatAreNone() {
+  void rejectsInvalidQuantileOrConfidence() {
     assertThatThrownBy(() -> QuantileInterval.of(constant(1), 1, 0.95))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> QuantileInterval.of(constant(1), 0.99, Double.NaN))

@@ -36,14 +36,16 @@ class PemKeyTest {
         + "-----\n";
   }
 
-  /** The key within PKCS#8: the last element, after version and algorithm. */
+  /**
+   * Extracts the key from a PKCS#8 structure. It is the last element, after the version and the algorithm.
+   */
   private static byte[] inner(byte[] pkcs8, int algorithmBytes) {
     int start = 4 + 3 + 2 + algorithmBytes + 4;
     return Arrays.copyOfRange(pkcs8, start, pkcs8.length);
   }
 
   @Test
-  void shouldReadPkcs8AndPkcs1() throws PemException {
+  void readsPkcs8AndPkcs1Keys() throws PemException {
     byte[] pkcs8 = RSA.getPrivate().getEncoded();
 
     assertThat(PemKey.read(pem("PRIVATE KEY", pkcs8), RSA.getPublic())).isEqualTo(RSA.getPrivate());
@@ -54,7 +56,7 @@ class PemKeyTest {
   }
 
   @Test
-  void shouldRefuseTheKeyOfAnotherPair() {
+  void rejectsAKeyThatDoesNotMatchTheCertificate() {
     assertThatThrownBy(() ->
             PemKey.read(
                 pem("PRIVATE KEY", pair("EC", 256).getPrivate().getEncoded()), EC.getPublic()))
@@ -75,7 +77,7 @@ class PemKeyTest {
     "EC PRIVATE KEY, '', is damaged",
     "RSA PRIVATE KEY, 'Proc-Type: 4,ENCRYPTED', is encrypted"
   })
-  void shouldSayWhatIsWrong(String label, String text, String message) {
+  void explainsWhyAKeyIsUnusable(String label, String text, String message) {
     String pem = "-----BEGIN " + label + "-----\n" + text + "\n-----END " + label + "-----\n";
 
     assertThatThrownBy(() -> PemKey.read(pem, EC.getPublic()))
@@ -84,7 +86,7 @@ class PemKeyTest {
   }
 
   @Test
-  void shouldSayThatATextIsNoPem() {
+  void rejectsTextThatIsNotPem() {
     assertThatThrownBy(() -> PemKey.read("-----BEGIN PRIVATE KEY-----\nAAAA", EC.getPublic()))
         .isInstanceOf(PemException.class)
         .hasMessageStartingWith("is not PEM");

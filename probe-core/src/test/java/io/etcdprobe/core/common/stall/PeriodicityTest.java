@@ -16,7 +16,7 @@ class PeriodicityTest {
   private static final long SECOND = 1_000_000_000L;
 
   @Property
-  void shouldFindWhatComesByTheClockAndTellTheNext(
+  void detectsPeriodicStallsAndPredictsTheNextOne(
       @ForAll Random random,
       @ForAll @IntRange(min = 8, max = 60) int count,
       @ForAll @LongRange(min = 20, max = 7200) long seconds,
@@ -39,7 +39,7 @@ class PeriodicityTest {
   }
 
   @Test
-  void shouldSeldomSeeAClockInChance() {
+  void rarelyFindsAPeriodInRandomStalls() {
     Random random = new Random(42);
     int seen = 0;
     int tries = 5000;
@@ -57,7 +57,7 @@ class PeriodicityTest {
   }
 
   @Property
-  void shouldTakeStallsOfOneMomentForOne(@ForAll @IntRange(min = 2, max = 5) int together) {
+  void treatsCloselySpacedStallsAsOneEvent(@ForAll @IntRange(min = 2, max = 5) int together) {
     List<Long> times = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
       for (int j = 0; j < together; j++) {
@@ -73,7 +73,7 @@ class PeriodicityTest {
   }
 
   @Test
-  void shouldSayNothingOfTooFew() {
+  void findsNoPeriodInTooFewStalls() {
     assertThat(Periodicity.of(List.of(), SECOND)).isEmpty();
     assertThat(Periodicity.of(List.of(1L), SECOND)).isEmpty();
     assertThat(
@@ -83,7 +83,7 @@ class PeriodicityTest {
   }
 
   @Test
-  void shouldNotCallAPeriodWhatComesAllTheTime() {
+  void ignoresPeriodsShorterThanTheMinimum() {
     List<Long> times = new ArrayList<>();
     for (long i = 0; i < 50; i++) {
       times.add(i * 2 * SECOND);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class AutocorrelationTest {
 
   @Test
-  void shouldKnowHowManyNeighboursResembleEachOther() {
+  void estimatesAutocorrelationTimeOfCorrelatedAndIndependentSamples() {
     SplittableRandom random = new SplittableRandom(7);
     Autocorrelation apart = new Autocorrelation();
     Autocorrelation alike = new Autocorrelation();
@@ -20,7 +20,7 @@ class AutocorrelationTest {
       alike.add(10 + last);
     }
 
-    // (1 + 0.9) / (1 - 0.9), the autocorrelation time of such a series
+    // The true autocorrelation time of this series is (1 + 0.9) / (1 - 0.9) = 19.
     assertThat(alike.time()).isBetween(12.0, 30.0);
     assertThat(apart.time()).isLessThan(3);
   }

@@ -8,7 +8,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BetaTest {
 
-  /** With b = 2, the function is x^a (1 + a (1 - x)), which underflows from about a = 160. */
+  /**
+   * With b = 2, the function is x^a (1 + a (1 - x)), which underflows when a is above about 160.
+   */
   @ParameterizedTest
   @ValueSource(doubles = {0.5, 10, 120, 130, 160, 170, 1e6})
   void matchesTheClosedFormBeforeAndAfterUnderflow(double a) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class BinomialTest {
 
   @Property(tries = 200)
-  void shouldAgreeWithTheExactSum(
+  void matchesTheExactSum(
       @ForAll @IntRange(min = 1, max = 60) int n,
       @ForAll @IntRange(min = 0, max = 60) int k,
       @ForAll @Scale(3) @DoubleRange(min = 0.001, max = 0.999) double p) {
@@ -24,7 +24,7 @@ class BinomialTest {
   }
 
   @Property(tries = 200)
-  void shouldFindTheSmallestCountThatReachesAProbability(
+  void findsTheSmallestCountThatReachesAProbability(
       @ForAll @IntRange(min = 1, max = 100_000) int n,
       @ForAll @Scale(3) @DoubleRange(min = 0.001, max = 0.999) double probability,
       @ForAll @Scale(3) @DoubleRange(min = 0.001, max = 0.999) double p) {
@@ -35,26 +35,26 @@ class BinomialTest {
   }
 
   @Test
-  void shouldKnowTheSampleSizeThatBoundsAP99FromAbove() {
-    // "p99 below X" with 95 % confidence and nothing beyond X takes 299 samples: ln(0.05) /
-    // ln(0.99).
+  void needs299SamplesForAnUpperBoundOnP99() {
+    // Showing that p99 is below X with 95% confidence takes ln(0.05) / ln(0.99) = 299 samples, none
+    // of them above X.
     assertThat(Binomial.cumulative(0, 298, 0.01)).isGreaterThan(0.05);
     assertThat(Binomial.cumulative(0, 299, 0.01)).isLessThan(0.05);
   }
 
   @Test
-  void shouldStayAccurateForAMillionSamples() {
-    // The distribution's median lies within one of n p.
+  void staysAccurateForAMillionSamples() {
+    // The median of a binomial distribution is within 1 of n * p.
     assertThat(Binomial.quantile(0.5, 1_000_000, 0.01)).isBetween(9_999L, 10_001L);
   }
 
   @Test
-  void takesMoreTrialsThanFitAnInt() {
+  void supportsMoreTrialsThanFitInAnInt() {
     assertThat(Binomial.quantile(0.5, 10_000_000_000L, 0.01)).isEqualTo(100_000_000L);
   }
 
   @Test
-  void shouldRejectWhatIsNoDistribution() {
+  void rejectsInvalidParameters() {
     assertThatThrownBy(() -> Binomial.cumulative(1, -1, 0.5))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> Binomial.cumulative(1, 2, Double.NaN))

@@ -14,7 +14,7 @@ class GeneralizedParetoTest {
 
   @ParameterizedTest
   @CsvSource({"-0.3", "0", "0.3", "0.6"})
-  void shouldFindTheShapeAndTheScale(double shape) {
+  void estimatesShapeAndScale(double shape) {
     GeneralizedPareto fit = GeneralizedPareto.fit(samples(shape, 7, 3_000, 1), 3_000);
 
     assertThat(fit.shape()).isCloseTo(shape, within(0.08));
@@ -25,7 +25,7 @@ class GeneralizedParetoTest {
 
   @ParameterizedTest
   @CsvSource({"-0.2", "0", "0.3"})
-  void shouldHoldTheTailInNineteenOfTwentyFits(double shape) {
+  void coversTheTrueTailProbabilityInOver90PercentOfFits(double shape) {
     double truth = GeneralizedPareto.exceeds(30, shape, 7);
     int inside = 0;
     int fits = 400;
@@ -39,7 +39,7 @@ class GeneralizedParetoTest {
   }
 
   @Test
-  void shouldSayWhereSamplesHaveTwoHumps() {
+  void reportsABadFitForBimodalSamples() {
     double[] samples = samples(0, 1, 400, 1);
     for (int i = 0; i < 200; i++) {
       samples[i] = 40 + 0.01 * samples[i];
@@ -48,7 +48,7 @@ class GeneralizedParetoTest {
   }
 
   @Test
-  void shouldStandEqualSamples() {
+  void handlesIdenticalSamples() {
     double[] samples = new double[50];
     Arrays.fill(samples, 3);
     GeneralizedPareto fit = GeneralizedPareto.fit(samples, 50);
@@ -57,7 +57,7 @@ class GeneralizedParetoTest {
   }
 
   @Test
-  void shouldRejectTooFewSamples() {
+  void rejectsTooFewOrNonPositiveSamples() {
     assertThatThrownBy(() -> GeneralizedPareto.fit(new double[] {1, 2, 3}, 3))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> GeneralizedPareto.fit(new double[] {0, 1, 1, 1, 1, 1, 1, 1}, 8))

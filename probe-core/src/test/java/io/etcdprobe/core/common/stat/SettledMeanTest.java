@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class SettledMeanTest {
 
   @Test
-  void shouldBeTheMeanWhereNothingFell() {
+  void returnsThePlainMeanWhenThereIsNoDrop() {
     SettledMean mean = SettledMean.of(new double[] {9, 11, 10, 9, 11, 10, 9, 11});
 
     assertThat(mean.from()).isZero();
@@ -22,7 +22,7 @@ class SettledMeanTest {
   }
 
   @Test
-  void shouldForgetWhatCameBeforeAFall() {
+  void ignoresValuesBeforeADrop() {
     SettledMean mean = SettledMean.of(new double[] {90, 92, 55, 10, 11, 10, 9, 10});
 
     assertThat(mean.from()).isEqualTo(3);
@@ -31,14 +31,16 @@ class SettledMeanTest {
   }
 
   @Test
-  void shouldTakeAStallForNoFall() {
+  void doesNotTreatAStallAsADrop() {
     assertThat(SettledMean.of(new double[] {90, 91, 0, 0, 89, 90, 91, 90}).from()).isZero();
     assertThat(SettledMean.of(new double[] {90, 91, 90, 91, 90, 0, 0, 0}).from()).isZero();
   }
 
-  /** Whether the last value is the begin of a fall, only the next ones can show. */
+  /**
+   * Only later values can show whether the last value is the start of a drop.
+   */
   @Test
-  void shouldHoldTheLastValueInItsInterval() {
+  void includesTheLastValueInTheInterval() {
     SettledMean mean = SettledMean.of(new double[] {90, 91, 90, 89, 90, 91, 90, 10});
 
     assertThat(mean.from()).isZero();
@@ -46,14 +48,16 @@ class SettledMeanTest {
   }
 
   @Test
-  void shouldHaveNoIntervalFromTooFewValues() {
+  void hasNoFiniteIntervalWithTooFewValues() {
     assertThat(SettledMean.of(new double[0]).mean()).isNaN();
     assertThat(SettledMean.of(new double[] {5, 5}).high()).isInfinite();
   }
 
-  /** Neighbours that resemble each other tell less than independent values. */
+  /**
+   * The values are correlated, so they carry less information than independent values.
+   */
   @Test
-  void shouldMissTheTruthSeldom() {
+  void missesTheTrueMeanInUnder5PercentOfRuns() {
     Random random = new Random(7);
     int runs = 2_000;
     int missed = 0;
@@ -71,7 +75,7 @@ class SettledMeanTest {
   }
 
   @Property(tries = 300)
-  void shouldScaleWithItsValues(
+  void scalesWithTheInputValues(
       @ForAll @IntRange(min = 0, max = 1000) int seed,
       @ForAll @IntRange(min = 1, max = 15) int count) {
     double[] values = new Random(seed).ints(count, 0, 100).asDoubleStream().toArray();

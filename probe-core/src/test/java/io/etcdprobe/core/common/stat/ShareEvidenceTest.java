@@ -16,25 +16,27 @@ class ShareEvidenceTest {
   private static final double FOUR_PERCENT = -Math.log(0.04);
 
   @Test
-  void shouldDecideByAsManySamplesAsItsDocumentationSays() {
+  void needs382SamplesToShowAFractionBelowOnePercent() {
     assertThat(PERCENT.below(0, 381)).isLessThan(FOUR_PERCENT);
     assertThat(PERCENT.below(0, 382)).isGreaterThanOrEqualTo(FOUR_PERCENT);
   }
 
   @Test
-  void shouldKnowNothingBeforeThereIsASample() {
+  void hasNoEvidenceWithoutSamples() {
     assertThat(PERCENT.below(0, 0)).isCloseTo(0, within(1e-9));
     assertThat(PERCENT.above(0, 0)).isCloseTo(0, within(1e-9));
   }
 
   @Test
-  void shouldDecideAtOnceWhereAllExceed() {
+  void decidesAfterThreeSamplesIfAllExceedTheThreshold() {
     assertThat(PERCENT.above(3, 3)).isGreaterThan(-Math.log(0.01 / 3));
   }
 
-  /** The average over all shares of the likelihood's quotient is 1 at the limit: a fair game. */
+  /**
+   * If the true fraction equals the limit, the expected value of the likelihood ratio is 1.
+   */
   @Test
-  void shouldBeAFairGameAtTheLimit() {
+  void hasAnExpectedLikelihoodRatioOfOneAtTheLimit() {
     for (int n : new int[] {1, 10, 300}) {
       double below = 0;
       double above = 0;
@@ -51,7 +53,7 @@ class ShareEvidenceTest {
   }
 
   @Test
-  void shouldBeWrongAtMostAsOftenAsItSaysHoweverOftenItIsLookedAt() {
+  void keepsItsErrorRateUnderRepeatedEvaluation() {
     SplittableRandom random = new SplittableRandom(11);
     int below = 0;
     int above = 0;
@@ -70,13 +72,13 @@ class ShareEvidenceTest {
       below += saidBelow ? 1 : 0;
       above += saidAbove ? 1 : 0;
     }
-    // 4 % of 400 are 16; 28 or more would be seen once in 400 such tests.
+    // 4% of 400 runs is 16 errors. By chance, 28 or more would occur in only one of 400 such tests.
     assertThat(below).isLessThan(28);
     assertThat(above).isLessThan(28);
   }
 
   @Property(tries = 300)
-  void shouldBeSurerTheFewerExceed(
+  void givesMoreEvidenceForBelowWhenFewerSamplesExceed(
       @ForAll @IntRange(min = 1, max = 5_000) int samples,
       @ForAll @IntRange(min = 0, max = 5_000) int exceeding) {
     int more = Math.min(exceeding + 1, samples);
@@ -86,7 +88,7 @@ class ShareEvidenceTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoShare() {
+  void rejectsInvalidLimitOrCounts() {
     assertThatThrownBy(() -> new ShareEvidence(0)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> PERCENT.below(3, 2)).isInstanceOf(IllegalArgumentException.class);
   }

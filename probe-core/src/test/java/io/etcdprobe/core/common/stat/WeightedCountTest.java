@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WeightedCountTest {
 
-  // Garwood 1936, two-sided 95 %.
+  // The expected values are the two-sided 95% limits from Garwood 1936.
   @ParameterizedTest
   @CsvSource({
     "0,0,3.689",
@@ -22,14 +22,14 @@ class WeightedCountTest {
     "10,4.795,18.39",
     "20,12.217,30.888"
   })
-  void shouldBeGarwoodsIntervalIfAllEventsCountTheSame(long events, double low, double high) {
+  void matchesGarwoodsIntervalWhenAllWeightsAreOne(long events, double low, double high) {
     assertThat(WeightedCount.of(events).low(0.95)).isCloseTo(low, within(0.001));
     assertThat(WeightedCount.of(events).high(0.95)).isCloseTo(high, within(0.001));
   }
 
   @ParameterizedTest
   @CsvSource({"1", "4", "20", "100"})
-  void shouldHoldWhatToExpectInNineteenOfTwentyCases(double mean) {
+  void coversTheExpectedSumInAbout95PercentOfRuns(double mean) {
     SplittableRandom random = new SplittableRandom(5);
     int inside = 0;
     int runs = 4_000;
@@ -48,7 +48,7 @@ class WeightedCountTest {
   }
 
   @Test
-  void shouldRejectWhatIsNoSum() {
+  void rejectsInvalidSumsAndWeights() {
     assertThatThrownBy(() -> new WeightedCount(-1, 1, 1))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new WeightedCount(1, Double.NaN, 1))

@@ -11,13 +11,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OneLineTest {
 
   @Test
-  void shouldKeepReadableTextAndReplaceTheRest() {
+  void keepsPrintableTextAndReplacesOtherCharacters() {
     assertThat(OneLine.of(" /data/Zoë  1 \r\n\t is gone\n")).isEqualTo("/data/Zoë  1 is gone");
     assertThat(OneLine.of("a\u001b[2Jb\u202ec\u0000\ud800")).isEqualTo("a?[2Jb?c??");
   }
 
   @Test
-  void shouldCutByCharactersAsPeopleCountThem() {
+  void truncatesByCodePoints() {
     assertThat(OneLine.cut("\ud83d\ude00\ud83d\ude00\ud83d\ude00", 2))
         .isEqualTo("\ud83d\ude00\ud83d\ude00...");
     assertThat(OneLine.brief("x".repeat(160))).isEqualTo("x".repeat(160));
@@ -25,7 +25,7 @@ class OneLineTest {
   }
 
   @Property
-  void shouldBeOneLineWithoutControlCharacters(@ForAll String text) {
+  void returnsOneLineWithoutControlCharacters(@ForAll String text) {
     assertThat(OneLine.of(text)).doesNotContainPattern("[\\p{C}\\p{Zl}\\p{Zp}\\r\\n]");
     assertThat(OneLine.brief(text)).hasSizeLessThanOrEqualTo(2 * 160 + 3);
   }

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ElectionLawTest {
 
-  // An independent simulation of raft's ticks with PreVote, at etcd's defaults.
+  // The expected values come from an independent simulation of Raft ticks with PreVote and etcd's
+  // default timing.
   @ParameterizedTest
   @CsvSource({
     "3,950,0.02",
@@ -28,28 +29,28 @@ class ElectionLawTest {
     "5,1200,0.68",
     "5,1500,0.96"
   })
-  void shouldAgreeWithASimulationOfRaft(int members, long stallMillis, double probability) {
+  void agreesWithARaftSimulation(int members, long stallMillis, double probability) {
     assertThat(loss(stallMillis, ElectionTiming.DEFAULT, members))
         .isCloseTo(probability, within(0.025));
   }
 
   @ParameterizedTest
   @CsvSource({"2250,0.05", "2500,0.20", "3000,0.51", "3750,0.85"})
-  void shouldAgreeWithASimulationOfSlowHardwareTiming(long stallMillis, double probability) {
+  void agreesWithARaftSimulationWithLongerTimeouts(long stallMillis, double probability) {
     ElectionTiming slower = new ElectionTiming(Duration.ofMillis(500), Duration.ofMillis(2500));
 
     assertThat(loss(stallMillis, slower, 3)).isCloseTo(probability, within(0.025));
   }
 
   @Test
-  void shouldBeImpossibleBelowAndCertainBeyondTheLevels() {
+  void neverLosesLeadershipInShortStallsAndAlwaysInLongOnes() {
     assertThat(loss(899, ElectionTiming.DEFAULT, 3)).isZero();
     assertThat(loss(1900, ElectionTiming.DEFAULT, 3)).isEqualTo(1);
     assertThat(loss(100_000, ElectionTiming.DEFAULT, 1)).isZero();
   }
 
   @Property(tries = 50)
-  void shouldNeverShrinkWithALongerStall(
+  void lossProbabilityNeverDecreasesWithALongerStall(
       @ForAll @IntRange(min = 800, max = 1950) int stall,
       @ForAll @IntRange(min = 3, max = 7) int members) {
     assertThat(loss(stall + 10, ElectionTiming.DEFAULT, members))
@@ -57,7 +58,7 @@ class ElectionLawTest {
   }
 
   @Test
-  void shouldRejectClustersThatAreNone() {
+  void rejectsAClusterWithoutMembers() {
     assertThatThrownBy(() -> loss(1000, ElectionTiming.DEFAULT, 0))
         .isInstanceOf(IllegalArgumentException.class);
   }

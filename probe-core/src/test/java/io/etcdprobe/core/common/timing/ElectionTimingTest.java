@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ElectionTimingTest {
 
   @Test
-  void shouldDeriveTheStallLevelsFromEtcdsDefaults() {
+  void derivesStallThresholdsFromEtcdDefaults() {
     ElectionTiming timing = ElectionTiming.DEFAULT;
 
     assertThat(timing.electionTicks()).isEqualTo(10);
@@ -21,12 +21,12 @@ class ElectionTimingTest {
   }
 
   @Test
-  void shouldRoundAnElectionTimeoutDownToWholeHeartbeats() {
+  void roundsTheElectionTimeoutDownToWholeHeartbeats() {
     assertThat(new ElectionTiming(ofMillis(300), ofMillis(1700)).electionTicks()).isEqualTo(5);
   }
 
   @Test
-  void shouldRefuseWhatEtcdRefuses() {
+  void rejectsTimingThatEtcdRejects() {
     assertThatThrownBy(() -> new ElectionTiming(ofMillis(100), ofMillis(499)))
         .hasMessage(
             "election timeout 499ms is under five heartbeats of 100ms, which etcd rejects. Use at"

@@ -3,13 +3,9 @@ package io.etcdprobe.core.common.timing;
 import java.util.SplittableRandom;
 
 /**
- * A cluster with a leader whose raft loop stalls, tick by tick. It knows nothing of the laws: it
- * follows what etcd's code does (server/etcdserver/raft.go, raft/raft.go) in small steps of time.
+ * Simulates a cluster whose leader has a stalling Raft loop. It does not use the formulas under test. Instead, it follows etcd's code (server/etcdserver/raft.go, raft/raft.go) in small time steps.
  *
- * <p>The leader's loop serves a ticker that keeps one tick, and batches. Each has the same chance
- * if both are due. A batch sends the heartbeats of the ticks before it, then stalls. Followers tick
- * by themselves, with timeouts that they draw once a term, and ask for votes without being heard
- * (PreVote).
+ * <p>The leader's loop handles batches and a ticker that buffers one tick. If both are ready, each is equally likely to go first. A batch sends the heartbeats of earlier ticks and then stalls. Followers tick independently and choose a random timeout once per term. Their vote requests do not affect the other members (PreVote).
  */
 final class RaftTicks {
 
@@ -23,10 +19,14 @@ final class RaftTicks {
   private final double[] phase;
   private final double[] heard;
 
-  /** Who has asked for votes in this stall: who got none asks again only much later. */
+  /**
+   * Whether each follower has requested votes during this stall. A follower that got no votes retries only much later.
+   */
   private final boolean[] asked;
 
-  /** In heartbeat intervals. */
+  /**
+   * The simulated time, in heartbeat intervals.
+   */
   private double now;
 
   private boolean tickDue;
@@ -58,7 +58,9 @@ final class RaftTicks {
     }
   }
 
-  /** The loop idles: it serves its ticker and sends at once. */
+  /**
+   * Simulates an idle Raft loop, which handles each tick and sends heartbeats immediately.
+   */
   void idle(double ticks) {
     for (double end = now + ticks; now < end; now += 1.0 / STEPS) {
       tick();
@@ -67,9 +69,9 @@ final class RaftTicks {
   }
 
   /**
-   * One batch whose write takes so many heartbeat intervals.
+   * Simulates one batch whose write takes {@code ticks} heartbeat intervals.
    *
-   * @param waiting whether the batch waited for the end of the one before
+   * @param waiting whether the batch had to wait for the previous batch
    */
   void batch(double ticks, boolean waiting) {
     boolean tickFirst = !waiting || random.nextBoolean();
@@ -104,7 +106,9 @@ final class RaftTicks {
     }
   }
 
-  /** The loop is idle. */
+  /**
+   * Handles a pending tick and sends any heartbeat that is due, as an idle loop does.
+   */
   private void serve() {
     takeTick();
     if (heartbeatDue) {
@@ -119,7 +123,9 @@ final class RaftTicks {
     }
   }
 
-  /** Messages leave; a follower hears any of them. */
+  /**
+   * Sends the pending messages. Any message resets the election timer of a follower.
+   */
   private void send() {
     if (heartbeatDue) {
       heartbeatDue = false;
@@ -134,7 +140,7 @@ final class RaftTicks {
 
   private boolean campaigns() {
     for (int i = 0; i < followers; i++) {
-      // The second condition follows from the third, and is much cheaper.
+      // The third condition implies the second, but the second is much cheaper to check.
       if (!asked[i] && now - heard[i] >= timeout[i] - 1 && elapsed(i) >= timeout[i]) {
         asked[i] = true;
         int votes = 0;
@@ -149,7 +155,9 @@ final class RaftTicks {
     return false;
   }
 
-  /** Ticks of a follower since it heard the leader. */
+  /**
+   * Returns the number of ticks since a follower last received a message from the leader.
+   */
   private long elapsed(int follower) {
     return (long)
         (Math.floor(now - phase[follower]) - Math.floor(heard[follower] - phase[follower]));

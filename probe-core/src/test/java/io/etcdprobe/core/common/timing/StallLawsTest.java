@@ -8,7 +8,9 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The laws against a cluster that is followed tick by tick. */
+/**
+ * Compares the stall formulas with a tick-by-tick simulation of a cluster.
+ */
 class StallLawsTest {
 
   private static final ElectionTiming TIMING = ElectionTiming.DEFAULT;
@@ -16,7 +18,7 @@ class StallLawsTest {
 
   @ParameterizedTest
   @CsvSource({"1.0", "1.2", "1.5", "1.8", "2.1", "5"})
-  void shouldKnowHowOftenAStallMakesAHeartbeatLate(double ticks) {
+  void predictsHowOftenAStallDelaysAHeartbeat(double ticks) {
     RaftTicks cluster = new RaftTicks(1, 1000, 3);
     SplittableRandom random = new SplittableRandom(2);
     for (int i = 0; i < STALLS; i++) {
@@ -30,7 +32,7 @@ class StallLawsTest {
 
   @ParameterizedTest
   @CsvSource({"1.1", "1.5", "1.9", "2.1", "4"})
-  void shouldKnowItForStallsInARow(double ticks) {
+  void predictsLateHeartbeatsForConsecutiveStalls(double ticks) {
     RaftTicks cluster = new RaftTicks(1, 1000, 3);
     cluster.idle(3);
     for (int i = 0; i < STALLS; i++) {
@@ -43,7 +45,7 @@ class StallLawsTest {
 
   @ParameterizedTest
   @CsvSource({"3,9.5", "3,11", "3,14", "3,18", "5,11", "5,15", "7,12"})
-  void shouldKnowHowLongNoWriteIsConfirmed(int members, double ticks) {
+  void predictsHowLongWritesAreUnavailable(int members, double ticks) {
     double outage = 0;
     int clusters = 1_500;
     for (int seed = 0; seed < clusters; seed++) {
@@ -59,7 +61,7 @@ class StallLawsTest {
 
   @ParameterizedTest
   @CsvSource({"3,11,40", "3,14,40", "5,11,40", "3,14,400"})
-  void shouldCountTheLossesOfFollowersThatKeepTheirTimeoutsForATerm(
+  void predictsLeadershipLossesWhenFollowersKeepTheirTimeoutsForATerm(
       int members, double ticks, int stalls) {
     int clusters = 20_000 / stalls;
     long lost = 0;
@@ -80,7 +82,7 @@ class StallLawsTest {
 
   @ParameterizedTest
   @CsvSource({"3", "5"})
-  void shouldCountTheLossesOfStallsOfManyLengths(int members) {
+  void predictsLeadershipLossesForStallsOfMixedLengths(int members) {
     int stalls = 3_000;
     SplittableRandom random = new SplittableRandom(9);
     RaftTicks cluster = new RaftTicks(9, TIMING.electionTicks(), members);
@@ -98,13 +100,14 @@ class StallLawsTest {
     double expected = ElectionLaw.losses(lengths, times, TIMING, members);
 
     assertThat((double) cluster.lost).isCloseTo(expected, within(0.15 * expected));
-    // Draws that are kept cost fewer leaderships than new ones at every stall would.
+    // Followers keep their random timeouts for a whole term. This causes fewer leader changes than
+    // choosing new timeouts at every stall would.
     assertThat(expected).isLessThan(0.9 * naive);
   }
 
   @ParameterizedTest
   @CsvSource({"1", "2"})
-  void shouldLoseNoLeadershipWhereNoOtherCanTakeIt(int members) {
+  void neverLosesLeadershipWithFewerThanThreeMembers(int members) {
     long[] hour = {Duration.ofHours(1).toNanos()};
 
     assertThat(ElectionLaw.losses(hour, new double[] {5}, TIMING, members)).isZero();

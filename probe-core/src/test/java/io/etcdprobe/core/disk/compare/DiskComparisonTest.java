@@ -18,16 +18,18 @@ class DiskComparisonTest {
   private static final SimulatedDisk DISK = new SimulatedDisk(NANOS, 10, 0);
   private static final int PAIRS = 100;
 
-  /** Writes resemble each other for up to 2 s, or the disk is slower for some seconds. */
+  /**
+   * Covers disks whose latencies are correlated for up to 2s.
+   */
   @ParameterizedTest
   @CsvSource({"10, 0, 40", "100, 0, 40", "300, 0, 40", "100, 0, 10"})
-  void shouldCallADiskOfAnyKindLikeItself(int neighbours, int seconds, int length) {
+  void rarelyReportsAFalseDifferenceWithCorrelatedLatencies(int neighbours, int seconds, int length) {
     shouldCallTheSameDiskDifferentInAtMostFiveOfAHundredComparisons(neighbours, seconds, length);
   }
 
   @ParameterizedTest
   @CsvSource({"0, 0, 40", "30, 3, 40"})
-  void shouldCallTheSameDiskDifferentInAtMostFiveOfAHundredComparisons(
+  void reportsAFalseDifferenceInAtMostFivePercentOfComparisons(
       int neighbours, int seconds, int length) {
     SimulatedDisk disk = new SimulatedDisk(NANOS, neighbours, seconds);
 
@@ -41,13 +43,13 @@ class DiskComparisonTest {
 
   @ParameterizedTest
   @CsvSource({"0, 40, 99", "10, 60, 95"})
-  void shouldSeeInLongerOrSteadierRunsToo(int neighbours, int length, int least) {
+  void detectsASlowerDiskMoreOftenInLongerOrSteadierRuns(int neighbours, int length, int least) {
     shouldSeeThatADiskIsSlowerByAFifth(neighbours, length, least);
   }
 
   @ParameterizedTest
   @CsvSource({"10, 40, 85"})
-  void shouldSeeThatADiskIsSlowerByAFifth(int neighbours, int length, int least) {
+  void detectsThatADiskIsTwentyPercentSlower(int neighbours, int length, int least) {
     SimulatedDisk disk = new SimulatedDisk(NANOS, neighbours, 0);
 
     List<ComparisonOutcome> seen =
@@ -65,7 +67,7 @@ class DiskComparisonTest {
   }
 
   @Test
-  void shouldSayTheSameWhicheverRunIsFirst() {
+  void givesTheSameResultRegardlessOfRunOrder() {
     for (int seed = 0; seed < 40; seed += 2) {
       DiskReport one = new SimulatedDisk(NANOS, 10, 5, 4).run(20 + seed, seed);
       DiskReport other = new SimulatedDisk(NANOS * (1 + seed / 40.0), 3, 0, 1).run(30, seed + 1);
@@ -85,7 +87,7 @@ class DiskComparisonTest {
   }
 
   @Test
-  void shouldRankDisksAsFastAsTheyAre() {
+  void ranksDisksBySpeed() {
     Comparison comparison =
         compared(
             DISK.times(3).run(40, 1), DISK.run(40, 2), DISK.times(9).run(40, 3), DISK.run(40, 4));
@@ -97,7 +99,7 @@ class DiskComparisonTest {
   }
 
   @Test
-  void shouldPreferASlowerDiskToOneThatStalls() {
+  void prefersASlowerDiskToOneThatStalls() {
     SimulatedDisk stalling = new SimulatedDisk(NANOS, 0, 0, 12);
 
     Comparison comparison = compared(stalling.run(120, 1), DISK.times(2).run(120, 2));
@@ -109,7 +111,7 @@ class DiskComparisonTest {
   }
 
   @Test
-  void shouldNotCallADiskGoodEnoughAfterAMoment() {
+  void reportsUnknownForVeryShortRuns() {
     assertThat(compared(DISK.run(40, 1), DISK.run(40, 2)).notWorse()).isEqualTo(Status.OK);
 
     Comparison moment = compared(DISK.run(4, 1), DISK.run(4, 2));
@@ -119,7 +121,7 @@ class DiskComparisonTest {
   }
 
   @Test
-  void shouldNotBlameADiskForBusyProcessors() {
+  void doesNotBlameTheDiskForBusyCpus() {
     DiskReport first = DISK.run(40, 1);
     DiskReport slower = DISK.times(2).run(40, 2);
     assertThat(compared(first, slower).notWorse()).isEqualTo(Status.CRITICAL);
@@ -135,7 +137,7 @@ class DiskComparisonTest {
   }
 
   @Test
-  void shouldNameALimitOnARunsOwnWrites() {
+  void notesThatARunHadAnIoLimit() {
     DiskReport slower = SimulatedDisk.limited(DISK.times(2).run(40, 2));
 
     assertThat(compared(DISK.run(40, 1), slower).notes())
@@ -143,7 +145,7 @@ class DiskComparisonTest {
   }
 
   @Test
-  void shouldNotBlameADiskForAHostThatStoodStill() {
+  void doesNotBlameTheDiskForHostPauses() {
     Comparison paused =
         compared(DISK.run(60, 1), SimulatedDisk.onPausedHost(DISK.times(1.01).run(60, 2)));
 
@@ -154,7 +156,7 @@ class DiskComparisonTest {
   }
 
   @Test
-  void shouldNotCallADiskGoodEnoughForItsMedianAlone() {
+  void doesNotPassADiskOnItsMedianAlone() {
     SimulatedDisk quicker = DISK.times(0.4);
 
     Comparison moment = compared(DISK.run(4, 1), quicker.run(4, 2));
@@ -173,9 +175,11 @@ class DiskComparisonTest {
     assertThat(minute.summary()).doesNotContain("too short");
   }
 
-  /** Below its cap, a disk with a cap on writes has the latencies of one without. */
+  /**
+   * Below its IOPS cap, a capped disk has the same latencies as an uncapped one.
+   */
   @Test
-  void shouldFindTheDiskWithACapOnWrites() {
+  void detectsTheDiskWithAnIopsCap() {
     DiskReport free = SimulatedDisk.inBurst(DISK.run(40, 1), 2_800);
     DiskReport alike = SimulatedDisk.inBurst(DISK.run(40, 2), 2_300);
     DiskReport capped = SimulatedDisk.inBurst(DISK.run(40, 2), 297);
@@ -187,7 +191,7 @@ class DiskComparisonTest {
   }
 
   @Test
-  void shouldSayMoreCautiouslyWhatItSaysOfMore() {
+  void widensIntervalsWhenMoreRunsAreCompared() {
     DiskReport first = DISK.run(40, 1);
     DiskReport second = DISK.run(40, 2);
 
@@ -205,7 +209,7 @@ class DiskComparisonTest {
   }
 
   @Test
-  void shouldRefuseTheSameRunTwice() {
+  void rejectsTheSameRunTwice() {
     DiskReport run = DISK.run(4, 1);
 
     assertThatThrownBy(() -> DiskComparison.of("", List.of("x/a", "x/b"), List.of(run, run)))

@@ -24,12 +24,12 @@ import java.util.random.RandomGenerator;
 import org.HdrHistogram.Histogram;
 
 /**
- * Disks whose truth is known, and runs on them.
+ * Simulates runs on a disk with known properties.
  *
- * @param nanos median of its latencies
- * @param neighbours how many writes in a row resemble each other, 0 for none
- * @param seconds how long it stays slower or quicker than usual, 0 if it never is
- * @param stallsPerMinute stalls of 150 ms, which come at random
+ * @param nanos the median latency
+ * @param neighbours how many consecutive writes have correlated latencies, or 0 for no correlation
+ * @param seconds how long the disk stays slower or faster than usual, or 0 if its speed is constant
+ * @param stallsPerMinute the rate of random 150ms stalls
  */
 record SimulatedDisk(double nanos, int neighbours, int seconds, double stallsPerMinute) {
 
@@ -46,7 +46,9 @@ record SimulatedDisk(double nanos, int neighbours, int seconds, double stallsPer
     return new SimulatedDisk(nanos * factor, neighbours, seconds, stallsPerMinute);
   }
 
-  /** The result of a run of so many seconds. Equal seeds give equal runs. */
+  /**
+   * Returns the report of a run of {@code length} seconds. The same seed gives the same report.
+   */
   DiskReport run(int length, long seed) {
     RandomGenerator random = new SplittableRandom(seed);
     Recorded fsync = new Recorded();
@@ -79,21 +81,27 @@ record SimulatedDisk(double nanos, int neighbours, int seconds, double stallsPer
     return report(length * SECOND, START.plusSeconds(seed), fsync, commit, stalls);
   }
 
-  /** The same result from a host whose processors were busy. */
+  /**
+   * Returns a copy of the report with a warning about busy CPUs.
+   */
   static DiskReport onBusyHost(DiskReport run) {
     return RecordBuilder.from(run)
         .with("warnings", List.of(new TargetWarning("cpu-contention", "busy", false)))
         .build();
   }
 
-  /** The same result from a control group with a limit on its writes. */
+  /**
+   * Returns a copy of the report with a warning about a cgroup write limit.
+   */
   static DiskReport limited(DiskReport run) {
     return RecordBuilder.from(run)
         .with("warnings", List.of(new TargetWarning("io-limit", "only 120 writes a second", false)))
         .build();
   }
 
-  /** The same result from a host that stood still each other second, for 150 ms. */
+  /**
+   * Returns a copy of the report with a 150ms host pause every 2s.
+   */
   static DiskReport onPausedHost(DiskReport run) {
     List<Stall> pauses = new ArrayList<>();
     for (long at = 0; at < run.workload().measuredNanos(); at += 2 * SECOND) {
@@ -103,7 +111,9 @@ record SimulatedDisk(double nanos, int neighbours, int seconds, double stallsPer
     return RecordBuilder.from(run).with("stalls", pauses).with("stallCount", pauses.size()).build();
   }
 
-  /** The same result, with so many writes a second back to back. */
+  /**
+   * Returns a copy of the report with the given rate of back-to-back writes.
+   */
   static DiskReport inBurst(DiskReport run, double perSecond) {
     SequentialIops writes =
         new SequentialIops(
@@ -147,7 +157,9 @@ record SimulatedDisk(double nanos, int neighbours, int seconds, double stallsPer
     private final Histogram second = empty();
     private final DependenceEstimator blocks = new DependenceEstimator();
 
-    /** Whole microseconds are enough, and a histogram is read sooner that grows only for stalls. */
+    /**
+     * Creates a small histogram, which is faster to read. It has microsecond resolution and grows only for stalls.
+     */
     private static Histogram empty() {
       Histogram histogram = new Histogram(1000, 2_000_000, 3);
       histogram.setAutoResize(true);

@@ -28,11 +28,12 @@ class StallForecasterTest {
   private static final double SECOND = 1e9;
 
   @Test
-  void shouldSayNoMoreThanAnUpperLimitWhereNoStallWasSeen() {
+  void givesOnlyAnUpperLimitWithoutStalls() {
     Forecast forecast =
         StallForecaster.of(new StallHistory(List.of(), (long) (60 * SECOND), 9000), TIMING, 3);
 
-    // Garwood: 3.689 events in a minute, and each can make the heartbeats to two followers late.
+    // Garwood's upper limit is 3.689 events per minute, and each event can delay the heartbeats to
+    // two followers.
     assertThat(forecast.leadershipLossesPerDay().point()).isNull();
     assertThat(forecast.leadershipLossesPerDay().low()).isZero();
     assertThat(forecast.leadershipLossesPerDay().high()).isCloseTo(3.689 * 1440, within(1.0));
@@ -44,7 +45,7 @@ class StallForecasterTest {
   }
 
   @Test
-  void shouldGiveNoEstimateFromTwoStalls() {
+  void givesNoEstimateFromTwoStalls() {
     Forecast forecast = StallForecaster.of(history(60, 1500, 1500), TIMING, 3);
 
     assertThat(forecast.stallsSeen()).isEqualTo(2);
@@ -58,7 +59,7 @@ class StallForecasterTest {
 
   @ParameterizedTest
   @CsvSource({"3,0.4,400", "3,1.5,250", "5,1,300"})
-  void shouldHoldTheTruthInNineteenOfTwentyRuns(int members, double perSecond, double meanMillis) {
+  void confidenceIntervalsCoverTheTrueValuesInMostRuns(int members, double perSecond, double meanMillis) {
     Truth truth = truth(members, perSecond, meanMillis);
     int runs = 200;
     int late = 0;
@@ -77,7 +78,7 @@ class StallForecasterTest {
   }
 
   @Test
-  void shouldExpectLossesOfLongerStallsThanItSaw() {
+  void forecastsLossesFromStallsLongerThanAnyObserved() {
     Forecast forecast = StallForecaster.of(poisson(1, 600, 1, 130), TIMING, 3);
     Truth truth = truth(3, 1, 130);
 
@@ -87,7 +88,7 @@ class StallForecasterTest {
   }
 
   @Test
-  void shouldTrustWhatWasSeenMoreThanAFit() {
+  void prefersObservedStallsToAFit() {
     SplittableRandom random = new SplittableRandom(1);
     List<Spell> spells = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
@@ -102,7 +103,7 @@ class StallForecasterTest {
   }
 
   @Test
-  void shouldNotLoseMoreThanTheDay() {
+  void capsTimeWithoutWritesAtOneDay() {
     List<Spell> spells = new ArrayList<>();
     for (int i = 0; i < 300; i++) {
       spells.add(new Spell((long) (i * 0.2 * SECOND), (long) (0.2 * SECOND)));
@@ -116,7 +117,7 @@ class StallForecasterTest {
   }
 
   @Test
-  void shouldNotFitTwoHumps() {
+  void doesNotFitABimodalDistribution() {
     List<Spell> spells = new ArrayList<>();
     SplittableRandom random = new SplittableRandom(4);
     for (int i = 0; i < 200; i++) {
@@ -131,7 +132,7 @@ class StallForecasterTest {
   }
 
   @Test
-  void shouldCountStallsThatComeTogetherAsOneEvent() {
+  void countsClusteredStallsAsOneEvent() {
     List<Spell> together = new ArrayList<>();
     List<Spell> apart = new ArrayList<>();
     SplittableRandom random = new SplittableRandom(8);
@@ -151,7 +152,7 @@ class StallForecasterTest {
   }
 
   @Test
-  void shouldLoseNoLeadershipInAClusterOfOne() {
+  void forecastsNoLeadershipLossForASingleMember() {
     Forecast forecast = StallForecaster.of(history(60, 1500, 1500, 3000), TIMING, 1);
 
     assertThat(forecast.basis()).isEqualTo(Forecast.Basis.NONE);
@@ -163,7 +164,7 @@ class StallForecasterTest {
   }
 
   @Test
-  void shouldAdviseATimingThatCarriesTwiceTheLongestStall() {
+  void recommendsATimingThatToleratesTwiceTheLongestStall() {
     TimingAdvice advice = StallForecaster.of(history(60, 700, 1200), TIMING, 3).advice();
 
     assertThat(advice.changes()).isTrue();
@@ -173,7 +174,7 @@ class StallForecasterTest {
   }
 
   @Test
-  void shouldAdviseAnotherDiskWhereNoTimingHelps() {
+  void recommendsNoTimingWhenNoneIsSufficient() {
     TimingAdvice advice = StallForecaster.of(history(60, 30_000), TIMING, 3).advice();
 
     assertThat(advice.timing()).isNull();
@@ -181,7 +182,7 @@ class StallForecasterTest {
   }
 
   @Property(tries = 300)
-  void shouldAdviseWhatCarriesItsOwnReason(
+  void recommendedTimingAlwaysToleratesTwiceTheLongestStall(
       @ForAll @IntRange(min = 1, max = 20_000) int millis,
       @ForAll @IntRange(min = 1, max = 500) int heartbeat,
       @ForAll @IntRange(min = 5, max = 40) int ticks) {
@@ -198,7 +199,7 @@ class StallForecasterTest {
   }
 
   @Property(tries = 50)
-  void shouldExpectNoFewerLossesOfLongerStalls(
+  void neverForecastsFewerLossesForLongerStalls(
       @ForAll @IntRange(min = 100, max = 3000) int millis) {
     PerDay one =
         StallForecaster.of(history(60, millis, millis, millis), TIMING, 3).leadershipLossesPerDay();
@@ -211,12 +212,14 @@ class StallForecasterTest {
   }
 
   @Test
-  void shouldRejectNoTime() {
+  void rejectsAHistoryWithoutObservationTime() {
     assertThatThrownBy(() -> StallForecaster.of(StallHistory.NONE, TIMING, 3))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
-  /** What a day really brings. */
+  /**
+   * The true values per day, which a forecast should match.
+   */
   private record Truth(double late, double losses, double seconds) {}
 
   private static Truth truth(int members, double perSecond, double meanMillis) {

@@ -33,7 +33,7 @@ class EventStoreTest {
   }
 
   @Property(tries = 200)
-  void shouldTellTheSameInWhateverOrderItWasRead(
+  void returnsTheSameEventsRegardlessOfInputOrder(
       @ForAll @Size(max = 40) List<@IntRange(max = 3000) Integer> millis, @ForAll long seed) {
     List<Event> traces = new ArrayList<>();
     for (int at : millis) {
@@ -49,7 +49,7 @@ class EventStoreTest {
   }
 
   @Test
-  void shouldStayBoundedOverYearsAndLoseNoEvent() {
+  void staysWithinItsLimitOverYearsWithoutLosingCounts() {
     EventStore eventStore = new EventStore();
     int events = 300_000;
     for (int i = 0; i < events; i++) {
@@ -64,7 +64,7 @@ class EventStoreTest {
   }
 
   @Test
-  void shouldStayBoundedWithWhatRequestsRead() {
+  void staysWithinItsLimitWhenEventsHaveRequestDetails() {
     EventStore eventStore = new EventStore();
     int events = 200_000;
     for (int i = 0; i < events; i++) {
@@ -100,7 +100,7 @@ class EventStoreTest {
   }
 
   @Test
-  void shouldCountWhatItCannotKeepOfGarbage() {
+  void countsEventsDroppedForTooManyKinds() {
     EventStore eventStore = new EventStore();
     for (int i = 0; i < EventStore.MAX_KINDS + 5; i++) {
       eventStore.add(

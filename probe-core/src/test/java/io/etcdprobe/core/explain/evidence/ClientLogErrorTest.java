@@ -6,7 +6,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Lines of kube-apiserver, kubeadm, k3s and others. They are made up in the form of gRPC. */
+/**
+ * Tests the parsing of log lines from kube-apiserver, kubeadm, k3s and other clients. The lines are synthetic, but follow gRPC's format.
+ */
 class ClientLogErrorTest {
 
   @ParameterizedTest
@@ -33,7 +35,7 @@ class ClientLogErrorTest {
           a client's TLS handshake failed because the server's certificate is not valid until 2026-12-01T07:00:00Z | clocks | desc = "transport: authentication handshake failed: x509: certificate has expired or is not yet valid: current time 2026-12-01T06:30:00Z is before 2026-12-01T07:00:00Z"
           a client got an error from etcd: etcdserver: leader changed | Read etcd's log | rpc error: code = Unavailable desc = etcdserver: leader changed
           """)
-  void shouldSayWhatTheClientSawAndWhatToDoNext(String text, String advice, String line) {
+  void describesTheClientErrorAndGivesAdvice(String text, String advice, String line) {
     ClientLogError error = ClientLogError.of(line, 7).orElseThrow();
 
     assertThat(error.text()).isEqualTo(text);
@@ -42,7 +44,7 @@ class ClientLogErrorTest {
   }
 
   @Test
-  void shouldTakeNothingElseForAComplaint() {
+  void ignoresOrdinaryLinesAndCanceledConnections() {
     assertThat(ClientLogError.of("", 1)).isEmpty();
     assertThat(ClientLogError.of("listening on 10.0.0.1:2379", 1)).isEmpty();
     assertThat(ClientLogError.of("dial tcp 127.0.0.1:2379: operation was canceled", 1)).isEmpty();

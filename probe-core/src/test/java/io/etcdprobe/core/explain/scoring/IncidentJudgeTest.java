@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 
 class IncidentJudgeTest {
 
-  /** The leader a stalls for 1.5 s; b is elected. */
+  /**
+   * Returns a scenario in which leader a stalls for 1.5s and b is elected.
+   */
   private static Story stalledLeader() {
     return Story.of("a", "b", "c")
         .then(-60, "b", EventType.LEADER_FOUND, "a")
@@ -35,7 +37,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldNameTheLeaderWhoseDiskStalled() {
+  void blamesTheLeaderWhoseDiskStalled() {
     Incident incident = only(stalledLeader());
 
     Culprit culprit = incident.culprit().orElseThrow();
@@ -48,9 +50,11 @@ class IncidentJudgeTest {
     assertThat(incident.elections()).isEqualTo(1);
   }
 
-  /** The member had sent all of it before the disk stalled that the client wrote it to. */
+  /**
+   * The member finishes sending the snapshot first. The disk stalls later, when the client's copy is flushed.
+   */
   @Test
-  void shouldNameASnapshotOnlyIfTheDiskStalledSoonAfterIt() {
+  void blamesASnapshotOnlyIfTheDiskStalledSoonAfterIt() {
     assertThat(savedAt(5).cause()).isEqualTo(Cause.MAINTENANCE);
     assertThat(savedAt(5).evidence())
         .extracting(Event::type)
@@ -69,7 +73,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldNotBlameAFollowersDiskForALostLeadership() {
+  void doesNotBlameAFollowerDiskForALeaderChange() {
     Incident incident =
         only(
             Story.of("a", "b", "c")
@@ -86,7 +90,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldNameNobodyForAnElectionThatNothingExplains() {
+  void reportsNoCulpritForAnUnexplainedElection() {
     Incident incident =
         only(
             Story.of("a", "b", "c")
@@ -99,7 +103,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldNotTakeTheBeginningOfAClusterForAnIncident() {
+  void doesNotTreatClusterStartupAsAnIncident() {
     Story story = new Story();
     for (String member : List.of("a", "b", "c")) {
       story.then(0, member, EventType.STARTED);
@@ -112,9 +116,11 @@ class IncidentJudgeTest {
     assertThat(story.judged()).isEmpty();
   }
 
-  /** Some lines of etcd 3.4 have seconds only: what they tell happened within a second. */
+  /**
+   * Some log lines of etcd 3.4 have only whole seconds, so their events can be anywhere within that second.
+   */
   @Test
-  void shouldNotTakeABeginningThatIsKnownToTheSecondForAnIncident() {
+  void doesNotTreatStartupWithWholeSecondTimestampsAsAnIncident() {
     Story story =
         Story.since(0, "a", "b", "c")
             .within(0, 1, "a", EventType.STARTED)
@@ -128,7 +134,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldSeeThatAClustersFirstLeaderWasLostSoon() {
+  void detectsLossOfTheFirstLeaderSoonAfterStartup() {
     Story story = new Story();
     for (String member : List.of("a", "b", "c")) {
       story.then(0, member, EventType.STARTED);
@@ -142,9 +148,11 @@ class IncidentJudgeTest {
     assertThat(only(story).elections()).isEqualTo(1);
   }
 
-  /** As a play of a leader's pause looks. The complaints on both sides fit a broken path, too. */
+  /**
+   * These events come from a scenario run with a paused leader. The errors on both sides would also fit a network fault.
+   */
   @Test
-  void shouldNotTakeALeaderThatStoodStillForOneThatWasCutOff() {
+  void doesNotMistakeAPausedLeaderForAPartitionedOne() {
     Story missed =
         Story.of("a", "b", "c")
             .then(-60, "b", EventType.LEADER_FOUND, "a")
@@ -163,10 +171,10 @@ class IncidentJudgeTest {
   }
 
   /**
-   * The leader a is replaced at 9.3 s.
+   * Returns a scenario in which leader a is replaced at 9.3s.
    *
-   * @param noticed when a learned of it
-   * @param synced when an fdatasync of a ended
+   * @param noticed when a learned of the new leader
+   * @param synced when a slow fdatasync on a ended
    */
   private static Story replaced(double noticed, double synced, double seconds) {
     return Story.of("a", "b", "c")
@@ -178,9 +186,11 @@ class IncidentJudgeTest {
         .then(synced, "a", EventType.SLOW_FDATASYNC, "", seconds);
   }
 
-  /** As plays look: in all of them an fdatasync of the leader was under way for long. */
+  /**
+   * The timings are modeled on scenario runs. In every case, the leader had a long fdatasync in progress.
+   */
   @Test
-  void shouldTellALeaderThatStoodStillWhileItWroteFromOneWhoseDiskHung() {
+  void distinguishesALeaderPausedDuringAWriteFromOneWithAHungDisk() {
     assertThat(cause(replaced(11.2, 11.1, 3))).isEqualTo(Cause.CPU_STARVED);
     assertThat(cause(replaced(9.9, 9.9, 1.8))).isEqualTo(Cause.CPU_STARVED);
     assertThat(cause(replaced(9.31, 11.1, 3))).isEqualTo(Cause.DISK_STALL);
@@ -193,9 +203,11 @@ class IncidentJudgeTest {
     return culprit.cause();
   }
 
-  /** A log that begins after the election does not tell when the leader learned of it. */
+  /**
+   * A log that starts after the election does not show when the old leader learned of it.
+   */
   @Test
-  void shouldNotTakeALogThatBeginsLaterForAStandstill() {
+  void doesNotMistakeALogThatStartsLateForAPause() {
     Story story =
         Story.since(-3600, "b", "c")
             .and(10, "a")
@@ -207,9 +219,11 @@ class IncidentJudgeTest {
     assertThat(only(story).culprit()).isEmpty();
   }
 
-  /** As two plays of a follower's pause and of its cut look, but for the times. */
+  /**
+   * These events come from scenario runs with a paused and a partitioned follower, with adjusted times.
+   */
   @Test
-  void shouldTellAMemberThatStoodStillFromOneThatWasCutOff() {
+  void distinguishesAPausedMemberFromAPartitionedOne() {
     Story paused =
         Story.of("a", "b", "c")
             .then(5, "a", EventType.STREAM_LOST, "c")
@@ -230,7 +244,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldNotTakeAMemberWhoseLogBreaksOffForOneThatStoodStill() {
+  void reportsAMemberAsDownWhenItsLogEndsAbruptly() {
     Story powerless =
         Story.of("a", "b")
             .until(-2, "c")
@@ -241,9 +255,11 @@ class IncidentJudgeTest {
     assertThat(only(powerless).culprit().orElseThrow().cause()).isEqualTo(Cause.MEMBER_DOWN);
   }
 
-  /** A log of the day before tells nothing of how the member was lost. */
+  /**
+   * A log that ends long before the incident does not show why the member was lost.
+   */
   @Test
-  void shouldAskForTheLogThatEndsLongBefore() {
+  void asksForNewerLogsWhenALogEndsLongBeforeTheIncident() {
     Story story =
         Story.of("a", "b")
             .until(-3500, "c")
@@ -254,7 +270,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldBlameTheSenderWhoseRequestsAllOthersReadLate() {
+  void blamesTheSenderWhenAllPeersReadItsRequestsLate() {
     Incident incident =
         only(
             Story.of("a", "b", "c")
@@ -268,7 +284,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldNameTheMemberThatEndedAndNotThoseWhoMissedIt() {
+  void blamesTheCrashedMemberAndNotItsPeers() {
     Incident incident =
         only(
             Story.of("a", "b", "c")
@@ -286,7 +302,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldNameTheMemberThatIsCutOff() {
+  void blamesThePartitionedMember() {
     Story story =
         Story.of("a", "b", "c")
             .then(-60, "b", EventType.LEADER_FOUND, "a")
@@ -305,7 +321,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldBelieveAWatchThatWarnedAtThatTime() {
+  void usesTheCauseFromAWatchWarning() {
     Incident incident =
         only(
             Story.of("a", "b", "c")
@@ -331,9 +347,11 @@ class IncidentJudgeTest {
     assertThat(culprit.cause()).isEqualTo(Cause.QUOTA);
   }
 
-  /** A watch that records reports each 10 s while something is wrong. */
+  /**
+   * A recording watch repeats its warning every 10s while the problem lasts.
+   */
   @Test
-  void shouldBelieveAWatchThatWarnedForAnHour() {
+  void mergesAnHourOfWatchWarningsIntoOneCause() {
     Story story =
         Story.of("a", "b", "c").then(-10, "b", EventType.WARNED_OF, Cause.DISK_STALL.key());
     for (int second = 0; second < 3600; second += 10) {
@@ -348,7 +366,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldKeepIncidentsApartThatAreMinutesApart() {
+  void separatesIncidentsThatAreMinutesApart() {
     Story story = stalledLeader();
     story
         .then(600, "b", EventType.SLOW_FDATASYNC, "", 2)
@@ -363,7 +381,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldFindNothingWhereOnlySomeRequestsWereSlow() {
+  void reportsNoIncidentForOccasionalSlowRequests() {
     Story story = Story.of("a", "b", "c");
     for (int second = 0; second < 600; second += 30) {
       story
@@ -375,7 +393,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldTellAsMuchOfALongIncidentAsCanBeRead() {
+  void truncatesALongTimelineButKeepsTheElection() {
     Story story = stalledLeader();
     for (int i = 0; i < 5000; i++) {
       story.then(10 + i * 0.002, "a", EventType.LATE_HEARTBEAT, "p" + i, 0.3);
@@ -388,9 +406,11 @@ class IncidentJudgeTest {
     assertThat(incident.leftOut()).isGreaterThan(4000);
   }
 
-  /** Members that a signal ends close their connections. */
+  /**
+   * Members that are stopped by a signal close their connections.
+   */
   @Test
-  void shouldCountMissingMembersAgainstTheQuorum() {
+  void reportsLostQuorumWhenTwoMembersAreStopped() {
     Story story =
         Story.of("a", "b", "c")
             .then(-60, "a", EventType.LEADER_FOUND, "a")
@@ -410,7 +430,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldSayWhoFellSilentIfOnlyAFollowerTellsIt() {
+  void asksForTheLeaderLogWhenOnlyAFollowerLogIsAvailable() {
     Incident incident =
         only(
             Story.of("b")
@@ -423,9 +443,11 @@ class IncidentJudgeTest {
     assertThat(incident.missing()).singleElement().asString().startsWith("the log of a ");
   }
 
-  /** In both stories b refuses c once, and the leader a learns of a higher term of c. */
+  /**
+   * In both scenarios, b ignores one vote request from c, and leader a then sees c's higher term.
+   */
   @Test
-  void shouldTellAMemberThatDeposesAHealthyLeaderFromTheSuccessorOfASilentOne() {
+  void distinguishesADisruptiveMemberFromTheSuccessorOfAnUnresponsiveLeader() {
     Story deposed =
         Story.of("a", "b", "c")
             .then(8, "c", EventType.LEADER_LOST, "a")
@@ -445,9 +467,11 @@ class IncidentJudgeTest {
     assertThat(only(succeeded).culprit().map(Culprit::member)).isNotEqualTo(Optional.of("c"));
   }
 
-  /** The leader a stood still for less than b's timeout, but for more than c's. */
+  /**
+   * Leader a was paused for longer than c's election timeout, but not as long as b's.
+   */
   @Test
-  void shouldNotBlameWhoWasTheFirstToMissASilentLeader() {
+  void doesNotBlameTheFirstMemberToNoticeAnUnresponsiveLeader() {
     Story cutOff =
         Story.of("b")
             .then(-60, "b", EventType.LEADER_FOUND, "a")
@@ -462,9 +486,11 @@ class IncidentJudgeTest {
     assertThat(only(silent).culprit()).isEmpty();
   }
 
-  /** A paused member finds that its peers have given it up. */
+  /**
+   * When a paused member resumes, it finds that all its peers have dropped their connections.
+   */
   @Test
-  void shouldNotBlameAllPeersThatBrokeOffAtOnce() {
+  void doesNotBlamePeersThatAllDisconnectAtOnce() {
     Story story = Story.of("a");
     for (String peer : List.of("b", "c")) {
       story.quoted(10, "a", EventType.CONNECTION_CLOSED, peer, "unexpected EOF");
@@ -474,7 +500,7 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void shouldNotTakeTheStartOfTheOnlyMemberForAnElection() {
+  void doesNotTreatTheStartOfASingleMemberAsAnIncident() {
     Story story =
         Story.of("a")
             .then(10, "a", EventType.CAMPAIGN)

@@ -10,7 +10,9 @@ import java.util.List;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
-/** What one member's log allows to say of the others, and what it does not. */
+/**
+ * Tests which conclusions can be drawn from the log of a single member.
+ */
 class OneSourceTest {
 
   private static String answer(Story story) {
@@ -24,7 +26,7 @@ class OneSourceTest {
   }
 
   @Test
-  void shouldBlameTheNetworkOfWhoLosesAllPeersAtOnceAndNotOneAfterTheOther() {
+  void blamesAMembersNetworkOnlyWhenItLosesAllPeersAtOnce() {
     Story atOnce =
         Story.of("a")
             .then(10, "a", EventType.STREAM_LOST, "b")
@@ -41,9 +43,11 @@ class OneSourceTest {
     assertThat(answer(inTurn)).isEqualTo("nobody");
   }
 
-  /** What is left of a connection from before ends when the peer is back. */
+  /**
+   * A peer closes its stale connections when it returns.
+   */
   @Test
-  void shouldNotTakeAPeerThatComesBackForOneThatEnded() {
+  void doesNotMistakeAReturningPeerForOneThatExited() {
     Story ended =
         Story.of("a")
             .then(10, "a", EventType.CONNECTION_CLOSED, "b")
@@ -60,9 +64,11 @@ class OneSourceTest {
     assertThat(answer(back)).isEqualTo("nobody");
   }
 
-  /** Members that are restarted in turn: the leader hands over, and then closes its connections. */
+  /**
+   * In a rolling restart, the leader transfers its leadership and then closes its connections.
+   */
   @Test
-  void shouldBlameTheLeaderThatHandsOverAndNotWhoWasRestartedBefore() {
+  void blamesTheStoppingLeaderAndNotAMemberRestartedEarlier() {
     Story story =
         Story.of("c")
             .then(-60, "c", EventType.LEADER_FOUND, "a")
@@ -81,7 +87,7 @@ class OneSourceTest {
   }
 
   @Test
-  void shouldBlameTheOnlyPeerThatCameBackWithAHigherTerm() {
+  void blamesTheOnlyPeerThatReturnedWithAHigherTerm() {
     Story story =
         Story.of("a")
             .then(-60, "a", EventType.LEADER_FOUND, "a")
@@ -94,9 +100,11 @@ class OneSourceTest {
     assertThat(answer(story.then(10.1, "a", EventType.PEER_ACTIVE, "c"))).isEqualTo("nobody");
   }
 
-  /** Without a quorum nobody answers, wherever the fault is. */
+  /**
+   * Without a quorum, a member gets no responses, regardless of where the fault is.
+   */
   @Test
-  void shouldNotTakeWhoFindsNobodyAtItsStartForCutOff() {
+  void doesNotReportAPartitionWhenAMemberNeverReachedItsPeers() {
     Story story =
         Story.of("a")
             .then(10, "a", EventType.UNREACHABLE, "b")
@@ -112,7 +120,7 @@ class OneSourceTest {
   }
 
   @Test
-  void shouldAskWhoStoodForElectionWhyItMissedTheLeader() {
+  void asksForTheLogOfTheMemberThatCampaigned() {
     Story story = Story.of("a").then(10, "a", EventType.VOTE_IGNORED, "b");
 
     assertThat(answer(story)).isEqualTo("nobody");
@@ -121,9 +129,11 @@ class OneSourceTest {
         .startsWith("the log of b ");
   }
 
-  /** Late heartbeats alone do not tell a slow disk from missing processors. */
+  /**
+   * Late heartbeats alone cannot distinguish a slow disk from CPU starvation.
+   */
   @Test
-  void shouldNameBothCausesBetweenWhichTheLinesDoNotDecide() {
+  void reportsBothCausesWhenTheLogFitsEither() {
     Story story = Story.of("a");
     for (int i = 0; i < 12; i++) {
       story.then(i * 3, "a", EventType.LATE_HEARTBEAT, "", 0.06);
@@ -135,9 +145,11 @@ class OneSourceTest {
     assertThat(culprit.advice()).contains("etcd-probe disk", "cgroup limits");
   }
 
-  /** It logs them when it is over, and so long after the election. */
+  /**
+   * The member logs these requests only when the stall ends, which is long after the election.
+   */
   @Test
-  void shouldTakeRequestsThatWaitedForAStalledDiskForPartOfThatIncident() {
+  void assignsRequestsBlockedByADiskStallToTheSameIncident() {
     Story story =
         Story.of("a", "b")
             .then(-60, "b", EventType.LEADER_FOUND, "a")
@@ -149,7 +161,7 @@ class OneSourceTest {
   }
 
   @Test
-  void shouldAskForTheLeadersLogWhereReadsWaitForIt() {
+  void asksForTheLeaderLogWhenReadsWaitForTheLeader() {
     Story story =
         Story.of("b")
             .then(-60, "b", EventType.LEADER_FOUND, "a")
@@ -161,7 +173,7 @@ class OneSourceTest {
   }
 
   @Test
-  void shouldTakeManySlightlyLateHeartbeatsForAnIncidentAndAFewForNone() {
+  void reportsSlightlyLateHeartbeatsOnlyWhenTheyAreFrequent() {
     Story few = Story.of("a");
     Story many = Story.of("a");
     for (int i = 0; i < 12; i++) {
@@ -173,9 +185,11 @@ class OneSourceTest {
     assertThat(answer(many)).isEqualTo("a: disk-stall");
   }
 
-  /** Programs that add members try again until it works. That makes no heartbeat late. */
+  /**
+   * Tools retry adding a member until it works. The rejected attempts do not delay heartbeats.
+   */
   @Test
-  void shouldNotBlameARefusedChangeForOtherTrouble() {
+  void doesNotBlameARejectedMembershipChangeForLateHeartbeats() {
     Story story = Story.of("a").then(4, "a", EventType.CHANGE_REFUSED);
     for (int i = 0; i < 12; i++) {
       story.then(i * 3, "a", EventType.LATE_HEARTBEAT, "", 0.06);
@@ -184,9 +198,11 @@ class OneSourceTest {
     assertThat(answer(story)).isEqualTo("a: disk-stall");
   }
 
-  /** Its start is no end, if the log shows what it waits for. */
+  /**
+   * A start does not imply an earlier exit if the log shows why the new process is stuck.
+   */
   @Test
-  void shouldNameWhatAMemberWaitsForAfterItsStart() {
+  void reportsWhyAMemberIsStuckAfterStarting() {
     Story locked =
         Story.of("a").then(10, "a", EventType.STARTED).then(20, "a", EventType.DATABASE_LOCKED);
     Story nameless =
@@ -196,9 +212,11 @@ class OneSourceTest {
     assertThat(answer(nameless)).isEqualTo("a: name-lookup");
   }
 
-  /** The log of a container begins with its start, and the name server knows it only later. */
+  /**
+   * A container's log begins when it starts, and DNS learns the container's name only later.
+   */
   @Test
-  void shouldNotBlameWhatANewProcessWaitsForIfOthersSawTheOldOneEnd() {
+  void reportsMemberDownWhenPeersSawThePreviousProcessExit() {
     for (EventType waits : List.of(EventType.NAME_UNRESOLVED, EventType.DATABASE_LOCKED)) {
       Story story =
           Story.of("a")
@@ -212,9 +230,11 @@ class OneSourceTest {
     }
   }
 
-  /** Only leaders send heartbeats. */
+  /**
+   * Only leaders send heartbeats, so this log must be the leader's.
+   */
   @Test
-  void shouldNotAskForTheLeadersLogIfItWasRead() {
+  void doesNotAskForTheLeaderLogWhenItWasAlreadyRead() {
     Story story =
         Story.of("a")
             .then(10, "a", EventType.LATE_HEARTBEAT, "", 0.7)

@@ -42,14 +42,14 @@ class RankingTest {
   }
 
   @Test
-  void isMediumForAPeersStatementOrSeveralSignsWhateverTheirWeight() {
+  void isMediumForAPeerStatementOrSeveralSymptomsRegardlessOfWeight() {
     assertThat(levels(m1(Cause.CERTIFICATE, 0.99, event("m2", EventType.CERTIFICATE_REFUSED))))
         .containsExactly("medium");
     assertThat(levels(m1(Cause.CPU_STARVED, 0.99, LATE, LOST))).containsExactly("medium");
   }
 
   @Test
-  void isLowForOneIndirectSignOrAnUnrecognizedError() {
+  void isLowForOneIndirectSymptomOrAnUnrecognizedError() {
     assertThat(levels(m1(Cause.CPU_STARVED, 0.99, LATE, LATE))).containsExactly("low");
     assertThat(levels(m1(Cause.CRASHED, 0.99, event("m1", EventType.DIED)))).containsExactly("low");
   }
@@ -71,7 +71,7 @@ class RankingTest {
   }
 
   @Test
-  void namesNobodyWhenNoMemberOutweighsTheRest() {
+  void reportsNoCulpritWhenNoMemberOutweighsTheRest() {
     assertThat(levels(m1(Cause.DISK_STALL, 0.4, SYNC))).containsExactly("possible");
   }
 }

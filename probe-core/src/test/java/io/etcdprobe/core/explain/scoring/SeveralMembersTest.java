@@ -82,7 +82,7 @@ class SeveralMembersTest {
   }
 
   @Test
-  void blamesOneDiskIfStallsMeetOnlyByChance() {
+  void blamesOneDiskIfStallsOverlapOnlyByChance() {
     Story inTurn =
         ledByA().then(10, "a", SLOW_FDATASYNC, "", 2).then(30, "b", SLOW_FDATASYNC, "", 1.1);
     Story constant = ledByA().then(20.2, "b", SLOW_FDATASYNC, "", 1.1);
@@ -185,7 +185,7 @@ class SeveralMembersTest {
   }
 
   @Test
-  void blamesTheCommonEndOfConnectionsThatKeepDropping() {
+  void blamesTheMemberThatKeepsLosingConnectionsToDifferentPeers() {
     Story story =
         Story.of("a").then(10, "a", PEER_INACTIVE, "b").then(300, "a", PEER_INACTIVE, "c");
     assertThat(answers(story)).containsOnly("nobody");
@@ -193,7 +193,9 @@ class SeveralMembersTest {
     assertThat(answers(story.then(600, "a", PEER_INACTIVE, "b"))).containsOnly("a: network-loss");
   }
 
-  /** Member c refuses connections, or its host is off. Then the disk of b costs a its quorum. */
+  /**
+   * Member c refuses connections, or its host is off. A disk stall on b then makes leader a lose its quorum.
+   */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void doesNotBlameTheNetworkForADeadMemberAndASlowOne(boolean refuses) {
@@ -236,7 +238,9 @@ class SeveralMembersTest {
     assertThat(only(story).elections()).isZero();
   }
 
-  /** The second member is added at 10s and starts at the given second. */
+  /**
+   * Returns a scenario in which the second member is added at 10s and starts at the given second.
+   */
   private static Story secondMember(int start) {
     Story story =
         Story.of("a")

@@ -10,7 +10,9 @@ import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the logs of a cluster tell, by seconds since an arbitrary moment. */
+/**
+ * Builds the log events of a test cluster. Times are in seconds from an arbitrary origin.
+ */
 final class Story {
 
   static final long BEGIN = 1_700_000_000_000_000_000L;
@@ -18,12 +20,16 @@ final class Story {
   private final EventStore eventStore = new EventStore();
   private final List<MemberCoverage> witnesses = new ArrayList<>();
 
-  /** Members whose logs are known from an hour before to an hour after. */
+  /**
+   * Creates a scenario whose members have logs from one hour before the origin to one hour after it.
+   */
   static Story of(String... members) {
     return since(-3600, members);
   }
 
-  /** Members whose logs begin at this second. */
+  /**
+   * Creates a scenario whose members have logs that start at the given second.
+   */
   static Story since(double second, String... members) {
     Story story = new Story();
     for (String member : members) {
@@ -32,13 +38,17 @@ final class Story {
     return story;
   }
 
-  /** One more member. */
+  /**
+   * Adds a member whose log starts at the given second.
+   */
   Story and(double second, String member) {
     witnesses.add(MemberCoverage.ofLog(member, null, at(second), at(3600)));
     return this;
   }
 
-  /** One more member, whose log is known from an hour before and ends at this second. */
+  /**
+   * Adds a member whose log starts one hour before the origin and ends at the given second.
+   */
   Story until(double second, String member) {
     witnesses.add(MemberCoverage.ofLog(member, null, at(-3600), at(second)));
     return this;
@@ -60,7 +70,9 @@ final class Story {
     return add(second, second, member, sign, peer, seconds);
   }
 
-  /** The same of a line that states an error. */
+  /**
+   * Adds an event whose log line includes an error message.
+   */
   Story quoted(double second, String member, EventType sign, String peer, String quote) {
     eventStore.add(
         Event.of(
@@ -76,7 +88,9 @@ final class Story {
     return this;
   }
 
-  /** Something that happened at some time between the two. */
+  /**
+   * Adds an event that happened at an unknown time between the two given seconds.
+   */
   Story within(double from, double to, String member, EventType sign) {
     return within(from, to, member, sign, "");
   }

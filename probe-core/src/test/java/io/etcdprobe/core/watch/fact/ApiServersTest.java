@@ -20,13 +20,15 @@ import org.junit.jupiter.api.Test;
 
 class ApiServersTest {
 
-  /** Returns a member whose revision is 10 for ten seconds, and then 20. */
+  /**
+   * Returns a member whose revision is 10 for ten seconds, and then 20.
+   */
   private static Samples up(Samples member) {
     return member.revision(10).healthy(10).revision(20).healthy(10);
   }
 
   /**
-   * Returns a cluster with API servers beside m2 and m3, of which m3 is down after five seconds.
+   * Returns a cluster with API servers on the nodes of m2 and m3. Member m3 goes down after five seconds.
    */
   private static ClusterWindow cluster(ApiServerKeys.Key... keys) {
     Samples down = follower("m3").revision(10).healthy(5).silent(ReadError.Kind.REFUSED, 15);
@@ -56,7 +58,7 @@ class ApiServersTest {
   }
 
   @Test
-  void datesARenewalByTheLastReadOfALowerRevision() {
+  void derivesRenewalTimeFromTheLastReadWithALowerRevision() {
     ClusterWindow cluster = cluster(key(2, 11), key(9, 10));
 
     List<ApiServer> servers = Facts.of(cluster).apiServers().all();
@@ -68,7 +70,7 @@ class ApiServersTest {
   }
 
   @Test
-  void aMemberDownIsCriticalBesideAnApiServer() {
+  void treatsADownMemberAsCriticalIfItsNodeRunsAnApiServer() {
     assertThat(memberDown(cluster(key(2, 11))))
         .as("controllers on its node lose their leases")
         .isEqualTo(Severity.CRITICAL);
@@ -79,7 +81,7 @@ class ApiServersTest {
   }
 
   @Test
-  void anApiServerThatRenewsItsKeyWithoutItsMemberIsNotAffected() {
+  void treatsAnApiServerAsUnaffectedIfItRenewsItsKeyWhileItsMemberIsDown() {
     ClusterWindow cluster = cluster(key(3, 11));
 
     assertThat(Facts.of(cluster).apiServers().on(cluster.members().getLast())).isEmpty();

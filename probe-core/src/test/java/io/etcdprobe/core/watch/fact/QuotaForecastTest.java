@@ -18,12 +18,16 @@ class QuotaForecastTest {
   private static final double MB = 1e6;
   private static final double GB = 1e9;
 
-  /** Says how much is in use at a second. */
+  /**
+   * Gives the database bytes in use at each second.
+   */
   private interface Course {
     double at(int second);
   }
 
-  /** The forecasts from each two seconds of a time, as a watch of all that time has them. */
+  /**
+   * Returns the forecasts that a continuous watch would make every two seconds.
+   */
   private static List<Optional<QuotaForecast>> forecasts(double quota, int seconds, Course course) {
     List<DatabaseSize> sizes = new ArrayList<>();
     List<Optional<QuotaForecast>> forecasts = new ArrayList<>();
@@ -36,7 +40,9 @@ class QuotaForecastTest {
     return forecasts;
   }
 
-  /** The second of the first forecast of less than four hours; -1 if there is none. */
+  /**
+   * Returns the second at which a forecast first predicts less than four hours, or -1 if none does.
+   */
   private static int firstWord(double quota, int seconds, Course course) {
     List<Optional<QuotaForecast>> forecasts = forecasts(quota, seconds, course);
     for (int i = 0; i < forecasts.size(); i++) {
@@ -47,10 +53,12 @@ class QuotaForecastTest {
     return -1;
   }
 
-  /** Without compaction; the quota of the first is reached after 81 s, as in a real case. */
+  /**
+   * There is no compaction. In the first case, which comes from a real incident, the quota is reached after 81s.
+   */
   @ParameterizedTest
   @CsvSource({"200, 2.4, 8", "2000, 10, 15", "2000, 4, 30", "2000, 1, 660", "8000, 1, 660"})
-  void shouldWarnSoonOfAKeyThatFloods(double quotaMb, double mbPerSecond, int latest) {
+  void warnsEarlyWhenWritesRapidlyFillTheDatabase(double quotaMb, double mbPerSecond, int latest) {
     int quietSeconds = 400;
 
     int word =
@@ -63,7 +71,7 @@ class QuotaForecastTest {
   }
 
   @Test
-  void shouldKnowThePaceAndTheTimeLeft() {
+  void computesGrowthRateAndTimeLeft() {
     QuotaForecast forecast =
         forecasts(2 * GB, 720, second -> 100 * MB + 0.5 * MB * second).getLast().orElseThrow();
 
@@ -73,12 +81,11 @@ class QuotaForecastTest {
   }
 
   /**
-   * The API server compacts each five minutes to the revision of the compaction before. The load
-   * begins at any moment between two of them, and never fills the quota.
+   * Every five minutes, the API server compacts up to the revision of the previous compaction. The load starts at different times between two compactions and never fills the quota.
    */
   @ParameterizedTest
   @ValueSource(ints = {0, 20, 60, 150, 240, 280, 298})
-  void shouldBeSilentIfCompactionFreesWhatTheLoadTakes(int phase) {
+  void doesNotWarnIfCompactionKeepsUpWithTheLoad(int phase) {
     for (double mbPerSecond : new double[] {0.2, 2.9}) {
       int begin = 600 + phase;
       Course course =
@@ -92,7 +99,7 @@ class QuotaForecastTest {
   }
 
   @Test
-  void shouldBeSilentIfASteadyLoadIsHigherForAMinute() {
+  void doesNotWarnIfASteadyLoadRisesForOneMinute() {
     Course course =
         second -> {
           int keptFrom = Math.max(0, (second / 300 - 1) * 300);
@@ -104,8 +111,8 @@ class QuotaForecastTest {
   }
 
   @Test
-  void shouldWarnIfCompactionFreesLessThanIsWritten() {
-    // Each second 0.3 MB that stay, and 0.5 MB of old revisions.
+  void warnsIfCompactionFreesLessThanIsWritten() {
+    // Each second adds 0.3 MB of permanent data and 0.5 MB of old revisions.
     Course course =
         second ->
             50 * MB + 0.3 * MB * second + 0.5 * MB * (second - Math.max(0, second / 300 - 1) * 300);
@@ -118,16 +125,16 @@ class QuotaForecastTest {
   }
 
   @Test
-  void shouldTakeASnapshotOrAnImportForNoPace() {
+  void doesNotTreatOneOffGrowthAsATrend() {
     assertThat(firstWord(2 * GB, 3000, second -> second < 900 ? 20 * MB : 1.5 * GB)).isEqualTo(-1);
-    // 80 MB within ten seconds.
+    // The database grows by 80 MB within ten seconds.
     assertThat(
             firstWord(2 * GB, 3000, second -> 20 * MB + 8 * MB * Math.clamp(second - 900L, 0, 10)))
         .isEqualTo(-1);
   }
 
   @Test
-  void shouldBeSilentWhileFreePagesComeAndGo() {
+  void doesNotWarnAboutSmallFluctuationsInSize() {
     Random random = new Random(3);
 
     assertThat(firstWord(0.2 * GB, 7200, second -> 150 * MB + MB * random.nextDouble()))
@@ -135,7 +142,7 @@ class QuotaForecastTest {
   }
 
   @Test
-  void shouldTakeAnyData() {
+  void givesOnlyValidForecastsForRandomData() {
     Random random = new Random(4);
     for (int round = 0; round < 300; round++) {
       double quota = random.nextInt(4) == 0 ? Double.POSITIVE_INFINITY : random.nextDouble() * GB;

@@ -31,13 +31,13 @@ class WalByteCountingTest {
     "'', UNKNOWN",
     "unknown, UNKNOWN"
   })
-  void shouldKnowByTheVersionHowOftenBytesAreCounted(String version, WalByteCounting bytes) {
+  void derivesCountingModeFromTheVersion(String version, WalByteCounting bytes) {
     assertThat(WalByteCounting.of(version)).isEqualTo(bytes);
   }
 
   @ParameterizedTest
   @CsvSource({"3.5.30, WARNING", "3.6.13, INFO"})
-  void shouldGrantADiskTheTimeThatItsBytesTake(String version, Severity severity) {
+  void allowsADiskMoreTimeWhenItWritesMoreBytes(String version, Severity severity) {
     assertThat(
             judge(
                 cluster(
@@ -47,7 +47,7 @@ class WalByteCountingTest {
   }
 
   @Test
-  void shouldSayWhatItTookForGrantedWhereTheVersionIsUnknown() {
+  void statesItsAssumptionWhenTheVersionIsUnknown() {
     List<Suspicion> found = judge(cluster(large(leader().version("")), follower("m2").healthy(20)));
 
     assertThat(found)
@@ -56,14 +56,16 @@ class WalByteCountingTest {
   }
 
   @Test
-  void shouldGoByTheMetricsWhereTheStatusIsNotToBeHad() {
+  void takesTheVersionFromMetricsWhenThereIsNoStatus() {
     Samples member =
         leader().unstated().byLabel(EtcdMetric.SERVER_VERSION, Map.of("3.6.13", 1.0)).healthy(2);
 
     assertThat(WalByteCounting.of(member.window())).isEqualTo(WalByteCounting.ONCE);
   }
 
-  /** Fdatasyncs of 50 ms, each of 400 kB by the counter. */
+  /**
+   * Adds fdatasync calls of 50ms that each increase the WAL byte counter by 400 kB.
+   */
   private static Samples large(Samples member) {
     double bytes = 0;
     member.value(EtcdMetric.WAL_BYTES, bytes).healthy(4);

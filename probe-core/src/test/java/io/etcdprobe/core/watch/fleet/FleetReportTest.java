@@ -78,7 +78,7 @@ class FleetReportTest {
   }
 
   @Test
-  void shouldTellThatTwoNamesMeanOneCluster() {
+  void warnsWhenTwoClustersHaveTheSameId() {
     FleetReport report =
         FleetReport.of(
             NOW,
@@ -94,7 +94,7 @@ class FleetReportTest {
   }
 
   @Test
-  void shouldNotCallNothingHealthy() {
+  void reportsUnknownForAnEmptyFleet() {
     assertThat(FleetReport.of(NOW, List.of()).status()).isEqualTo(WatchStatus.UNKNOWN);
   }
 }

@@ -33,7 +33,9 @@ class HeatmapRecorderTest {
     return new HeatmapRecorder(directory, HeatmapRecorder.FINE);
   }
 
-  /** An fdatasync every minute, from one time until before another. */
+  /**
+   * Adds one fdatasync per minute, from {@code from} (inclusive) to {@code to} (exclusive).
+   */
   private static void fill(HeatmapRecorder recorder, Instant from, Instant to, long nanos) {
     for (Instant at = from; at.isBefore(to); at = at.plusSeconds(60)) {
       recorder.add(at.toEpochMilli(), nanos);
@@ -49,7 +51,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldCountEachFdatasyncInTheRowOfItsLatency() {
+  void countsEachFdatasyncInTheRowForItsLatency() {
     recorder.add(NOON.toEpochMilli(), 1 * MILLI);
     recorder.add(NOON.toEpochMilli(), 1 * MILLI + 1);
     recorder.add(NOON.toEpochMilli(), 20_000);
@@ -66,7 +68,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldLeaveOutWhatAPauseOfThisProcessOrOfTheHostMadeLong() {
+  void ignoresSamplesInflatedByAProcessOrHostPause() {
     for (StallOrigin origin : StallOrigin.values()) {
       recorder.add(new DiskSample(NOON, 0, 0, MILLI, 301 * MILLI, origin));
     }
@@ -78,7 +80,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldKeepTheLastDay() {
+  void keepsOnlyTheLastDay() {
     fill(recorder, NOON.minus(Duration.ofDays(3)), NOON, MILLI);
 
     Heatmap map = shown(recorder, NOON.minusSeconds(1));
@@ -88,7 +90,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldHaveNoColumnWhereNothingWasMeasured() {
+  void omitsColumnsWithoutMeasurements() {
     fill(recorder, NOON, NOON.plusSeconds(300), MILLI);
     fill(recorder, NOON.plusSeconds(900), NOON.plusSeconds(1200), MILLI);
 
@@ -97,7 +99,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldCountAnFdatasyncThatHangsInEachColumnInWhichItWasUnderWay() {
+  void countsAHungFdatasyncInEveryColumnItSpans() {
     recorder.add(NOON.plusSeconds(240).toEpochMilli(), Duration.ofMinutes(12).toNanos());
 
     assertThat(shown(recorder, NOON.plus(HOUR)).columns())
@@ -106,7 +108,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldShowAnFdatasyncThatHasNotEndedAndRecordItOnlyAtItsEnd() {
+  void showsARunningFdatasyncWithoutStoringIt() {
     fill(recorder, NOON, NOON.plusSeconds(360), MILLI);
     Instant now = NOON.plusSeconds(1500);
     long hangs = Duration.ofMinutes(19).toNanos();
@@ -128,7 +130,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldDropWhatLiesAheadAfterTheClockWasSetBack() {
+  void dropsFutureColumnsAfterTheClockIsSetBack() {
     fill(recorder, NOON, NOON.plus(HOUR), MILLI);
     Instant back = NOON.plusSeconds(1200);
     fill(recorder, back, back.plusSeconds(300), 2 * MILLI);
@@ -140,7 +142,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldKeepTheDayIfTheClockIsWrongForAMoment() {
+  void keepsItsDataIfTheClockIsBrieflyWrong() {
     fill(recorder, NOON, NOON.plus(HOUR), MILLI);
     recorder.add(NOON.plus(Duration.ofDays(400)).toEpochMilli(), MILLI);
     recorder.add(NOON.plus(HOUR).toEpochMilli(), MILLI);
@@ -149,7 +151,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldGoOnAfterARestart() {
+  void restoresEarlierDataAfterARestart() {
     Instant stop = NOON.plusSeconds(3720);
     fill(recorder, NOON, stop, MILLI);
     recorder.mark(List.of(finding("m1", NOON)), NOON.plus(HOUR));
@@ -165,7 +167,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldTakeNothingOfAnotherDiskOfAnotherDayOrOfTheFuture() {
+  void doesNotRestoreDataFromAnotherDiskAnotherDayOrTheFuture() {
     fill(recorder, NOON, NOON.plus(HOUR), MILLI);
     Heatmap earlier = shown(recorder, NOON.plus(HOUR));
     HeatmapRecorder other = recorder("/mnt/etcd");
@@ -182,7 +184,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldTakeTheBucketsOfEtcd() {
+  void mapsEtcdHistogramBucketsToRows() {
     double[] bounds = {0.001, 0.002, 8.192, Double.POSITIVE_INFINITY};
     HeatmapRecorder members = new HeatmapRecorder(null, HeatmapRecorder.COARSE);
 
@@ -197,7 +199,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldMarkAFindingOnceUntilItBeginsAgainMuchLater() {
+  void recordsAFindingOnceUnlessItRecursMuchLater() {
     recorder.mark(List.of(finding("m1", NOON), finding("m2", NOON)), NOON.plus(HOUR));
     recorder.mark(List.of(finding("m1", NOON)), NOON.plus(HOUR));
     recorder.mark(List.of(finding("m1", NOON.plusSeconds(600))), NOON.plus(HOUR));
@@ -208,7 +210,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldDropFindingsOfAClockThatWasAhead() {
+  void dropsFutureFindingsAfterTheClockIsSetBack() {
     List<Finding> ahead = List.of(finding("m1", NOON.plus(HOUR)));
     recorder.mark(ahead, NOON.plus(HOUR));
     recorder.mark(ahead, NOON);
@@ -225,9 +227,11 @@ class HeatmapRecorderTest {
     return new Finding(member, Cause.DISK_STALL, Severity.CRITICAL, since, "", List.of(), "");
   }
 
-  /** What the recorder ever allocates is more than what it holds. */
+  /**
+   * The test measures total allocation, which is an upper limit for the memory that the recorder retains.
+   */
   @Test
-  void shouldTakeLessThan300KilobytesAndNothingMoreWhileItCounts() {
+  void usesUnder300KilobytesAndAllocatesNothingWhileCounting() {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     List<Finding> findings =
         IntStream.range(0, 1000).mapToObj(i -> finding(i + "x".repeat(500), NOON)).toList();
@@ -244,7 +248,7 @@ class HeatmapRecorderTest {
 
     assertThat(counting).isLessThan(1000);
     List<PastFinding> kept = shown(measured, NOON).pastFindings();
-    // A finding with its text, its moment and its place in the queue.
+    // Estimate each finding's size, including its text, timestamp and queue slot.
     long marks = kept.stream().mapToLong(finding -> 200 + 2L * finding.member().length()).sum();
     assertThat(made + marks).isBetween(20_000L, 300_000L);
   }
@@ -256,7 +260,7 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void shouldRefuseWhatNoDayHas() {
+  void rejectsInvalidColumns() {
     Column column = new Column(NOON, 1, Collections.nCopies(Heatmap.ROWS, 1L));
     assertThatThrownBy(() -> new Column(NOON, 1, Collections.nCopies(Heatmap.ROWS, 0L)))
         .hasMessageContaining("the fdatasyncs from 2026-12-21T12:00:00Z on");

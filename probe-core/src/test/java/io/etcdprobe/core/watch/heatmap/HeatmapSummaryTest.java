@@ -14,10 +14,14 @@ class HeatmapSummaryTest {
 
   private static final long MILLI = 1_000_000;
 
-  /** How long each fdatasync took, by its start in milliseconds. */
+  /**
+   * The duration of each fdatasync, keyed by its start time in milliseconds.
+   */
   private final NavigableMap<Long, Long> fdatasyncs = new TreeMap<>();
 
-  /** Fdatasyncs of 2 ms each minute, between two times of the day. */
+  /**
+   * Adds one 2ms fdatasync per minute between two times of day.
+   */
   private void quick(String from, String to) {
     repeated(from, to, Duration.ofMinutes(1), 2 * MILLI);
   }
@@ -43,12 +47,12 @@ class HeatmapSummaryTest {
   }
 
   @Test
-  void shouldSayThatThereIsNothingYet() {
+  void reportsThatNothingWasMeasuredYet() {
     assertThat(at0900()).isEqualTo("No fdatasync has been measured yet.");
   }
 
   @Test
-  void shouldGiveTheLongestOfAQuietDay() {
+  void reportsTheLongestFdatasyncOfAHealthyDay() {
     quick("00:00", "09:00");
     fdatasyncs.put(at("03:12").toEpochMilli(), 40 * MILLI);
 
@@ -59,7 +63,7 @@ class HeatmapSummaryTest {
   }
 
   @Test
-  void shouldSaySinceWhenAndHowOften() {
+  void reportsStartAndFrequencyOfOngoingStalls() {
     quick("00:00", "09:00");
     repeated("02:00", "09:00", Duration.ofMinutes(5), 1_400 * MILLI);
 
@@ -69,7 +73,7 @@ class HeatmapSummaryTest {
   }
 
   @Test
-  void shouldGiveThePeriod() {
+  void reportsThePeriodOfRecurringStalls() {
     quick("00:00", "09:00");
     repeated("01:30", "09:00", Duration.ofHours(1), 450 * MILLI);
 
@@ -78,7 +82,7 @@ class HeatmapSummaryTest {
   }
 
   @Test
-  void shouldGiveTheWorstOfWhatIsOver() {
+  void reportsTheWorstPastEpisode() {
     quick("00:00", "09:00");
     repeated("01:00", "01:20", Duration.ofMinutes(5), 900 * MILLI);
     fdatasyncs.put(at("05:01").toEpochMilli(), 300 * MILLI);
@@ -90,7 +94,7 @@ class HeatmapSummaryTest {
   }
 
   @Test
-  void shouldNotSayThatSomethingBeganWhenOnlyTheMeasurementDid() {
+  void saysAtLeastSinceIfStallsWerePresentFromTheFirstMeasurement() {
     quick("08:30", "09:00");
     repeated("08:30", "09:00", Duration.ofMinutes(10), 300 * MILLI);
 
@@ -101,16 +105,18 @@ class HeatmapSummaryTest {
   }
 
   @Test
-  void shouldGiveTheTimeOfASingleOne() {
+  void reportsTheTimeOfASingleSlowFdatasync() {
     quick("00:00", "09:00");
     fdatasyncs.put(at("05:01").toEpochMilli(), 300 * MILLI);
 
     assertThat(at0900()).isEqualTo("Around 05:00 UTC, an fdatasync took 300ms.");
   }
 
-  /** The bucket up to 128 ms has shorter and longer ones than the heartbeat interval. */
+  /**
+   * The bucket from 64ms to 128ms contains latencies both below and above the heartbeat interval.
+   */
   @Test
-  void shouldNotSayMoreThanTheBucketsOfEtcdHave() {
+  void claimsNoMorePrecisionThanEtcdHistogramBucketsHave() {
     double[] bounds = {0.064, 0.128, 0.256, Double.POSITIVE_INFINITY};
     HeatmapRecorder members = new HeatmapRecorder(null, HeatmapRecorder.FINE);
 

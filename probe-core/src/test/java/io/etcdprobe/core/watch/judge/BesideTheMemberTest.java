@@ -199,9 +199,11 @@ class BesideTheMemberTest {
     }
   }
 
-  /** A page of two megabytes takes longer when Prometheus reads it at the same moment. */
+  /**
+   * A 2 MB metrics page takes longer to serve when Prometheus scrapes it at the same time.
+   */
   @Test
-  void shouldNotTakeASlowPageOfMetricsForAPause() {
+  void doesNotTreatSlowMetricsResponseAsPause() {
     Samples leader = leader().machine(lacking(0, 0, 0, 0)).healthy(20).lateMetrics(400 * MS);
     leader.healthy(3).lateMetrics(700 * MS).healthy(2);
 
@@ -209,7 +211,7 @@ class BesideTheMemberTest {
   }
 
   @Test
-  void shouldNameAWriteThatHangsNowBeforeEtcdTellsOfIt() {
+  void reportsHangingWriteBeforeEtcdMetricsShowIt() {
     Samples leader = leader().healthy(20).probe(probe(0, 1300 * MS, List.of()));
 
     assertThat(judge(leader, follower("m2").healthy(20), follower("m3").healthy(20)))
@@ -220,7 +222,7 @@ class BesideTheMemberTest {
   }
 
   @Test
-  void shouldTakeAStallOfTheProbeForOneOnlyWhileItIsRecentAndTheDisks() {
+  void reportsTestWriteStallOnlyIfRecentAndCausedByDisk() {
     Instant now = Instant.EPOCH.plusSeconds(60);
     Stall recent = new Stall(now.minusSeconds(5), 950 * MS, Phase.WAL_FSYNC, StallOrigin.DISK);
     Stall old = new Stall(now.minusSeconds(50), 950 * MS, Phase.WAL_FSYNC, StallOrigin.DISK);
@@ -234,7 +236,7 @@ class BesideTheMemberTest {
   }
 
   @Test
-  void shouldMentionAP99ThatIsSurelyOverTenMilliseconds() {
+  void reportsP99ThatIsClearlyAboveTenMilliseconds() {
     assertThat(judge(leader().healthy(20).probe(probe(5, 0, List.of()))))
         .singleElement()
         .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.INFO))
@@ -243,7 +245,7 @@ class BesideTheMemberTest {
   }
 
   @Test
-  void shouldTellTheNextOfStallsThatComeByTheClock() {
+  void predictsNextPeriodicStall() {
     Samples leader = leader();
     for (int hour = 0; hour < 8; hour++) {
       leader.stalled((hour * 3600L - 7 * 3600 - 600) * SECOND, 700 * MS);
@@ -258,7 +260,7 @@ class BesideTheMemberTest {
   }
 
   @Test
-  void shouldSayWhetherTheDeviceOrWhatLiesAboveItIsSlow() {
+  void reportsSlowDeviceAsCauseOfSlowFsyncs() {
     Samples slow = leader().healthy(10);
     for (int second = 0; second < 8; second++) {
       for (int i = 0; i < 8; i++) {
@@ -297,7 +299,7 @@ class BesideTheMemberTest {
             + " the file system.",
         "40 | -1 | writes in 40ms on average, so the device is slow."
       })
-  void shouldSayByTheDevicesWritesAndFlushesWhereTheSlownessLies(
+  void locatesDelayFromDeviceWriteAndFlushLatency(
       int write, int flush, String said) {
     Samples slow = leader().healthy(4);
     for (int second = 1; second <= 14; second++) {
@@ -330,7 +332,9 @@ class BesideTheMemberTest {
         .satisfies(one -> assertThat(one.advice()).startsWith("Device vda " + said));
   }
 
-  /** A machine of four processors, some seconds later, that lacked a part of its time. */
+  /**
+   * Returns the reading of a machine with four CPUs at the given second, with these fractions of steal time, CPU pressure and memory pressure.
+   */
   private static HostReading lacking(int second, double steal, double cpu, double memory) {
     long passed = second * SECOND;
     return new HostReading(
@@ -353,7 +357,9 @@ class BesideTheMemberTest {
         null);
   }
 
-  /** A report with 300 samples; this percentage of them took 12 ms. */
+  /**
+   * Returns a disk probe report with 300 samples, of which {@code slowPercent} percent took 12ms.
+   */
   private static DiskProbeReport probe(int slowPercent, long underWay, List<Stall> stalls) {
     Histogram syncs = LatencyRecorder.emptyHistogram();
     for (int i = 0; i < 300; i++) {

@@ -38,13 +38,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClusterJudgeTest {
 
   @Test
-  void shouldFindNothingInAHealthyCluster() {
+  void findsNothingInHealthyCluster() {
     assertThat(judge(leader().healthy(30), follower("m2").healthy(30), follower("m3").healthy(30)))
         .isEmpty();
   }
 
   @Property(tries = 200)
-  void shouldNotWarnOfOrdinaryNoise(@ForAll Random random) {
+  void doesNotWarnAboutNormalNoise(@ForAll Random random) {
     Samples[] members = {leader(), follower("m2"), follower("m3")};
     for (int second = 0; second < 40; second++) {
       for (Samples member : members) {
@@ -72,7 +72,7 @@ class ClusterJudgeTest {
     "1.50, CRITICAL",
     "9.00, CRITICAL"
   })
-  void shouldGradeASingleStallOfTheLeaderByWhatItCanCost(double seconds, String severity) {
+  void ratesSingleLeaderStallByItsLength(double seconds, String severity) {
     Samples leader = leader().healthy(20).fsync(seconds).healthy(3);
 
     List<Suspicion> found = judge(leader, follower("m2").healthy(23), follower("m3").healthy(23));
@@ -91,7 +91,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldWarnOfStallsThatGrowBeforeTheyCostTheLeadership() {
+  void warnsAboutGrowingStallsBeforeTheyTriggerAnElection() {
     Samples leader =
         leader().healthy(10).fsync(0.2).healthy(4).fsync(0.3).healthy(4).fsync(0.4).healthy(2);
 
@@ -102,7 +102,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldNotCallAFollowersStallCritical() {
+  void ratesFollowerStallOnlyAsWarning() {
     Samples slow = follower("m2").healthy(20).fsync(1.5).healthy(3);
 
     assertThat(judge(leader().healthy(23), slow, follower("m3").healthy(23)))
@@ -111,10 +111,12 @@ class ClusterJudgeTest {
         .satisfies(suspicion -> assertThat(suspicion.severity()).isEqualTo(Severity.WARNING));
   }
 
-  /** A stall is counted when it ends, and by then another member leads. */
+  /**
+   * etcd records a stall when it ends, and by then another member may be the leader.
+   */
   @ParameterizedTest
   @CsvSource({"StateFollower, m2, CRITICAL", "StateLeader, leader, CRITICAL"})
-  void shouldCallAStallCriticalThatCostTheLeadership(
+  void ratesStallThatTriggeredAnElectionAsCritical(
       String state, String leaderId, Severity severity) {
     Samples deposed = leader().healthy(20).second(2 * MS, 900 * MS, 900 * MS, MS);
     deposed.second(2 * MS, 900 * MS, 900 * MS, MS).state(state, leaderId).fsync(2.5).healthy(3);
@@ -128,7 +130,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldTellAStallAmongThousandsOfQuickSyncs() {
+  void detectsStallAmongThousandsOfFastFsyncs() {
     Samples leader = leader();
     for (int second = 0; second < 30; second++) {
       for (int i = 0; i < 1000; i++) {
@@ -145,7 +147,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldNotTakeManyQuickSyncsForALongerStall() {
+  void doesNotOverestimateStallAmongManyFastFsyncs() {
     Samples leader = leader();
     for (int second = 0; second < 30; second++) {
       for (int i = 0; i < 500; i++) {
@@ -161,10 +163,10 @@ class ClusterJudgeTest {
   }
 
   /**
-   * A throttled volume: most syncs are quick, but the loop stands still four fifths of the time.
+   * On a throttled volume most fsyncs are fast, but the Raft loop is blocked 80% of the time.
    */
   @Test
-  void shouldWarnOfADiskThatIsSlowEveryOtherMoment() {
+  void warnsAboutIntermittentlySlowDisk() {
     Samples slow = leader();
     for (int second = 0; second < 30; second++) {
       for (int i = 0; i < 20; i++) {
@@ -181,21 +183,21 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldForgetAStallWhenItIsLongPast() {
+  void ignoresOldStall() {
     Samples leader = leader().healthy(5).fsync(1.5).healthy(25);
 
     assertThat(judge(leader, follower("m2").healthy(30), follower("m3").healthy(30))).isEmpty();
   }
 
   @Test
-  void shouldNotTakeWhatAProcessDidAtItsStartForAStall() {
+  void ignoresSlowFsyncDuringStartup() {
     Samples restarted = follower("m2").healthy(20).restart().fsync(2).healthy(3);
 
     assertThat(judge(leader().healthy(23), restarted, follower("m3").healthy(23))).isEmpty();
   }
 
   @Test
-  void shouldFindASlowDiskWithinSeconds() {
+  void detectsSlowDiskWithinSeconds() {
     Samples slow = follower("m3").healthy(20);
     for (int second = 0; second < 4; second++) {
       for (int i = 0; i < 8; i++) {
@@ -212,7 +214,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldBlameTheLeadersDiskAndNotTheNetworkThatSeemsSlowThrough() {
+  void blamesLeadersSlowDiskInsteadOfTheNetwork() {
     Samples slow = leader().healthy(20);
     Samples second = follower("m2").healthy(20);
     Samples third = follower("m3").healthy(20);
@@ -229,7 +231,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldBlameTheProcessorWhenAnswersThatNeedNoDiskAreLate() {
+  void blamesCpuWhenResponsesThatNeedNoDiskAreSlow() {
     Samples starved = leader().healthy(20);
     for (int i = 0; i < 8; i++) {
       starved.fsync(0.12).fsync(0.09).fsync(0.1).fsync(0.2);
@@ -243,7 +245,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldTellAPauseOfTheProcessFromAStallOfItsDisk() {
+  void distinguishesProcessPauseFromDiskStall() {
     Samples paused = leader().healthy(20).fsync(1.4).second(1400 * MS, 1500 * MS, 1500 * MS, MS);
 
     assertThat(judge(paused.healthy(2), follower("m2").healthy(23), follower("m3").healthy(23)))
@@ -252,7 +254,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldTellAMemberThatHangsFromOneThatIsDown() {
+  void distinguishesHangingMemberFromDownMember() {
     assertThat(
             judge(
                 leader().healthy(23),
@@ -272,7 +274,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldNotBlameAMemberForRequestsThatTimedOutWhileTheProberWasPaused() {
+  void doesNotBlameMemberForTimeoutsWhileProbeWasPaused() {
     ClusterWindow alone = cluster(leader().healthy(20).silent(ReadError.Kind.TIMEOUT, 3));
 
     assertThat(Samples.judge(alone)).extracting(Suspicion::cause).contains(Cause.CPU_STARVED);
@@ -299,7 +301,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void blamesASilentMemberIfThePauseOfTheProbeWasEarlier() {
+  void blamesUnresponsiveMemberIfProbePausedEarlier() {
     ClusterWindow window =
         cluster(
             leader().asked(23, new Random(1)),
@@ -312,7 +314,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldNotCountOnAMemberWithoutAVote() {
+  void doesNotCountLearnerAsAvailableVoter() {
     assertThat(
             judge(
                 leader().healthy(23),
@@ -326,7 +328,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldNotCallAClusterInDangerForALearnerThatIsDown() {
+  void ratesDownLearnerOnlyAsWarning() {
     for (ReadError.Kind kind : List.of(ReadError.Kind.REFUSED, ReadError.Kind.TIMEOUT)) {
       assertThat(judge(leader().healthy(23), follower("m2").learner().healthy(20).silent(kind, 3)))
           .extracting(Suspicion::member, Suspicion::severity)
@@ -334,9 +336,11 @@ class ClusterJudgeTest {
     }
   }
 
-  /** One answer may come from the moment of an election that was over a moment later. */
+  /**
+   * A single response without a leader may come from a brief election.
+   */
   @Test
-  void shouldNotCallAMemberCutOffForOneAnswer() {
+  void doesNotReportPartitionAfterSingleResponseWithoutLeader() {
     Samples once = follower("m2").healthy(20).state("StateFollower", "0").healthy(1).unwatched(2);
     Samples twice = follower("m2").healthy(20).state("StateFollower", "0").healthy(3);
 
@@ -347,7 +351,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void aSilentMemberIsCriticalWhileItLeadsOrKeepsRequestsWaiting() {
+  void ratesUnresponsiveMemberAsCriticalWhileItLeadsOrDelaysRequests() {
     Samples[] five = {
       leader().healthy(20).silent(ReadError.Kind.TIMEOUT, 2),
       follower("m2").healthy(22),
@@ -369,14 +373,14 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldKnowThatAQuotaMayBeSwitchedOff() {
+  void reportsNothingWhenQuotaIsDisabled() {
     Samples leader = leader().value(EtcdMetric.QUOTA, -1).value(EtcdMetric.DB_SIZE, 5e9);
 
     assertThat(judge(leader.value(EtcdMetric.DB_IN_USE, 4.9e9).healthy(20))).isEmpty();
   }
 
   @Test
-  void shouldCallItAWarningWhenMembersAreLeftToSpare() {
+  void ratesDownMemberAsWarningWhenClusterCanLoseAnother() {
     Samples down = follower("m2").healthy(20).silent(ReadError.Kind.REFUSED, 3);
 
     assertThat(
@@ -391,7 +395,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldSayThatThereIsNoLeaderWhenTheQuorumIsGone() {
+  void reportsNoLeaderWhenQuorumIsLost() {
     Samples left = follower("m3").healthy(20).state("StateCandidate", "0").healthy(4);
 
     assertThat(
@@ -407,7 +411,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldAdviseNobodyToMoveTheLeadershipOfAClusterOfOne() {
+  void doesNotAdviseMovingLeadershipInSingleMemberCluster() {
     List<Suspicion> alone =
         new ArrayList<>(Samples.judge(cluster(leader().healthy(24).fsync(1.5).healthy(2))));
     alone.addAll(Samples.judge(cluster(leader().healthy(24).hanging(4))));
@@ -418,14 +422,14 @@ class ClusterJudgeTest {
 
   @ParameterizedTest
   @CsvSource({
-    // seconds: it hangs, it has led, between two questions
+    // Columns: hang duration, time as leader, polling interval (all in seconds), stuck
     "4, 24, 1, true",
     "1, 24, 1, false",
     "4, 1, 1, false",
     "4, 24, 5, false",
     "9, 29, 5, true"
   })
-  void shouldSeeThatALeadersLoopStandsStill(int hanging, int led, int every, boolean stuck) {
+  void detectsStuckRaftLoopOnLeader(int hanging, int led, int every, boolean stuck) {
     int seconds = 20 + hanging;
     List<Suspicion> found =
         Samples.judge(
@@ -440,7 +444,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldNameTheMemberThatIsCutOffFromItsPeers() {
+  void reportsMemberThatIsPartitionedFromItsPeers() {
     Samples cutOff = follower("m2").healthy(20).state("StateCandidate", "0").healthy(4);
 
     assertThat(judge(leader().healthy(24), cutOff, follower("m3").healthy(24)))
@@ -455,7 +459,7 @@ class ClusterJudgeTest {
     "m3,NETWORK_MTU,true",
     "m2,NETWORK_LOSS,true",
   })
-  void shouldNotCallAMemberCutOffThatLostItsLeaderThroughAHoleForLargePackets(
+  void doesNotReportPartitionCausedByMtuBlackHole(
       String member, Cause cause, boolean cutOff) {
     Samples candidate = follower("m2").healthy(20).state("StateCandidate", "0").healthy(4);
     ClusterWindow window = cluster(leader().healthy(24), candidate, follower("m3").healthy(24));
@@ -466,16 +470,18 @@ class ClusterJudgeTest {
         .isEqualTo(cutOff ? List.of(Cause.NETWORK_PARTITION) : List.of());
   }
 
-  /** What others said before it lost its leader may be from before an election. */
+  /**
+   * Responses that other members sent before this member lost its leader may predate an election.
+   */
   @ParameterizedTest
   @CsvSource({
-    // seconds since the leader and the other follower have been asked again; cut off
+    // Columns: seconds of new readings from the leader and from the other follower, partitioned
     "0, 0, false",
     "1, 0, false",
     "0, 1, false",
     "1, 1, true"
   })
-  void shouldCallNobodyCutOffForWhatOthersSaidBefore(int leader, int other, boolean cutOff) {
+  void doesNotReportPartitionBasedOnStaleResponses(int leader, int other, boolean cutOff) {
     Samples candidate = follower("m2").healthy(20).state("StateCandidate", "0").healthy(4);
 
     assertThat(
@@ -488,7 +494,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldNameTheFollowerWhoseLinksAreSlow() {
+  void reportsFollowerWithSlowLinks() {
     Samples far = follower("m2").healthy(20);
     for (int i = 0; i < 8; i++) {
       far.fsync(0.001).second(2 * MS, 220 * MS, 205 * MS, MS);
@@ -499,10 +505,12 @@ class ClusterJudgeTest {
         .containsExactly(org.assertj.core.groups.Tuple.tuple("m2", Cause.NETWORK_SLOW));
   }
 
-  /** A read takes as long as we need to notice its answer. */
+  /**
+   * The measured read latency includes the time that the probe needs to notice the response.
+   */
   @ParameterizedTest
   @CsvSource({"30, true", "120, false"})
-  void shouldNotTakeAWatchWithoutAProcessorForSlowLinks(long ownDelay, boolean named) {
+  void doesNotMistakeCpuStarvedProbeForSlowLinks(long ownDelay, boolean named) {
     Samples far = follower("m2").healthy(20);
     for (int i = 0; i < 8; i++) {
       far.fsync(0.001).second(2 * MS, 90 * MS, 85 * MS, MS);
@@ -514,10 +522,12 @@ class ClusterJudgeTest {
         .isEqualTo(named ? List.of(Cause.NETWORK_SLOW) : List.of());
   }
 
-  /** A read that needs the quorum waits for a processor far more often than one that does not. */
+  /**
+   * A linearizable read waits for a CPU far more often than a serializable read.
+   */
   @ParameterizedTest
   @CsvSource({"1, true", "4, true", "12, false", "20, false"})
-  void shouldNotTakeFullProcessorsForSlowLinks(long alone, boolean named) {
+  void doesNotMistakeSaturatedCpusForSlowLinks(long alone, boolean named) {
     Samples[] members = {
       leader().healthy(20), follower("m2").healthy(20), follower("m3").healthy(20)
     };
@@ -532,10 +542,12 @@ class ClusterJudgeTest {
         .isEqualTo(named ? List.of(Cause.NETWORK_SLOW) : List.of());
   }
 
-  /** As seen by a sidecar beside m2, which asks the others seldom. */
+  /**
+   * Uses the view of a sidecar next to m2, which rarely polls the other members.
+   */
   @ParameterizedTest
   @CsvSource({"405, m1", "3, m2"})
-  void shouldNameTheLeaderWhereTheFewReadsOfOthersAreSlowToo(long millis, String named) {
+  void blamesLeaderWhenRareReadsThroughOtherMembersAreAlsoSlow(long millis, String named) {
     Samples[] members = {
       leader().healthy(20), follower("m2").healthy(20), follower("m3").healthy(20)
     };
@@ -553,7 +565,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldNameTheLeaderWhenEverybodysLinksToItAreSlow() {
+  void blamesLeaderWhenAllLinksToItAreSlow() {
     Samples[] members = {
       leader().healthy(20), follower("m2").healthy(20), follower("m3").healthy(20)
     };
@@ -569,7 +581,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldTellLossFromSlowness() {
+  void distinguishesPacketLossFromSlowLink() {
     Samples lossy = follower("m3").healthy(20);
     for (int i = 0; i < 20; i++) {
       long late = i % 4 == 0 ? 210 * MS : 3 * MS;
@@ -582,7 +594,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldTellLossThatSlowsMostRequestsFromSlowness() {
+  void detectsPacketLossThatDelaysMostRequests() {
     Samples lossy = follower("m3").healthy(20);
     for (long late : List.of(70, 640, 5, 1560, 690, 210, 80, 900)) {
       lossy.fsync(0.001).second(2 * MS, late * MS, late * MS, MS);
@@ -594,7 +606,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldNotLetOneLateHeartbeatExplainSlowLinks() {
+  void reportsSlowLinksDespiteOneLateHeartbeat() {
     Samples[] members = {
       leader().healthy(20).value(EtcdMetric.HEARTBEAT_SEND_FAILURES, 2),
       follower("m2").healthy(20),
@@ -613,7 +625,7 @@ class ClusterJudgeTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 5, 8, 9, 10, 11, 12, 15})
-  void shouldNotTakeAMemberThatReadsItsLogForOneWithoutAProcessor(int secondsAgo) {
+  void doesNotMistakeWalReplayForCpuStarvation(int secondsAgo) {
     Samples back = follower("m3").healthy(20).silent(ReadError.Kind.REFUSED, 5).restart();
     back.silent(ReadError.Kind.TIMEOUT, 6).second(800 * MS, 4 * MS, 3 * MS, MS).healthy(secondsAgo);
     int seconds = back.seconds();
@@ -623,7 +635,7 @@ class ClusterJudgeTest {
 
   @ParameterizedTest
   @CsvSource({"1,NONE", "2,INFO", "3,INFO", "4,WARNING", "6,WARNING"})
-  void shouldTellHowOftenAMemberWithoutAProcessorAnswersLate(int late, String severity) {
+  void ratesCpuStarvationByNumberOfLateResponses(int late, String severity) {
     Samples starved = follower("m3").healthy(20);
     for (int i = 0; i < 7; i++) {
       starved.fsync(0.001).second(i < late ? 70 * MS : 2 * MS, 4 * MS, 3 * MS, MS);
@@ -635,7 +647,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldNotTakeATimeOfSlownessForLoss() {
+  void doesNotMistakeSlowPeriodForPacketLoss() {
     Samples late = follower("m3").healthy(25);
     for (int i = 0; i < 5; i++) {
       late.fsync(0.001).second(2 * MS, 212 * MS, 210 * MS, MS);
@@ -644,9 +656,11 @@ class ClusterJudgeTest {
     assertThat(judge(leader().healthy(35), follower("m2").healthy(35), late.healthy(5))).isEmpty();
   }
 
-  /** Requests that need no other member were late at the same time: a processor was busy. */
+  /**
+   * Requests that need no other member were slow at the same time, so the cause was a busy CPU.
+   */
   @Test
-  void shouldNotTakeABusyMomentForLossWhenItHasPassed() {
+  void doesNotMistakePastCpuSpikeForPacketLoss() {
     Samples late = follower("m3").healthy(15);
     for (long alone : List.of(95, 3, 110, 2, 120)) {
       late.fsync(0.001).second(2 * MS, 2 * alone * MS, 2 * alone * MS, alone * MS);
@@ -657,7 +671,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldBelieveQuickReadsRatherThanTheRoundTripsThatEtcdStillShows() {
+  void trustsFastReadsOverStaleRoundTripMetrics() {
     Samples[] healed = {
       leader()
           .roundTrips("m3", AlertCounterpartTest.trips(10))
@@ -674,7 +688,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldBelieveQuickReadsThatComeSeldom() {
+  void trustsFastReadsEvenIfTheyAreRare() {
     Samples[] healed = {
       leader()
           .roundTrips("m3", AlertCounterpartTest.trips(10))
@@ -692,7 +706,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldNotBelieveRoundTripsThatFallAsTheyDoOverAHealedLink() {
+  void ignoresFallingRoundTripTimesOfRecoveredLink() {
     Samples[] members = {
       leader().healthy(55),
       follower("m2")
@@ -716,7 +730,9 @@ class ClusterJudgeTest {
         sum);
   }
 
-  /** Round trips between two followers, seen to be slow twice. No read crosses this link. */
+  /**
+   * Returns a cluster in which two readings show slow round trips between the two followers. No read uses that link.
+   */
   private static Samples[] slowTwice(int secondsApart) {
     return new Samples[] {
       leader().healthy(25 + secondsApart),
@@ -731,15 +747,17 @@ class ClusterJudgeTest {
     };
   }
 
-  /** Both readings may be of the same moment, as etcd shows two kinds of round trips. */
+  /**
+   * Both readings may describe the same moment, because etcd records two kinds of round trips.
+   */
   @Test
-  void shouldNotBelieveRoundTripsThatWereSlowForAMomentOnly() {
+  void ignoresRoundTripsThatWereSlowOnlyBriefly() {
     assertThat(judge(slowTwice(20))).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void shouldBelieveTheRoundTripsWhereNoReadHasCrossedTheLink(boolean permitted) {
+  void trustsRoundTripMetricsForLinkThatNoReadUses(boolean permitted) {
     Samples[] members = slowTwice(30);
     if (!permitted) {
       List.of(members).forEach(Samples::unpermitted);
@@ -752,10 +770,12 @@ class ClusterJudgeTest {
             org.assertj.core.groups.Tuple.tuple("m3", Cause.NETWORK_SLOW));
   }
 
-  /** etcd goes on recording the last round trip to a peer that is dead. */
+  /**
+   * etcd keeps recording the last round-trip time to a peer that is down.
+   */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void shouldNotCallTheNetworkOfALivingMemberSlowBecauseItsPeerIsDead(boolean gauge) {
+  void doesNotReportSlowNetworkBecausePeerIsDown(boolean gauge) {
     Samples living = follower("m2").roundTrips("m3", AlertCounterpartTest.trips(10)).healthy(15);
     if (gauge) {
       living.byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("leader", 1.0, "m3", 0.0));
@@ -769,18 +789,22 @@ class ClusterJudgeTest {
         .containsExactly(org.assertj.core.groups.Tuple.tuple("m3", Cause.MEMBER_DOWN));
   }
 
-  /** It runs, and nobody but the probe reaches it. */
+  /**
+   * m3 is running and the probe reaches it, but m2 has no connection to it.
+   */
   @Test
-  void shouldNotCallALinkSlowOverWhichNoConnectionStands() {
+  void doesNotReportDisconnectedLinkAsSlow() {
     Samples[] members = slowTwice(30);
     members[1].byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("leader", 1.0, "m3", 0.0)).healthy(1);
 
     assertThat(judge(members)).extracting(Suspicion::cause).doesNotContain(Cause.NETWORK_SLOW);
   }
 
-  /** What etcd shows half a minute after a member's links have healed is of the time before. */
+  /**
+   * Half a minute after a member's links have recovered, etcd still reports the old round-trip times.
+   */
   @Test
-  void shouldNotBelieveTheRoundTripsBetweenFollowersOfWhomOneWasFarALittleWhileAgo() {
+  void ignoresRoundTripsOfFollowerWhoseLinksRecentlyRecovered() {
     Samples healed = follower("m2").roundTrips("m3", AlertCounterpartTest.trips(10)).healthy(15);
     healed.roundTrips("m3", AlertCounterpartTest.trips(13));
     for (int i = 0; i < 30; i++) {
@@ -792,10 +816,10 @@ class ClusterJudgeTest {
   }
 
   /**
-   * Requests to a member that stands still wait, and etcd's smoothed value has them for a minute.
+   * Requests to a paused member wait, and that raises etcd's smoothed round-trip time for a minute.
    */
   @Test
-  void shouldNotBelieveTheRoundTripsToAFollowerThatStoodStillALittleWhileAgo() {
+  void ignoresRoundTripsToRecentlyPausedFollower() {
     Samples other = follower("m2").roundTrips("m3", AlertCounterpartTest.trips(10)).healthy(15);
     other.roundTrips("m3", AlertCounterpartTest.trips(13)).healthy(30);
     other.roundTrips("m3", AlertCounterpartTest.trips(16)).healthy(20);
@@ -804,9 +828,11 @@ class ClusterJudgeTest {
     assertThat(judge(leader().healthy(65), other, paused)).isEmpty();
   }
 
-  /** A new member's port is open before it serves. */
+  /**
+   * A new member opens its port before it serves requests.
+   */
   @Test
-  void shouldNotTakeAMemberThatStartsForOneThatIsPaused() {
+  void doesNotMistakeStartingMemberForPausedMember() {
     Samples[] members = {
       leader().healthy(31),
       follower("m2").healthy(31),
@@ -828,9 +854,11 @@ class ClusterJudgeTest {
         .contains(org.assertj.core.groups.Tuple.tuple("m4", Cause.CPU_STARVED));
   }
 
-  /** A judge beside a member gives up the processor in between: a dozen times, not once. */
+  /**
+   * A sidecar shares the CPU with its member, so it yields many times during one evaluation.
+   */
   @Test
-  void shouldOfferAMomentBetweenAnyTwoRules() {
+  void yieldsBetweenRules() {
     AtomicInteger moments = new AtomicInteger();
 
     new ClusterJudge(0, moments::incrementAndGet).evaluate(cluster(leader().healthy(28)));
@@ -846,7 +874,7 @@ class ClusterJudgeTest {
     "m1,DISK_STALL,WARNING,false",
     "m3,DISK_STALL,CRITICAL,true",
   })
-  void shouldNotSuspectWhatFollowsFromWhatWasFoundLately(
+  void suppressesEffectsOfRecentFindings(
       String member, Cause cause, Severity severity, boolean suspected) {
     Samples far = follower("m2").healthy(20);
     for (int i = 0; i < 8; i++) {
@@ -861,7 +889,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldStillSuspectADiskAfterSomethingElse() {
+  void reportsDiskStallDespiteRecentCpuFinding() {
     ClusterWindow window =
         cluster(
             leader().healthy(28),
@@ -877,7 +905,7 @@ class ClusterJudgeTest {
 
   @ParameterizedTest
   @CsvSource({"0.50, NONE", "0.85, WARNING", "0.96, CRITICAL"})
-  void shouldWarnBeforeTheQuotaIsReached(double part, String severity) {
+  void warnsBeforeQuotaIsReached(double part, String severity) {
     Samples filling =
         leader().value(EtcdMetric.DB_SIZE, part * 2e9).value(EtcdMetric.DB_IN_USE, part * 2e9);
 
@@ -890,7 +918,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldTellOfAlarmsByTheirMember() {
+  void reportsAlarmForMemberThatRaisedIt() {
     assertThat(
             Samples.judge(
                 cluster(
@@ -904,7 +932,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldCallFourChangesOfTheLeaderFlappingAndThreeARollingRestart() {
+  void reportsFlappingAfterFourLeaderChangesButNotThree() {
     Samples[] members = {
       leader().healthy(60), follower("m2").healthy(60), follower("m3").healthy(60)
     };
@@ -918,7 +946,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldNameAFollowerThatIsFarBehind() {
+  void reportsFollowerThatIsFarBehind() {
     Samples leader = leader().match("m2", 10_000).match("m3", 1_000).healthy(20);
 
     assertThat(judge(leader, follower("m2").healthy(20), follower("m3").healthy(20)))
@@ -928,7 +956,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldNotDependOnTheOrderOfTheMembers() {
+  void doesNotDependOnMemberOrder() {
     List<Samples> members =
         new ArrayList<>(
             List.of(
@@ -943,12 +971,11 @@ class ClusterJudgeTest {
   }
 
   /**
-   * A link between followers carries no reads. Only etcd's smoothed value tells of it, and that
-   * still falls when reads have been quick for a while.
+   * No read uses the link between two followers. Only etcd's smoothed round-trip time describes that link, and it is still falling when reads have been fast for a while.
    */
   @ParameterizedTest
   @ValueSource(ints = {8, 21, 30})
-  void shouldBlameNobodyForRoundTripsOfLinksThatHealed(int secondsAgo) {
+  void ignoresRoundTripsOfRecoveredLinks(int secondsAgo) {
     Samples slow = follower("m2").roundTrips("m3", trips(0, 0));
     Samples other = follower("m3").roundTrips("m2", trips(0, 0));
     for (int second = 0; second < 60; second++) {
@@ -974,9 +1001,11 @@ class ClusterJudgeTest {
         mean * count);
   }
 
-  /** Clients and watchdogs ask it as they ask the others, and it refuses. */
+  /**
+   * Clients and health checks send requests to a learner as to any member, and the learner rejects them.
+   */
   @Test
-  void shouldNotCallALearnerOverloadedForWhatItMayNotAnswer() {
+  void doesNotReportLearnerAsOverloadedForRejectingRequests() {
     Samples refusing = refusing(follower("m3").learner());
     Samples promoted = refusing(follower("m3").learner()).promoted().healthy(10);
 
@@ -987,10 +1016,12 @@ class ClusterJudgeTest {
         .containsExactly(Cause.OVERLOAD);
   }
 
-  /** What we are refused by right is counted elsewhere. The failures of others remain. */
+  /**
+   * Requests of the probe that etcd rightly rejects have another gRPC code, so the Unavailable errors must come from other clients.
+   */
   @ParameterizedTest
   @CsvSource({"UNAVAILABLE,false", "FORBIDDEN,true", "NO_SPACE,true"})
-  void shouldTakeOurOwnFailuresForNoEvidence(ReadError.Kind kind, boolean overloaded) {
+  void ignoresFailuresOfProbesOwnRequests(ReadError.Kind kind, boolean overloaded) {
     Samples member =
         follower("m3")
             .byLabel(EtcdMetric.HANDLED, Map.of("OK", 100.0, "Unavailable", 10.0))

@@ -26,7 +26,7 @@ class FindingTrackerTest {
   }
 
   @Test
-  void shouldTellWhatLastsAndFromWhenItBegan() {
+  void reportsLastingSuspicionWithItsStartTime() {
     assertThat(at(0, slow(Severity.WARNING, 2))).isEmpty();
     assertThat(at(1, slow(Severity.WARNING, 2))).isEmpty();
     assertThat(at(2, slow(Severity.WARNING, 2)))
@@ -35,7 +35,7 @@ class FindingTrackerTest {
   }
 
   @Test
-  void shouldNotFlapWhenTheEvidenceComesAndGoes() {
+  void doesNotFlapOnIntermittentEvidence() {
     at(0, slow(Severity.WARNING, 0));
     for (int second = 1; second < 30; second++) {
       Suspicion[] seen =
@@ -45,7 +45,7 @@ class FindingTrackerTest {
   }
 
   @Test
-  void shouldEndAFindingWhenItsEvidenceDoes() {
+  void endsFindingAfterLingerTimeWithoutEvidence() {
     at(0, slow(Severity.WARNING, 0));
 
     assertThat(at(5)).hasSize(1);
@@ -56,7 +56,7 @@ class FindingTrackerTest {
   }
 
   @Test
-  void shouldRememberWhatHasEndedForAWhile() {
+  void remembersEndedFindingForAWhile() {
     at(0, slow(Severity.WARNING, 0));
     assertThat(at(6)).isEmpty();
 
@@ -66,7 +66,7 @@ class FindingTrackerTest {
   }
 
   @Test
-  void shouldNotRememberWhatWasNeverTold() {
+  void doesNotRememberSuspicionThatWasNeverReported() {
     at(0, slow(Severity.WARNING, 2));
     at(6);
 
@@ -74,7 +74,7 @@ class FindingTrackerTest {
   }
 
   @Test
-  void shouldKeepTheWorstForAWhileAndThenGetBetter() {
+  void keepsHighestSeverityForAWhileAndThenLowersIt() {
     at(0, slow(Severity.CRITICAL, 0));
 
     assertThat(at(3, slow(Severity.WARNING, 0)))
@@ -86,7 +86,7 @@ class FindingTrackerTest {
   }
 
   @Test
-  void shouldPutTheWorstFirst() {
+  void sortsMostSevereFindingFirst() {
     Suspicion info = slow(Severity.INFO, 0);
     Suspicion critical = Suspicion.of("m2", Cause.DISK_STALL, Severity.CRITICAL);
 

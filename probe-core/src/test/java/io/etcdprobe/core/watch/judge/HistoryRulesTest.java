@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules about the members' revisions: data that differs, and a history without compaction. */
+/**
+ * Tests the rules that use the members' revisions to detect diverged data and missing compaction.
+ */
 class HistoryRulesTest {
 
   private static final List<String> IDS =

@@ -45,7 +45,7 @@ class ImpactTest {
   }
 
   @Test
-  void everyCauseHasAnImpactThatMentionsKubernetesOnlyIfItIsServed() {
+  void describesImpactOfEveryCauseWithoutMentioningKubernetesOnPlainEtcd() {
     Facts facts =
         Facts.of(Samples.cluster(Samples.leader().healthy(10), Samples.follower("m2").healthy(10)));
     for (Cause cause : Cause.watched()) {
@@ -122,7 +122,7 @@ class ImpactTest {
   }
 
   @Test
-  void aNoticeDoesNotThreatenWithDeadlines() {
+  void omitsDeadlinesFromImpactOfInfoFinding() {
     Samples leader = Samples.leader().healthy(20).fsync(0.3).healthy(3);
 
     assertThat(only(Samples.cluster(leader)).impact())

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LatestStallTest {
-  /** Returns how many seconds ago the latest stall began and ended; empty if there is none. */
+  /**
+   * Returns how many seconds ago the latest stall started and ended, or an empty list if there is none.
+   */
   private static List<Long> secondsAgo(Samples leader) {
     ClusterWindow cluster = Samples.cluster(leader);
     Finding open =
@@ -27,7 +29,7 @@ class LatestStallTest {
   }
 
   @Test
-  void coversAllTimesAtWhichTheFsyncCanHaveRun() {
+  void coversWholePeriodInWhichFsyncMayHaveRun() {
     assertThat(secondsAgo(Samples.leader().healthy(20).fsync(2).healthy(10)))
         .containsExactly(12L, 9L);
   }
@@ -40,7 +42,7 @@ class LatestStallTest {
   }
 
   @Test
-  void ignoresAHiccupAfterALongStall() {
+  void ignoresBriefStallAfterLongStall() {
     Samples leader = Samples.leader().healthy(20).fsync(2).healthy(7).fsync(0.15).healthy(3);
 
     assertThat(secondsAgo(leader)).containsExactly(12L, 9L);
@@ -52,7 +54,7 @@ class LatestStallTest {
   }
 
   @Test
-  void isPartOfTheJudgesFindings() {
+  void isIncludedInFindingsOfClusterJudge() {
     ClusterWindow cluster = Samples.cluster(Samples.leader().healthy(20).fsync(2).healthy(3));
 
     assertThat(new ClusterJudge(0, () -> {}).evaluate(cluster).findings().getFirst().latestStall())

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What nobody tells the watch is no evidence: neither the timing of members nor their disks. */
+/**
+ * Checks that the rules draw no conclusions from missing data, such as unknown election timing or missing disk metrics.
+ */
 class NotSeenTest {
 
   private static final ElectionTiming OF_K3S =
@@ -43,7 +45,7 @@ class NotSeenTest {
 
   @ParameterizedTest
   @CsvSource({"1.2, WARNING", "4.4, WARNING", "5.2, CRITICAL"})
-  void shouldCallAStallCriticalOnlyIfItIsWithAnyUsualTiming(double seconds, Severity severity) {
+  void ratesStallAsCriticalOnlyIfCriticalWithEveryCommonTiming(double seconds, Severity severity) {
     Samples leader = Samples.leader().healthy(30).fsync(seconds).healthy(5);
 
     Suspicion stall =
@@ -57,7 +59,7 @@ class NotSeenTest {
   }
 
   @Test
-  void shouldCallASlowDiskCriticalOnlyIfItIsWithAnyUsualTiming() {
+  void ratesSlowDiskAsCriticalOnlyIfCriticalWithEveryCommonTiming() {
     for (double seconds : new double[] {0.2, 0.6}) {
       Samples leader = Samples.leader().healthy(30);
       for (int i = 0; i < 12; i++) {
@@ -74,9 +76,11 @@ class NotSeenTest {
     }
   }
 
-  /** etcd wants the same timing for all members, and one of them is on this machine. */
+  /**
+   * etcd expects the same timing on all members, and the timing of the local member is known.
+   */
   @Test
-  void shouldTakeTheTimingOfTheMembersThatTellIt() {
+  void usesTimingReportedByAnotherMember() {
     Samples leader = Samples.leader().healthy(30).fsync(1.2).healthy(5);
     Samples told = Samples.follower("m2").timing(OF_K3S).healthy(35);
 
@@ -88,7 +92,7 @@ class NotSeenTest {
   }
 
   @Test
-  void shouldAssumeTheTimingIfMembersDisagree() {
+  void assumesDefaultTimingIfMembersDisagree() {
     ClusterWindow cluster =
         assumed(
             Samples.leader().healthy(5),
@@ -98,7 +102,9 @@ class NotSeenTest {
     assertThat(cluster.knownTiming(cluster.members().getFirst())).isEqualTo(MemberTiming.ASSUMED);
   }
 
-  /** Now and then a request takes a second, as if a packet was lost or a disk stood still. */
+  /**
+   * Makes every fourth request take 900ms, as after a lost packet or a disk stall.
+   */
   private static Samples late(Samples member) {
     member.healthy(10);
     for (int i = 0; i < 20; i++) {
@@ -109,7 +115,7 @@ class NotSeenTest {
   }
 
   @Test
-  void shouldNotBlameTheNetworkWhileTheDisksAreNotSeen() {
+  void doesNotBlameNetworkWithoutDiskMetrics() {
     List<Suspicion> seen =
         Samples.judge(
             Samples.cluster(
@@ -130,9 +136,11 @@ class NotSeenTest {
         .doesNotContain("lost");
   }
 
-  /** As on RKE2 from one of its nodes: metrics of the others are not served to us. */
+  /**
+   * This happens on an RKE2 node, where the probe cannot read the metrics of the other members.
+   */
   @Test
-  void shouldNotBlameTheNetworkWhileTheLeadersDiskIsNotSeen() {
+  void doesNotBlameNetworkWithoutLeadersDiskMetrics() {
     List<Suspicion> found =
         Samples.judge(
             Samples.cluster(
@@ -144,9 +152,11 @@ class NotSeenTest {
     assertThat(found.getFirst().text()).contains("disk metrics are missing for m1");
   }
 
-  /** The highest of forty is no p99. Since its process started there were more. */
+  /**
+   * A few dozen samples are too few for a p99. m2 has enough if all fdatasyncs since its start count.
+   */
   @Test
-  void shouldTakeNoP99OfFewFdatasyncs() {
+  void omitsP99WhenThereAreTooFewFdatasyncs() {
     Samples idle = Samples.leader();
     Samples older = Samples.follower("m2");
     for (int i = 0; i < 200; i++) {
@@ -160,7 +170,7 @@ class NotSeenTest {
   }
 
   @Test
-  void shouldReportWhoseDiskIsNotSeen() {
+  void reportsMembersWithoutDiskMetrics() {
     ClusterWindow cluster =
         Samples.cluster(
             Samples.leader().healthy(5).withoutMetrics("gRPC alone"),
@@ -191,7 +201,7 @@ class NotSeenTest {
   }
 
   @Test
-  void isUnknownIfTestRequestsKeepFailingBesideAnUnrelatedNotice() {
+  void isUnknownIfTestRequestsKeepFailingDespiteUnrelatedInfoFinding() {
     ClusterWindow cluster = Samples.cluster(Samples.leader().hanging(2).healthy(1).hanging(1));
     List<Finding> notice =
         List.of(

@@ -17,12 +17,16 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** Link heartbeats as etcd counts them, and what follows for the links between followers. */
+/**
+ * Tests how etcd's link heartbeat counters reveal broken links between followers.
+ */
 class PeerLinkTest {
 
   private static final double PERIOD = 5.0 / 3;
 
-  /** Returns a follower that hears its peers, the last of them only until a given second. */
+  /**
+   * Returns a follower that receives heartbeats from its peers. The last peer stops at second {@code cutAt}.
+   */
   private static Samples follower(
       String name, int seconds, int cutAt, double period, double... phases) {
     Samples member = Samples.follower(name);
@@ -52,7 +56,7 @@ class PeerLinkTest {
   }
 
   @Property(tries = 500)
-  void boundsTheNumberOfLiveLinksWhateverTheirPhases(
+  void estimatesRangeOfLiveLinksForAnyHeartbeatPhase(
       @ForAll @IntRange(min = 2, max = 6) int peers,
       @ForAll @IntRange(min = 2, max = 30) int seconds,
       @ForAll boolean cut,

@@ -12,14 +12,16 @@ import io.etcdprobe.core.watch.member.ReadError;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A member that says that we may not ask is up and, as far as that tells, well. */
+/**
+ * Checks that a member that denies the probe's requests counts as up and is not reported as unhealthy.
+ */
 class RefusalTest {
 
   @ParameterizedTest
   @EnumSource(
       value = ReadError.Kind.class,
       names = {"FORBIDDEN", "UNAUTHENTICATED"})
-  void shouldTakeNoRefusalForAnIllness(ReadError.Kind refusal) {
+  void doesNotTreatDeniedRequestsAsAProblem(ReadError.Kind refusal) {
     assertThat(
             judge(
                 cluster(
@@ -33,7 +35,7 @@ class RefusalTest {
   @EnumSource(
       value = ReadError.Kind.class,
       names = {"FORBIDDEN", "UNAUTHENTICATED"})
-  void shouldCountWhoRefusesAmongThoseThatAnswer(ReadError.Kind refusal) {
+  void countsMemberThatDeniesRequestsAsAvailable(ReadError.Kind refusal) {
     Samples down = follower("m3").healthy(20).silent(ReadError.Kind.REFUSED, 10);
     Samples refuses = follower("m2").healthy(20).refusingAll(refusal, 10);
     Samples more = follower("m4").healthy(30);

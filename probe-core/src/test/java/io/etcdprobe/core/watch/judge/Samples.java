@@ -33,13 +33,17 @@ import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** A member as it would be sampled second by second. It is healthy unless told otherwise. */
+/**
+ * Builds a member's readings second by second. The member is healthy unless a test changes it.
+ */
 public final class Samples {
 
   public static final long SECOND = 1_000_000_000L;
   public static final long MS = 1_000_000L;
 
-  /** etcd's bounds: 1 ms doubled up to 8.192 s. */
+  /**
+   * etcd's bucket bounds, which double from 1ms to 8.192s.
+   */
   private static final double[] BOUNDS = bounds();
 
   private final String name;
@@ -118,14 +122,18 @@ public final class Samples {
     return this;
   }
 
-  /** Sets a histogram of one bucket that stays so from now on. */
+  /**
+   * Sets a histogram with a single bucket for all later readings.
+   */
   public Samples histogram(String family, long count, double sum) {
     double[] bounds = {Double.POSITIVE_INFINITY};
     histograms.put(family, Buckets.of(bounds, new long[] {count}, sum));
     return this;
   }
 
-  /** Sets its raft term from now on. */
+  /**
+   * Sets the Raft term for all later readings.
+   */
   public Samples term(long term) {
     this.term = term;
     return this;
@@ -142,13 +150,17 @@ public final class Samples {
     return this;
   }
 
-  /** Lets its commit index run ahead of what it has synced and applied. */
+  /**
+   * Sets how many entries the member has committed but not yet synced and applied.
+   */
   public Samples unsynced(long entries) {
     unsynced = entries;
     return this;
   }
 
-  /** Sets the revision that its reads return from now on. */
+  /**
+   * Sets the revision that all later reads return.
+   */
   public Samples revision(long revision) {
     this.revision = revision;
     return this;
@@ -160,37 +172,49 @@ public final class Samples {
     return this;
   }
 
-  /** Its flags say that it makes nothing durable. */
+  /**
+   * Makes the member run with {@code --unsafe-no-fsync}.
+   */
   public Samples unsafe() {
     unsafe = true;
     return this;
   }
 
-  /** Its flags tell its timing. */
+  /**
+   * Sets the election timing that the member's flags show.
+   */
   public Samples timing(ElectionTiming timing) {
     this.timing = timing;
     return this;
   }
 
-  /** Its status has this error from now on. */
+  /**
+   * Sets the error that the member's status reports from now on.
+   */
   public Samples error(String text) {
     errors = List.of(text);
     return this;
   }
 
-  /** It has no vote. */
+  /**
+   * Makes the member a learner.
+   */
   public Samples learner() {
     learner = true;
     return this;
   }
 
-  /** It gets a vote. */
+  /**
+   * Promotes the learner to a voting member.
+   */
   public Samples promoted() {
     learner = false;
     return this;
   }
 
-  /** A restart: counters begin again. */
+  /**
+   * Restarts the member, which resets its disk histograms.
+   */
   public Samples restart() {
     java.util.Arrays.fill(fsyncs, 0);
     java.util.Arrays.fill(commits, 0);
@@ -212,7 +236,9 @@ public final class Samples {
     return this;
   }
 
-  /** The member's machine is read once a second from now on. */
+  /**
+   * Sets the host reading that is recorded once per second from now on.
+   */
   public Samples machine(HostReading reading) {
     machine = reading;
     return this;
@@ -223,19 +249,25 @@ public final class Samples {
     return this;
   }
 
-  /** Its clock is ahead of all others from now on. */
+  /**
+   * Sets how far the member's clock is ahead of all other clocks from now on.
+   */
   public Samples ahead(long nanos) {
     aheadNanos = nanos;
     return this;
   }
 
-  /** Adds a stall that its metrics showed some time ago. */
+  /**
+   * Adds a past WAL stall.
+   */
   public Samples stalled(long atNanos, long nanos) {
     stalls.add(new WalStall(atNanos, nanos));
     return this;
   }
 
-  /** Adds a stall that its metrics showed some time ago, with the time of the reading before. */
+  /**
+   * Adds a past WAL stall, with the time of the last reading before it.
+   */
   public Samples stalled(long atNanos, long nanos, long afterNanos) {
     stalls.add(new WalStall(atNanos, nanos, afterNanos));
     return this;
@@ -262,7 +294,9 @@ public final class Samples {
     }
   }
 
-  /** Lets seconds pass with ten good fdatasyncs each. */
+  /**
+   * Advances time, with ten fast fdatasyncs per second.
+   */
   public Samples healthy(int seconds) {
     for (int i = 0; i < seconds; i++) {
       for (int j = 0; j < 10; j++) {
@@ -274,7 +308,9 @@ public final class Samples {
     return this;
   }
 
-  /** Lets one second pass. All sources answer, in the given times. */
+  /**
+   * Advances time by one second. All sources respond, with the given latencies.
+   */
   public Samples second(
       long raftNanos, long putNanos, long linearizableNanos, long serializableNanos) {
     now += SECOND;
@@ -320,7 +356,9 @@ public final class Samples {
         "c", name, leaderId, term, 10_000, 10_000, 1, 1, learner, version, errors, "", null, "");
   }
 
-  /** A time in which the process stands still. */
+  /**
+   * A period in which the process is paused.
+   */
   public record Stop(long atNanos, long nanos) {
 
     public static Stop at(double seconds, double length) {
@@ -329,8 +367,7 @@ public final class Samples {
   }
 
   /**
-   * Lets seconds pass in which each source is asked at its own interval and phase. The process does
-   * not run during the stops, whose times count from now.
+   * Advances time while each source is polled at its own interval and phase. The process is paused during the stops, whose times are relative to now.
    */
   public Samples asked(int seconds, Random random, Stop... stops) {
     long from = now;
@@ -366,7 +403,9 @@ public final class Samples {
     questions.forEach(question -> outcomes.add(ReadResult.answered(question[0], question[1], 1L)));
   }
 
-  /** The start and end of each question. */
+  /**
+   * Returns the start and end time of each request.
+   */
   private List<long[]> questions(long from, long interval, Random random, Stop... stops) {
     List<long[]> questions = new ArrayList<>();
     long at = from + random.nextLong(interval);
@@ -387,7 +426,7 @@ public final class Samples {
   }
 
   /**
-   * Its last raft answer came later than it did, though the question was asked at the same time.
+   * Delays the last Raft status response without changing the start time of its request.
    */
   public Samples lateRaft(long nanos) {
     ReadResult<RaftReading> last = raft.removeLast();
@@ -396,7 +435,9 @@ public final class Samples {
     return this;
   }
 
-  /** Its last page of metrics took longer, though it came when it did. */
+  /**
+   * Makes the last metrics request slower without changing the time of its response.
+   */
   public Samples lateMetrics(long nanos) {
     ReadResult<MetricsReading> last = metrics.removeLast();
     metrics.add(
@@ -404,13 +445,17 @@ public final class Samples {
     return this;
   }
 
-  /** Lets seconds pass in which nobody asks. */
+  /**
+   * Advances time without any requests.
+   */
   public Samples unwatched(int seconds) {
     now += seconds * SECOND;
     return this;
   }
 
-  /** Lets seconds pass in which nothing answers. */
+  /**
+   * Advances time while requests fail with the given error.
+   */
   public Samples silent(ReadError.Kind kind, int seconds) {
     for (int i = 0; i < seconds; i++) {
       now += SECOND;
@@ -424,7 +469,9 @@ public final class Samples {
     return this;
   }
 
-  /** Lets a second pass in which nothing is synced, and requests that need the loop fail. */
+  /**
+   * Advances time by one second without an fsync. Writes and linearizable reads fail.
+   */
   public Samples failing(ReadError.Kind kind) {
     second(2 * MS, MS, MS, MS);
     ReadError error = new ReadError(kind, "no");
@@ -433,7 +480,9 @@ public final class Samples {
     return this;
   }
 
-  /** Lets seconds pass in which nothing is synced, and requests that need a user are refused. */
+  /**
+   * Advances time without any fsync. Requests that need authentication are denied.
+   */
   public Samples refusing(ReadError.Kind kind, int seconds) {
     for (int i = 0; i < seconds; i++) {
       second(2 * MS, MS, MS, MS);
@@ -447,7 +496,7 @@ public final class Samples {
   }
 
   /**
-   * As {@link #refusing}, but the live state is refused too, so that only the status could tell it.
+   * Works like {@link #refusing}, but also denies the Raft status request, as if that state came only from the gRPC status.
    */
   public Samples refusingAll(ReadError.Kind kind, int seconds) {
     for (int i = 0; i < seconds; i++) {
@@ -459,27 +508,35 @@ public final class Samples {
     return this;
   }
 
-  /** Its reads that need the quorum ended when they did, but with a missing permission. */
+  /**
+   * Turns all linearizable reads into permission errors, and keeps their latency.
+   */
   public Samples unpermitted() {
     ReadError error = new ReadError(ReadError.Kind.FORBIDDEN, "permission denied");
     linearizable.replaceAll(read -> ReadResult.failed(read.startNanos(), read.endNanos(), error));
     return this;
   }
 
-  /** It has not told its status yet. */
+  /**
+   * Makes the member look as if it has not responded to a status request yet.
+   */
   public Samples unstated() {
     stated = false;
     return this;
   }
 
-  /** It did not serve its metrics, for this reason. */
+  /**
+   * Turns all metrics readings into errors with the given reason.
+   */
   public Samples withoutMetrics(String reason) {
     ReadError error = new ReadError(ReadError.Kind.NOT_ETCD, reason);
     metrics.replaceAll(asked -> ReadResult.failed(asked.startNanos(), asked.endNanos(), error));
     return this;
   }
 
-  /** It serves no metrics, but its status tells the size of its database. */
+  /**
+   * Removes all metrics, and adds a status with the given database size and quota.
+   */
   public Samples unmeasured(long dbBytes, @Nullable Long quotaBytes) {
     metrics.clear();
     status.add(
@@ -496,7 +553,7 @@ public final class Samples {
   }
 
   /**
-   * Lets seconds pass in which nothing is synced, and requests that need the loop get no answer.
+   * Advances time without any fsync. Writes and linearizable reads time out.
    */
   public Samples hanging(int seconds) {
     for (int i = 0; i < seconds; i++) {
@@ -514,7 +571,9 @@ public final class Samples {
     return this;
   }
 
-  /** As if it had been asked only once in so many seconds, except for its raft state. */
+  /**
+   * Keeps only one reading per the given number of seconds, for all sources except the Raft status.
+   */
   public Samples askedEvery(int seconds) {
     thin(metrics, seconds);
     thin(status, seconds);
@@ -533,12 +592,16 @@ public final class Samples {
     outcomes.addAll(kept);
   }
 
-  /** How many seconds have passed. */
+  /**
+   * Returns the number of elapsed seconds.
+   */
   public int seconds() {
     return (int) (now / SECOND);
   }
 
-  /** The kernel's account of its connections to its peers, as of now. */
+  /**
+   * Adds a reading of the kernel's statistics for the member's peer connections.
+   */
   public Samples peers(PeerReading reading) {
     peers.add(ReadResult.answered(now - MS, now, reading));
     return this;
@@ -562,12 +625,16 @@ public final class Samples {
         metrics.stream().map(DatabaseSize::of).filter(Objects::nonNull).toList());
   }
 
-  /** Judges a cluster of which nothing was found before. */
+  /**
+   * Returns the unsuppressed suspicions of a cluster without earlier findings.
+   */
   public static List<Suspicion> judge(ClusterWindow cluster) {
     return judge(cluster, List.of());
   }
 
-  /** Returns the suspicions that remain in a cluster with these recent findings. */
+  /**
+   * Returns the unsuppressed suspicions of a cluster with these recent findings.
+   */
   public static List<Suspicion> judge(ClusterWindow cluster, List<Finding> recent) {
     Facts facts = Facts.of(cluster);
     return ClusterJudge.remaining(ClusterJudge.fire(facts, recent, () -> {}), facts);
@@ -601,34 +668,46 @@ public final class Samples {
         DataComparison.NONE);
   }
 
-  /** The same cluster, with a prober that stood still itself. */
+  /**
+   * Returns a copy of the cluster in which the probe itself was just paused.
+   */
   public static ClusterWindow ownDelay(ClusterWindow cluster, long nanos) {
     return ownDelay(cluster, nanos, cluster.nowNanos());
   }
 
-  /** Returns the same cluster, with a delay of the probe that ended at this time. */
+  /**
+   * Returns a copy of the cluster with a pause of the probe that ended at {@code endNanos}.
+   */
   public static ClusterWindow ownDelay(ClusterWindow cluster, long nanos, long endNanos) {
     return RecordBuilder.from(cluster)
         .with("probeDelays", List.of(new ProbeDelay(endNanos, nanos)))
         .build();
   }
 
-  /** The same cluster, if nobody may list its members. */
+  /**
+   * Returns a copy of the cluster in which the member list could not be read.
+   */
   public static ClusterWindow unlisted(ClusterWindow cluster) {
     return enrolled(cluster, new Membership(cluster.voters(), 0, false, List.of(), List.of()));
   }
 
-  /** The same cluster, whose timing the user did not give. */
+  /**
+   * Returns a copy of the cluster in which the user did not specify the election timing.
+   */
   public static ClusterWindow assuming(ClusterWindow cluster) {
     return RecordBuilder.from(cluster).with("otherwise", MemberTiming.ASSUMED).build();
   }
 
-  /** The same cluster, with another membership. */
+  /**
+   * Returns a copy of the cluster with the given membership.
+   */
   public static ClusterWindow enrolled(ClusterWindow cluster, Membership membership) {
     return RecordBuilder.from(cluster).with("membership", membership).build();
   }
 
-  /** The same cluster, after a jump of the prober's own clock. */
+  /**
+   * Returns a copy of the cluster in which the probe's own clock has jumped.
+   */
   public static ClusterWindow clockStep(ClusterWindow cluster, long nanos) {
     return RecordBuilder.from(cluster).with("clockStepNanos", nanos).build();
   }

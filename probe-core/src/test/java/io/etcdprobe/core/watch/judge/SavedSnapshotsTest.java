@@ -10,10 +10,14 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When a snapshot that a client saves is the reason for a slow disk, and when it is not. */
+/**
+ * Tests when a slow disk is attributed to a snapshot that a client saves.
+ */
 class SavedSnapshotsTest {
 
-  /** The leader sends the whole database to a client within three seconds. */
+  /**
+   * Makes the leader send the whole database to a client within 3s.
+   */
   private static Samples saving(Samples leader) {
     for (int i = 1; i <= 3; i++) {
       leader.value(EtcdMetric.SNAPSHOT_MESSAGES, 1000.0 + 3000 * i).healthy(1);
@@ -34,7 +38,7 @@ class SavedSnapshotsTest {
   }
 
   @Test
-  void shouldNameTheSnapshotThatTheDiskHasBeenSlowSince() {
+  void blamesSnapshotWhenDiskStallsRightAfterIt() {
     assertThat(judge(saving(leader().healthy(30)).healthy(2).fsync(2.5).healthy(2)))
         .singleElement()
         .satisfies(only -> {
@@ -47,7 +51,7 @@ class SavedSnapshotsTest {
   }
 
   @Test
-  void shouldNameOnlyTheSnapshotWhileItHoldsAWriteUp() {
+  void reportsOnlySnapshotWhileItBlocksAWrite() {
     Samples leader =
         saving(leader().healthy(30))
             .value(EtcdMetric.IS_LEADER, 1)
@@ -62,19 +66,19 @@ class SavedSnapshotsTest {
   }
 
   @Test
-  void shouldNotReportASnapshotThatDisturbsNobody() {
+  void doesNotReportHarmlessSnapshot() {
     assertThat(judge(saving(leader().healthy(30)).healthy(5))).isEmpty();
   }
 
   @Test
-  void shouldNotBlameASnapshotThatWasOverLongBefore() {
+  void doesNotBlameSnapshotThatFinishedLongBefore() {
     assertThat(judge(saving(leader().healthy(30)).healthy(60).fsync(1.2).healthy(2)))
         .extracting(Suspicion::cause, Suspicion::severity)
         .containsExactly(tuple(Cause.DISK_STALL, Severity.CRITICAL));
   }
 
   @Test
-  void shouldNotBlameASnapshotForADiskThatStalledBeforeIt() {
+  void doesNotBlameSnapshotIfDiskStalledBeforeIt() {
     assertThat(judge(saving(leader().healthy(30).fsync(1.2).healthy(2)).fsync(1.2).healthy(2)))
         .extracting(Suspicion::cause)
         .containsExactly(Cause.DISK_STALL);

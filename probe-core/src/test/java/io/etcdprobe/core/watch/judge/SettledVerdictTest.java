@@ -27,13 +27,13 @@ class SettledVerdictTest {
   }
 
   @Test
-  void shouldBeSettledOnceEachRuleHasEnoughAnswers() {
+  void isSettledOnceEveryRuleHasEnoughResponses() {
     assertThat(settled(cluster(7, member -> {}))).isFalse();
     assertThat(settled(cluster(8, member -> {}))).isTrue();
   }
 
   @Test
-  void shouldNotBeSettledWithoutMembersOrLeaderOrAfterAnElection() {
+  void isNotSettledWithoutMembersOrLeaderOrAfterAnElection() {
     Samples alone = Samples.follower("m2").healthy(9);
 
     assertThat(settled(Samples.cluster())).isFalse();
@@ -43,9 +43,11 @@ class SettledVerdictTest {
         .isFalse();
   }
 
-  /** A rule waits some seconds before it reports such a member. */
+  /**
+   * A rule waits a few seconds before it reports an unwatched member.
+   */
   @Test
-  void shouldNotBeSettledWhileAListedMemberIsNotWatched() {
+  void isNotSettledWhileListedMemberIsNotWatched() {
     ClusterWindow well = cluster(9, member -> {});
     MemberInfo added = new MemberInfo("4d", "", List.of(), List.of("http://10.0.0.4:2380"), false);
 
@@ -62,7 +64,9 @@ class SettledVerdictTest {
     return new Membership(3, 0, true, unwatched, neverStarted);
   }
 
-  /** What happens to a follower in one second of ten, none of which is a finding by itself. */
+  /**
+   * Returns brief symptoms of a follower. None of them is enough for a finding by itself.
+   */
   static Stream<Arguments> signs() {
     return Stream.of(
         sign("a slow fdatasync", member -> member.fsync(0.03).healthy(1)),
@@ -86,13 +90,15 @@ class SettledVerdictTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("signs")
-  void shouldNotBeSettledAfterTheFirstSignOfAFault(String what, Consumer<Samples> happens) {
+  void isNotSettledAfterFirstSymptom(String what, Consumer<Samples> happens) {
     assertThat(settled(cluster(9, happens))).isFalse();
   }
 
-  /** All answers take as long then, so none of them is late. */
+  /**
+   * All responses are equally slow, so none of them stands out as late.
+   */
   @Test
-  void shouldNotBeSettledWhereEachReadThatNeedsThePeersIsSlow() {
+  void isNotSettledWhenAllLinearizableReadsAreSlow() {
     Samples follower = Samples.follower("m2");
     for (int i = 0; i < 10; i++) {
       follower.fsync(0.0008).second(MS, 60 * MS, 60 * MS, MS);
@@ -102,7 +108,7 @@ class SettledVerdictTest {
   }
 
   @Test
-  void shouldNotBeSettledWhereTheDiskHasOftenStalledBefore() {
+  void isNotSettledWhenDiskHasOftenStalledBefore() {
     Samples member = Samples.leader().fsync(0.6).healthy(9);
 
     assertThat(settled(Samples.cluster(member))).isFalse();
@@ -110,9 +116,11 @@ class SettledVerdictTest {
         .isTrue();
   }
 
-  /** The rules do not count such an answer either. */
+  /**
+   * The rules also ignore a response that was late because of the probe.
+   */
   @Test
-  void shouldBeSettledWhereAnAnswerWasLateBecauseTheProberItselfStoodStill() {
+  void isSettledWhenResponseWasLateBecauseProbeWasPaused() {
     ClusterWindow late = cluster(9, member -> member.second(60 * MS, 60 * MS, 60 * MS, MS));
 
     assertThat(settled(late)).isFalse();

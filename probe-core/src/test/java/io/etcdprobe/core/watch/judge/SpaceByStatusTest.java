@@ -11,11 +11,13 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import org.junit.jupiter.api.Test;
 
-/** Without metrics, the status tells the quota from 3.6 on. */
+/**
+ * Tests the quota check without metrics. Since etcd 3.6, the status includes the quota.
+ */
 class SpaceByStatusTest {
 
   @Test
-  void shouldWarnByTheStatusQuota() {
+  void warnsUsingQuotaFromStatus() {
     assertThat(
             judge(
                 cluster(
@@ -31,7 +33,7 @@ class SpaceByStatusTest {
   }
 
   @Test
-  void shouldNotWarnOfAQuotaThatIsNone() {
+  void doesNotWarnWhenStatusHasNoQuota() {
     assertThat(
             judge(
                 cluster(

@@ -20,13 +20,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A stall is as bad as it is long, whatever caused it. */
+/**
+ * Checks that a stall's severity depends on its length, regardless of its cause.
+ */
 class StallSeverityTest {
 
   private static final Stop[] NONE = {};
   private static final ElectionTiming TOLD = ElectionTiming.DEFAULT;
 
-  /** What is said, including nothing. */
+  /**
+   * The reported severity, or NONE if nothing is reported.
+   */
   private enum Said {
     NONE,
     INFO,
@@ -44,7 +48,7 @@ class StallSeverityTest {
 
   @ParameterizedTest
   @CsvSource({
-    // longest, how many, led, company, severity
+    // Columns: longest stall in seconds, number of stalls, was leader, other voters, severity
     "0.199, 1, true, SOME, NONE",
     "0.2, 1, true, SOME, INFO",
     "0.2, 1, false, SOME, INFO",
@@ -61,7 +65,7 @@ class StallSeverityTest {
     "5, 9, true, NONE, WARNING",
     "5, 9, true, UNKNOWN, WARNING"
   })
-  void shouldMeasureByLengthNumberAndWhoHadIt(
+  void ratesStallsByLengthCountAndRole(
       double longest, int count, boolean led, ClusterWindow.OtherVoters company, String severity) {
     StallSeverity scale = new StallSeverity(0.2, 0.9, 0.9, company);
     StallSeverity.Stalls stalls = new StallSeverity.Stalls(longest, count, led);
@@ -70,10 +74,12 @@ class StallSeverityTest {
         .isEqualTo(severity);
   }
 
-  /** As exactly as the questions show it: twice a second, one asks for what needs no disk. */
+  /**
+   * The probe sends a request that needs no disk twice per second, which limits how precisely it measures a pause.
+   */
   @ParameterizedTest
   @CsvSource({
-    // length, how many, leads, severity, in at least how many of twenty plays
+    // Columns: length in seconds, count, is leader, severity, minimum matches in 20 runs
     "0.15, 1, true, NONE, 20",
     "0.25, 1, true, INFO, 20",
     "0.25, 1, false, INFO, 5",
@@ -85,7 +91,7 @@ class StallSeverityTest {
     "1.3, 1, true, CRITICAL, 19",
     "1.3, 1, false, WARNING, 20"
   })
-  void shouldJudgeAPauseAsAStallOfTheDiskOfTheSameLength(
+  void ratesPauseLikeDiskStallOfSameLength(
       double length, int count, boolean leads, Said severity, int plays) {
     int right = 0;
     for (int seed = 0; seed < 20; seed++) {
@@ -128,7 +134,7 @@ class StallSeverityTest {
   }
 
   @Test
-  void shouldSayHowLongAPauseWasAndHowExactlyThatIsKnown() {
+  void reportsLengthAndNumberOfPauses() {
     assertThat(paused(0.7, 3, true, new Random(1)))
         .singleElement()
         .extracting(Suspicion::text)
@@ -137,10 +143,12 @@ class StallSeverityTest {
         .contains("on the leader, which delays heartbeats", "3 delays in 20s");
   }
 
-  /** A lost packet is sent again after 200 ms, and after 400 ms more. */
+  /**
+   * A lost packet is retransmitted after 200ms, and again after another 400ms.
+   */
   @ParameterizedTest
   @ValueSource(longs = {210, 230, 590})
-  void shouldNotTakeOneSlowAnswerForAPause(long millis) {
+  void doesNotMistakeOneSlowResponseForPause(long millis) {
     Samples late = Samples.follower("m2").healthy(20);
     for (int i = 0; i < 3; i++) {
       late.second(2 * MS, 3 * MS, 3 * MS, MS).lateRaft(millis * MS).healthy(5);
@@ -157,7 +165,7 @@ class StallSeverityTest {
   }
 
   @Test
-  void shouldNotTakeALateProberForAPausedMember() {
+  void doesNotMistakeDelayedProbeForPausedMember() {
     Random random = new Random(3);
     Stop stop = Stop.at(30, 0.7);
     ClusterWindow all =
@@ -176,7 +184,7 @@ class StallSeverityTest {
   }
 
   @Test
-  void shouldCountLateHeartbeatsWithoutASlowSyncAsStalls() {
+  void countsLateHeartbeatsWithoutSlowFsyncAsStalls() {
     assertThat(heartbeats(2)).isEqualTo(Said.INFO);
     assertThat(heartbeats(3)).as("of two followers").isEqualTo(Said.INFO);
     assertThat(heartbeats(4)).isEqualTo(Said.WARNING);
@@ -197,7 +205,7 @@ class StallSeverityTest {
   }
 
   @Test
-  void shouldNotSpeakOfALeadershipWhereThereIsNoneToLose() {
+  void mentionsElectionOnlyIfOtherVotersMayExist() {
     Samples alone = Samples.leader().healthy(24).fsync(1.3).healthy(5);
     ClusterWindow listed = Samples.cluster(alone);
 
@@ -219,7 +227,7 @@ class StallSeverityTest {
   }
 
   @Test
-  void shouldFindAPauseOfAMemberThatIsAlone() {
+  void detectsPauseInSingleMemberCluster() {
     assertThat(
             Samples.judge(
                 Samples.cluster(Samples.leader().asked(40, new Random(5), Stop.at(30, 1.3)))))
@@ -229,7 +237,7 @@ class StallSeverityTest {
   }
 
   @Test
-  void shouldSayWhatIsAssumedAndNothingOfTheKindWhereItIsKnown() {
+  void mentionsAssumedTimeoutsOnlyWhenTimingIsUnknown() {
     ClusterWindow given = Samples.cluster(Samples.leader().healthy(24).fsync(1.3).healthy(5));
     ClusterWindow told =
         Samples.cluster(Samples.leader().timing(TOLD).healthy(24).fsync(1.3).healthy(5));
@@ -246,7 +254,7 @@ class StallSeverityTest {
   }
 
   @Test
-  void shouldMeasureInTheMembersOwnTiming() {
+  void ratesPauseWithMembersOwnElectionTiming() {
     ElectionTiming slow = new ElectionTiming(Duration.ofMillis(500), Duration.ofSeconds(5));
 
     assertThat(
@@ -259,7 +267,7 @@ class StallSeverityTest {
   }
 
   @Test
-  void shouldTellAMemberThatMakesNothingDurable() {
+  void reportsMemberThatDoesNotSyncItsWrites() {
     Samples flagged = Samples.leader().unsafe().healthy(20);
     Samples quiet = Samples.leader().healthy(5);
     for (int i = 0; i < 45; i++) {

@@ -37,7 +37,9 @@ class SuppressionTest {
     return SuppressionTable.ROWS.stream().anyMatch(row -> row.applies(cause, effect, FACTS));
   }
 
-  /** Otherwise both would disappear, and a sick cluster would be reported as healthy. */
+  /**
+   * Otherwise both suspicions would disappear, and an unhealthy cluster would be reported as healthy.
+   */
   @Test
   void twoSuspicionsNeverSuppressEachOther() {
     List<Suspicion> all = allSuspicions();
@@ -56,7 +58,7 @@ class SuppressionTest {
   }
 
   @Test
-  void aNoticeNeverHidesACriticalProblem() {
+  void infoNeverHidesCriticalProblem() {
     Suspicion defragmenting = Suspicion.of("m1", Cause.DEFRAGMENTATION, Severity.INFO);
 
     assertThat(suppresses(defragmenting, Suspicion.of("m1", Cause.RAFT_STUCK, Severity.WARNING)))
@@ -66,7 +68,7 @@ class SuppressionTest {
   }
 
   @Test
-  void aFollowerDoesNotExplainOtherMembers() {
+  void followerProblemDoesNotSuppressProblemsOfOtherMembers() {
     Suspicion effect = Suspicion.of("m3", Cause.NETWORK_LOSS, Severity.WARNING);
 
     assertThat(suppresses(Suspicion.of("m1", Cause.DISK_SLOW, Severity.WARNING), effect)).isTrue();

@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What of a report concerns one member. */
+/**
+ * Tests the view of a report for a single member.
+ */
 class WatchReportTest {
 
   @Test
-  void shouldNotBlameAMemberForWhatIsWrongElsewhere() {
+  void doesNotBlameMemberForProblemsElsewhere() {
     WatchReport report =
         report(
             WatchStatus.CRITICAL,
@@ -32,7 +34,7 @@ class WatchReportTest {
   }
 
   @Test
-  void shouldNotCallAMemberWellThatIsNotSeen() {
+  void doesNotReportUnobservedMemberAsHealthy() {
     assertThat(report(WatchStatus.OK).of("m3").status()).isEqualTo(WatchStatus.UNKNOWN);
     assertThat(report(WatchStatus.OK).of("").status()).isEqualTo(WatchStatus.UNKNOWN);
     assertThat(report(WatchStatus.UNKNOWN).of("m1").status()).isEqualTo(WatchStatus.UNKNOWN);
@@ -41,7 +43,7 @@ class WatchReportTest {
   }
 
   @Test
-  void shouldMeanTheOnlyMemberWhereTheSidecarDoesNotKnowItsName() {
+  void usesOnlyMemberWhenSidecarDoesNotKnowItsName() {
     WatchReport three = report(WatchStatus.OK);
 
     assertThat(new SidecarVerdict("m2", three).local()).isEqualTo(three.of("m2"));
@@ -51,7 +53,9 @@ class WatchReportTest {
         .containsExactly("m2");
   }
 
-  /** Of three members, the last one does not answer. */
+  /**
+   * Returns a report on three members, of which m3 is unreachable.
+   */
   private static WatchReport report(WatchStatus status, Finding... findings) {
     return new WatchReport(
         Instant.EPOCH,

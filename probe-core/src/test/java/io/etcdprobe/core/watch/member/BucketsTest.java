@@ -27,7 +27,7 @@ class BucketsTest {
   }
 
   @Test
-  void whatMayHaveBeenSlowIsTold() {
+  void detectsEventsThatMayHaveBeenSlow() {
     Buckets earlier = of(9, 5, 1, 0);
     assertFalse(earlier.slowSince(earlier, 0.001));
     assertFalse(of(99, 5, 1, 0).slowSince(earlier, 0.5));
@@ -40,13 +40,13 @@ class BucketsTest {
   }
 
   @Test
-  void otherBoundsMayHideAnything() {
+  void assumesSlowEventsWhenBoundsChange() {
     Buckets other = Buckets.of(new double[] {1, Double.POSITIVE_INFINITY}, new long[] {1, 1}, 0.5);
     assertTrue(of(1, 0, 0, 0).slowSince(other, 0.5));
   }
 
   @Property
-  void nothingSlowIsMissed(
+  void neverMissesSlowEvent(
       @ForAll @Size(4) List<@IntRange(max = 3) Integer> before,
       @ForAll @Size(4) List<@IntRange(max = 1) Integer> grown,
       @ForAll @DoubleRange(min = 0.01, max = 3) double limit) {

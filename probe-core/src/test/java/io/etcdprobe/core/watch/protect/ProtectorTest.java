@@ -21,7 +21,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Scripted situations, one per second. A member's ID is its name. */
+/**
+ * Tests the protector with scripted situations, one per second. Each member's ID equals its name.
+ */
 class ProtectorTest {
 
   private static final long MILLI = 1_000_000;
@@ -55,7 +57,9 @@ class ProtectorTest {
   private Hold hold = Hold.NONE;
   private @Nullable String local;
 
-  /** Runs until a move is requested, and returns its target; null if there is none in this time. */
+  /**
+   * Runs until a move is requested and returns its target, or null if none is requested in the given time.
+   */
   private @Nullable String run(int seconds) {
     for (int i = 0; i < seconds; i++) {
       now = now.plusSeconds(1);
@@ -101,7 +105,9 @@ class ProtectorTest {
     collect();
   }
 
-  /** Lets protection move the leadership from a slow m1 to m2, which helps. */
+  /**
+   * Runs a successful move of the leadership from a slow m1 to m2, after which writes are fast.
+   */
   private void moveFromSlowLeader() {
     m1.problem = SLOW;
     assertThat(run(1)).isEqualTo("m2");
@@ -148,7 +154,7 @@ class ProtectorTest {
   }
 
   @Test
-  void aDryRunSaysOnceWhatItWouldDo() {
+  void dryRunReportsPlannedMoveOnce() {
     protector = new Protector(Mode.DRY_RUN, ProtectionState.EMPTY);
     m1.problem = SLOW;
 
@@ -169,14 +175,14 @@ class ProtectorTest {
   }
 
   @Test
-  void staysWhenAFollowerIsTheCause() {
+  void doesNotMoveWhenAFollowerIsTheCause() {
     m3.problem = SLOW;
     assertStays(Reason.FOLLOWER, "m3 has a slow disk");
     assertThat(events.getFirst().writeBeforeNanos()).isEqualTo(400 * MILLI);
   }
 
   @Test
-  void staysWhenTheOthersAreNotClearlyFaster() {
+  void doesNotMoveWhenOthersAreNotClearlyFaster() {
     m1.problem = SLOW;
     m2.delays = new Delays(100 * MILLI, 100 * MILLI, 0);
     m3.delays = m2.delays;
@@ -186,14 +192,14 @@ class ProtectorTest {
   }
 
   @Test
-  void staysWhenTheQuorumWouldStillNeedTheSickMember() {
+  void doesNotMoveWhenQuorumWouldStillNeedUnhealthyMember() {
     m1.problem = SLOW;
     m3.obstacle = "is not caught up";
     assertStays(Reason.NO_TARGET, "m3 is not caught up");
   }
 
   @Test
-  void staysWhenTheFollowersCannotReachEachOther() {
+  void doesNotMoveWhenFollowersCannotReachEachOther() {
     m1.problem = SLOW;
     m2.heard = 1;
     m3.heard = 1;
@@ -203,7 +209,7 @@ class ProtectorTest {
   }
 
   @Test
-  void staysWithoutProofOfTheLinkBetweenTheFollowers() {
+  void doesNotMoveWhenLinkBetweenFollowersIsUnverified() {
     m1.problem = SLOW;
     m2.heard = 1;
     m3.heard = 1;
@@ -211,27 +217,27 @@ class ProtectorTest {
   }
 
   @Test
-  void staysWithoutTheMetricsOfAVoter() {
+  void doesNotMoveWithoutMetricsOfAVoter() {
     m1.problem = SLOW;
     m3.delays = null;
     assertStays(Reason.INCOMPLETE, "m3 has no recent disk metrics");
   }
 
   @Test
-  void staysWhileTheProbeIsLate() {
+  void doesNotMoveWhileProbeIsDelayed() {
     m1.problem = SLOW;
     late = true;
     assertStays(Reason.PROBE_LATE, "etcd-probe itself was late");
   }
 
   @Test
-  void staysWhileTheLeaderHangs() {
+  void doesNotMoveWhileLeaderHangs() {
     m1.problem = new Problem(Reason.DISK, Symptom.STALL, 6000 * MILLI, true, true);
     assertStays(Reason.LEADER_HANGS, "cannot hand over");
   }
 
   @Test
-  void staysUntilAHoldIsReleased() {
+  void doesNotMoveUntilHoldIsReleased() {
     m1.problem = SLOW;
     hold = Hold.PENDING;
     assertThat(run(5)).isNull();
@@ -243,14 +249,14 @@ class ProtectorTest {
   }
 
   @Test
-  void staysWhenTheHoldIsUnreadable() {
+  void doesNotMoveWhenHoldIsUnreadable() {
     m1.problem = SLOW;
     hold = Hold.UNREADABLE;
     assertStays(Reason.INCOMPLETE, "etcd-probe/hold");
   }
 
   @Test
-  void staysInAClusterOfTwo() {
+  void doesNotMoveInTwoMemberCluster() {
     m1.problem = SLOW;
     nodes.remove("m3");
     assertStays(Reason.SMALL_CLUSTER, "two voters");
@@ -265,7 +271,7 @@ class ProtectorTest {
   }
 
   @Test
-  void aFollowersSidecarLeavesTheMoveToTheLeaders() {
+  void doesNotMoveFromAFollowersSidecar() {
     m1.problem = SLOW;
     local = "m2";
     assertStays(Reason.OTHER_SIDECAR, "only the sidecar on the leader's node acts");
@@ -283,7 +289,7 @@ class ProtectorTest {
   }
 
   @Test
-  void movesAMemberThatIsReelectedDuringItsRecoveryPeriodOnly() {
+  void movesReelectedLeaderOnlyDuringItsRecoveryPeriod() {
     moveFromSlowLeader();
     m1.problem = null;
     run(60);
@@ -357,7 +363,7 @@ class ProtectorTest {
   }
 
   @Test
-  void standsDownAfterAFailedRequestAlsoAcrossARestart() {
+  void pausesAfterFailedRequestEvenAcrossRestart() {
     m1.problem = SLOW;
     run(1);
     assertThat(run(10)).as("while the request is in progress").isNull();
@@ -375,7 +381,7 @@ class ProtectorTest {
   }
 
   @Test
-  void doesNotStandDownWhenAnElectionOvertookTheRequest() {
+  void doesNotPauseWhenElectionPrecededFailedRequest() {
     m1.problem = SLOW;
     run(1);
     elect("m3");
@@ -387,7 +393,7 @@ class ProtectorTest {
   }
 
   @Test
-  void standsDownWhenAMoveDidNotHelp() {
+  void pausesWhenMoveDidNotHelp() {
     moveFromSlowLeader();
     writeNanos = 350 * MILLI;
     run(11);
@@ -397,7 +403,7 @@ class ProtectorTest {
   }
 
   @Test
-  void theNewLeadersSidecarStandsDownTooButNotAfterAnElection() {
+  void newLeadersSidecarPausesAfterUnhelpfulMoveButNotAfterElection() {
     local = "m2";
     m1.problem = SLOW;
     run(5);
@@ -414,7 +420,7 @@ class ProtectorTest {
   }
 
   @Test
-  void aPersonsMoveWhileAllMembersAreSlowIsNotReviewed() {
+  void doesNotReviewManualMoveWhileAllMembersAreSlow() {
     m1.problem = SLOW;
     m2.obstacle = "is slow too";
     m3.obstacle = "is slow too";
@@ -427,7 +433,7 @@ class ProtectorTest {
   }
 
   @Test
-  void savedTimesInTheFutureDoNotBlockItForLonger() {
+  void savedTimeInTheFutureDoesNotExtendThePause() {
     protector = new Protector(Mode.ON, ProtectionState.EMPTY.standingDown(now.plusSeconds(86_400)));
     m1.problem = SLOW;
 

@@ -12,7 +12,9 @@ import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.ReadError;
 import org.junit.jupiter.api.Test;
 
-/** The advice of findings: it harms no member, and covers the causes that the finding names. */
+/**
+ * Checks that the advice of a finding harms no member and covers the causes that the finding names.
+ */
 class AdviceTest {
   private static final String MOVE =
       "First move the leadership to m2: `etcdctl --endpoints http://m1 move-leader m2`. ";
@@ -34,7 +36,7 @@ class AdviceTest {
   }
 
   @Test
-  void shouldNotAddWritesToADiskThatStalls() {
+  void advisesMeasuringStallingDiskOnlyAtAQuietTime() {
     Samples well = follower("m3").healthy(26);
 
     assertThat(
@@ -52,7 +54,7 @@ class AdviceTest {
   }
 
   @Test
-  void shouldNotMeasureASlowDiskWhileItsMemberLeads() {
+  void advisesMovingLeadershipBeforeMeasuringLeadersDisk() {
     String measure = "at a quiet time: `sudo etcd-probe disk --no-burst`";
 
     assertThat(only(slow(leader()), follower("m2").healthy(18), follower("m3").healthy(18)))
@@ -71,7 +73,7 @@ class AdviceTest {
   }
 
   @Test
-  void shouldCoverWhatMakesHeartbeatsLateBesidesTheCpu() {
+  void coversCausesOfLateHeartbeatsOtherThanCpu() {
     Samples late = leader().healthy(20).value(EtcdMetric.HEARTBEAT_SEND_FAILURES, 8).healthy(3);
 
     Suspicion found = only(late, follower("m2").healthy(23), follower("m3").healthy(23));
@@ -81,7 +83,7 @@ class AdviceTest {
   }
 
   @Test
-  void shouldThinkOfAFullVolumeWhenAMemberIsDown() {
+  void suggestsFullDiskWhenMemberIsDown() {
     Samples down = follower("m2").healthy(20).silent(ReadError.Kind.REFUSED, 3);
 
     assertThat(only(leader().healthy(23), down, follower("m3").healthy(23)).advice())
@@ -101,7 +103,7 @@ class AdviceTest {
   }
 
   @Test
-  void replacesAHopelessDiskInsteadOfMeasuringIt() {
+  void advisesReplacingVerySlowDiskInsteadOfMeasuringIt() {
     Samples hopeless = follower("m2").healthy(10);
     for (int second = 0; second < 8; second++) {
       hopeless.fsync(0.3).fsync(0.3).fsync(0.3).second(2 * MS, 60 * MS, 4 * MS, MS);
@@ -113,7 +115,7 @@ class AdviceTest {
   }
 
   @Test
-  void aMembersNameCannotAddToACommand() {
+  void preventsShellInjectionThroughMemberName() {
     assertThat(Advice.canStop("a'; reboot `x`"))
         .isEqualTo("`sudo etcd-probe can-stop 'a?; reboot ?x?'`");
   }

@@ -27,7 +27,9 @@ class FailoverTest {
           + " -I to -D): `sudo iptables -I INPUT -p tcp --dport 2379 -j REJECT --reject-with"
           + " tcp-reset && sudo ss -K sport = :2379`";
 
-  /** Returns m2 with a hanging WAL, paused, and hanging without metrics. */
+  /**
+   * Returns m2 in three states: with a hanging WAL, paused, and hanging without metrics.
+   */
   static Stream<Samples> hanging() {
     return Stream.of(
         walHangs(),
@@ -53,21 +55,21 @@ class FailoverTest {
 
   @ParameterizedTest
   @MethodSource("hanging")
-  void blocksTheClientPortAfterCanStop(Samples m2) {
+  void advisesBlockingClientPortAfterCanStop(Samples m2) {
     assertThat(advice(cluster(leader().healthy(28), m2, follower("m3").healthy(28))))
         .startsWith("Check on another node that the cluster can spare this member" + STEPS);
   }
 
   @ParameterizedTest
   @MethodSource("hanging")
-  void blocksNothingIfAnotherMemberIsDown(Samples m2) {
+  void doesNotAdviseBlockingIfAnotherMemberIsDown(Samples m2) {
     Samples down = follower("m3").healthy(22).silent(ReadError.Kind.REFUSED, 6);
 
     assertThat(advice(cluster(leader().healthy(28), m2, down))).doesNotContain("iptables");
   }
 
   @Test
-  void blocksNothingIfTheOtherMembersHangToo() {
+  void doesNotAdviseBlockingIfOtherMembersHangToo() {
     assertThat(
             advice(
                 cluster(
@@ -78,14 +80,14 @@ class FailoverTest {
   }
 
   @Test
-  void namesTheLoadBalancerIfTheNodeRunsAnApiServer() {
+  void mentionsLoadBalancerIfNodeRunsAnApiServer() {
     assertThat(advice(withApiServers(Map.of("10.0.0.1", "m1", "10.0.0.2", "m2"))))
         .startsWith("If its API server uses only this member (kubeadm), take that server out of")
         .endsWith(STEPS);
   }
 
   @Test
-  void blocksNothingIfTheNodeRunsTheOnlyApiServer() {
+  void doesNotAdviseBlockingIfNodeRunsTheOnlyApiServer() {
     assertThat(advice(withApiServers(Map.of("10.0.0.2", "m2")))).doesNotContain("iptables");
   }
 

@@ -25,7 +25,7 @@ public final class CompactionRule implements Rule {
   @Override
   public List<Suspicion> suspect(Facts facts) {
     ClusterWindow cluster = facts.window();
-    // All members have the same history, so the most recent page counts.
+    // All members have the same history, so use the most recent metrics of any member.
     return cluster.members().stream()
         .filter(member -> !member.metrics().isEmpty() && member.metrics().getLast().ok())
         .min(

@@ -21,15 +21,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that defragments. It rewrites its database and holds the locks of the store meanwhile.
- * So reads, its status, applying entries and, from 3.5 on, its health wait until the end
- * (backend.go, defrag). Metrics and the live raft state are still served, and the raft loop still
- * sends heartbeats.
+ * Reports a member that is defragmenting. The member rewrites its database while it holds the store's locks. So reads, status requests, applying entries and (since 3.5) health checks wait until it finishes (backend.go, defrag). It still serves metrics and the live Raft state, and the Raft loop still sends heartbeats.
  *
- * <p>Defragmentation is an operator's work, not a fault. It is a warning on a leader if it takes
- * longer than a stall that can cost the leadership: all writes are then confirmed late, and the
- * leader's disk is busy with the new file. It is also a warning on two voters at once, as clients
- * then have fewer members than they should. It is as severe as the WAL stalls that it explains.
+ * <p>Defragmentation is planned maintenance, not a fault. On a leader it is a warning if it lasts long enough to trigger an election, because all writes are then confirmed late and the leader's disk is busy with the new file. It is also a warning on two voters at once, because clients then have too few members. It is as severe as the WAL stalls that it explains.
  */
 public final class DefragmentationRule implements Rule {
 
@@ -54,8 +48,7 @@ public final class DefragmentationRule implements Rule {
 
   private static @Nullable Defragmentation latest(MemberWindow member, Facts facts) {
     List<Defragmentation> all = facts.of(member).defragmentations();
-    // A member that rewrites its database still serves its metrics. One that does not serve them
-    // has another problem.
+    // A defragmenting member still serves its metrics. If it doesn't, it has another problem.
     if (all.isEmpty() || Lookback.failures(member.metrics()) > 1) {
       return null;
     }
@@ -64,7 +57,9 @@ public final class DefragmentationRule implements Rule {
     return facts.window().nowNanos() - last.toNanos() <= holds ? last : null;
   }
 
-  /** Other voters that rewrite their databases at the same time, if this member votes. */
+  /**
+   * Returns the other voters that defragment at the same time. Returns an empty list for a learner.
+   */
   private static List<String> others(
       int own, List<MemberWindow> members, List<Defragmentation> theirs) {
     List<String> others = new ArrayList<>();
@@ -135,7 +130,9 @@ public final class DefragmentationRule implements Rule {
     return defragmentation.seconds() + (defragmentation.underWay() ? since : 0);
   }
 
-  /** The longest fdatasync of its WAL during the rewrite, seconds; 0 if none was slow. */
+  /**
+   * Returns the longest WAL fdatasync during the defragmentation in seconds, or 0 if none was slow.
+   */
   private static double longestSync(
       MemberWindow member, Defragmentation defragmentation, ClusterWindow cluster) {
     double late = cluster.timing(member).lateHeartbeatNanos() / 1e9;
@@ -156,7 +153,9 @@ public final class DefragmentationRule implements Rule {
     return longest;
   }
 
-  /** Names the kinds of requests that were late or timed out meanwhile. */
+  /**
+   * Describes the types of requests that were slow or timed out during the defragmentation.
+   */
   private static String waiting(
       MemberWindow member, Defragmentation defragmentation, ClusterWindow cluster) {
     long late = cluster.timing(member).heartbeatNanos();

@@ -21,8 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Reports members that hold different data ({@link Divergence}). It names a member only if that one
- * differs from a quorum of voters that do not differ from each other.
+ * Reports members that hold different data ({@link Divergence}). A member is named only if it differs from a quorum of voters that agree with each other.
  */
 public final class DivergenceRule implements Rule {
 
@@ -76,7 +75,9 @@ public final class DivergenceRule implements Rule {
                     Advice.tls(cluster), Advice.etcdctl(cluster, "endpoint hashkv --cluster")));
   }
 
-  /** Shows the revisions if they prove a difference from the first member, else the hashes. */
+  /**
+   * Builds the suspicion. It shows the revisions if they prove a difference from the first member, and otherwise the hashes.
+   */
   private static Suspicion suspicion(
       String named, String text, List<MemberWindow> members, ClusterWindow cluster) {
     MemberWindow first = members.getFirst();
@@ -102,7 +103,9 @@ public final class DivergenceRule implements Rule {
         .collect(Collectors.joining(", "));
   }
 
-  /** Prefers the series of reads, whose revisions are from nearly the same moment. */
+  /**
+   * Returns a member's revision. Prefers the series of comparison reads, because their revisions are from nearly the same moment.
+   */
   private static long revision(MemberWindow member, ClusterWindow cluster) {
     return cluster.comparison().revisions().reversed().stream()
         .filter(read -> read.memberId().equals(member.id()))

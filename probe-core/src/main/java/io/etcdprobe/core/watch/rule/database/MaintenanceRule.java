@@ -24,18 +24,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maintenance that takes time but is no fault: snapshots of the whole database that one member
- * sends and another receives (rafthttp/metrics.go; etcdserver/metrics.go), compaction that lasts
- * (mvcc/metrics.go), and data that replaced other data. It is reported so that its effects do not
- * look like faults.
+ * Reports maintenance that takes time but is not a fault, so that its effects do not look like faults. It covers database snapshots sent between members (rafthttp/metrics.go, etcdserver/metrics.go), long compactions (mvcc/metrics.go), and restored or replaced data.
  *
- * <p>Most clusters are compacted every five minutes without an effect. A compaction is reported if
- * it takes as long as a stall that can cost the leadership. While it runs, the histogram of its
- * pauses grows. The histogram of whole compactions grows when it ends.
+ * <p>Most clusters are compacted every five minutes without any effect. A compaction is reported if it lasts as long as a stall that can trigger an election. The histogram of compaction pauses grows while it runs, and the histogram of whole compactions grows when it ends.
  */
 public final class MaintenanceRule implements Rule {
 
-  /** Two steps between readings, the second of which may still be reported. */
+  /**
+   * A window that covers two intervals between readings, plus the time for which the second one is still reported.
+   */
   private static final long WINDOW_NANOS = 2 * Lookback.POLL_NANOS + Thresholds.FRESH_NANOS;
 
   private static final double MILLIS = 1e3;
@@ -96,8 +93,7 @@ public final class MaintenanceRule implements Rule {
   }
 
   /**
-   * The newest reading of this process from before the time that is still reported; if there is
-   * none, the oldest.
+   * Returns the newest reading of the same process from before the reporting period, or its oldest reading if there is none.
    */
   private static MetricsReading before(
       MemberWindow member, ClusterWindow cluster, MetricsReading now) {
@@ -118,7 +114,9 @@ public final class MaintenanceRule implements Rule {
     return before;
   }
 
-  /** The members with which a snapshot is under way, or ended lately between two readings. */
+  /**
+   * Returns the peers with a snapshot transfer that is in progress or finished between the two readings.
+   */
   private static Set<String> peers(
       MetricsReading now, MetricsReading then, String inflight, String ended) {
     Set<String> peers = new HashSet<>();
@@ -173,13 +171,17 @@ public final class MaintenanceRule implements Rule {
     }
   }
 
-  /** Whether a histogram is known to have no new events, as most of the time. */
+  /**
+   * Returns whether a histogram is known to have no new events, which is the usual case.
+   */
   private static boolean unchanged(List<MetricsReading> readings, String family) {
     Buckets events = readings.getLast().histogramGrowth(family, readings.getFirst());
     return events != null && events.count() == 0;
   }
 
-  /** Whether a compaction ran in a step: it pauses after each batch of keys. */
+  /**
+   * Returns whether a compaction ran during a step. A compaction records a pause after each batch of keys.
+   */
   private static boolean paused(MemberWindow member, Lookback.Step step) {
     Buckets before = null;
     for (ReadResult<MetricsReading> outcome : member.metrics()) {
@@ -194,7 +196,9 @@ public final class MaintenanceRule implements Rule {
     return false;
   }
 
-  /** The highest term before the present, lower one; null if the term never fell. */
+  /**
+   * Returns the highest earlier term if the current term is lower, and otherwise null.
+   */
   private static @Nullable Long termFell(MemberWindow member) {
     RaftReading last = Lookback.last(member.raft());
     if (last == null) {
@@ -208,7 +212,9 @@ public final class MaintenanceRule implements Rule {
     return highest > last.term() ? highest : null;
   }
 
-  /** Terms never fall. If one does, the member has other data now. */
+  /**
+   * Reports a restored cluster or a member with replaced data. A Raft term never decreases, so a lower term means that the data was replaced.
+   */
   private static void restored(
       List<MemberWindow> anew, ClusterWindow cluster, List<Suspicion> suspicions) {
     boolean all = anew.size() > 1 && anew.size() >= cluster.quorum();

@@ -26,19 +26,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database's quota, alarms and fragmentation. The limits are those of etcd's alerts (95 %, and
- * a fragmentation of one half from 100 MB in use on), with a warning before them.
+ * Reports a nearly full quota, alarms and fragmentation. The thresholds come from etcd's alerts (95% of the quota, and 50% fragmentation with at least 100 MB in use), with an earlier warning.
  */
 public final class QuotaRule implements Rule {
   private static final String TOO_LITTLE = "If that frees too little, raise --quota-backend-bytes.";
 
-  /** Two of the longest intervals between status requests. */
+  /**
+   * How long a status stays valid, which is about twice the longest interval between status requests.
+   */
   private static final long STATUS_HOLDS_NANOS = 65 * Lookback.SECOND;
 
-  /** The growth was seen for longer. Meanwhile a watch can see which keys are written. */
+  /**
+   * A short delay before growth is reported, so that a watch can see which keys are written. The growth itself was observed for longer.
+   */
   private static final long GROWS_AFTER_NANOS = 3 * Lookback.SECOND;
 
-  /** The limit of etcdDatabaseQuotaLowSpace in the etcd mixin. */
+  /**
+   * The threshold of etcdDatabaseQuotaLowSpace in the etcd mixin.
+   */
   private static final double FULL = 0.95;
 
   /**
@@ -48,7 +53,9 @@ public final class QuotaRule implements Rule {
    */
   private static final double LARGEST_WRITE = 1.5 * 1024 * 1024 + 256;
 
-  /** The two limits of etcdDatabaseHighFragmentationRatio in the etcd mixin. */
+  /**
+   * This and the next constant are the thresholds of etcdDatabaseHighFragmentationRatio in the etcd mixin.
+   */
   private static final double FRAGMENTED = 0.5;
 
   private static final double WORTH_DEFRAGMENTING = 100 * 1024 * 1024;
@@ -78,10 +85,10 @@ public final class QuotaRule implements Rule {
   }
 
   /**
-   * The size of a database and its quota.
+   * The size of a database and its quota, in bytes.
    *
-   * @param quota infinite if there is none or it is unknown
-   * @param sizeSource where the size was read; the other two sources likewise
+   * @param quota infinite if there is no quota or it is unknown
+   * @param sizeSource the metric or request that the size came from, like the other two sources
    */
   private record Space(
       double size,
@@ -101,7 +108,9 @@ public final class QuotaRule implements Rule {
           EtcdMetric.QUOTA);
     }
 
-    /** The figures of a status, from 3.6 on with the quota. */
+    /**
+     * Returns the sizes from a status response, which includes the quota since etcd 3.6.
+     */
     static Space of(StatusReading status) {
       Long quota = status.quotaBytes();
       String source = "Maintenance.Status";
@@ -115,7 +124,9 @@ public final class QuotaRule implements Rule {
     }
   }
 
-  /** The latest status, for a member without metrics. Status requests are rare. */
+  /**
+   * Returns the latest status of a member without metrics, or null if it is too old. Status requests are rare.
+   */
   private static @Nullable StatusReading lately(MemberWindow member, ClusterWindow cluster) {
     List<StatusReading> answers =
         Lookback.answers(member.status(), cluster.nowNanos(), STATUS_HOLDS_NANOS);
@@ -123,7 +134,9 @@ public final class QuotaRule implements Rule {
   }
 
   /**
-   * @param growth null if nothing shows that the quota will be reached
+   * Adds the suspicions about a member's quota, database growth and fragmentation.
+   *
+   * @param growth the forecast; null if nothing shows that the quota will be reached
    */
   private static void space(
       MemberWindow member,
@@ -222,9 +235,7 @@ public final class QuotaRule implements Rule {
   }
 
   /**
-   * An alarm concerns the whole cluster. It stays until somebody disarms it, also if its member has
-   * left the cluster. The member in a CORRUPT alarm only differs from the leader, which may be the
-   * corrupt one, so it is not named.
+   * Returns the suspicion for an alarm. An alarm affects the whole cluster and stays until it is disarmed, even if its member has left. The member in a CORRUPT alarm is not named, because it only differs from the leader, and the leader may be the corrupt one.
    */
   private static Suspicion alarm(Alarm alarm, String source, ClusterWindow cluster) {
     boolean space = alarm.type().equals(Alarm.NOSPACE);

@@ -24,11 +24,7 @@ import java.util.stream.Stream;
 /**
  * Reports a cluster whose revision went back, as after a restore without {@code --bump-revision}.
  *
- * <p>A client resumes its watch after the last revision that it saw, so it misses every change
- * until the revision passes that one. An API server's watch cache also keeps the objects from
- * before, even after that. A restart of an API server shows only as a new key, and so does a key
- * that expired during the restore. So a key from before the drop proves that its API server kept
- * running, and a second new key after the drop counts as a restart.
+ * <p>A client resumes its watch after the last revision that it saw, so it misses every change until the cluster passes that revision. An API server's watch cache keeps the old objects even after that. A restart of an API server is visible only as a new key, but a key that expired during the restore looks the same. So a key from before the drop proves that its API server kept running, and only a second new key after the drop counts as a restart.
  */
 public final class RevisionRule implements Rule {
 
@@ -102,7 +98,9 @@ public final class RevisionRule implements Rule {
         .orElse(drop.to());
   }
 
-  /** Returns the successful linearizable reads between the drop and a time, the latest first. */
+  /**
+   * Returns the successful linearizable reads between the drop and {@code untilNanos}, newest first.
+   */
   private static Stream<ReadResult<Long>> reads(
       MemberWindow member, RevisionDrop drop, long untilNanos) {
     return member.canary().linearizable().reversed().stream()
@@ -131,7 +129,9 @@ public final class RevisionRule implements Rule {
     return false;
   }
 
-  /** Leaves out the keys that only the snapshot has brought back. */
+  /**
+   * Returns the API server keys that were written after the drop, without those that only the snapshot restored.
+   */
   private static List<ApiServerKeys.Key> renewedKeys(ClusterWindow cluster, RevisionDrop drop) {
     KubernetesReadings readings = Objects.requireNonNull(cluster.kubernetes());
     return readings.keys().stream()
@@ -139,7 +139,9 @@ public final class RevisionRule implements Rule {
         .toList();
   }
 
-  /** If no API server had a key before the drop, all were stopped for the restore. */
+  /**
+   * Returns whether an API server has restarted since the drop. If none had a key before the drop, all were stopped for the restore.
+   */
   private static boolean restarted(ApiServerKeys.Key key, RevisionDrop drop) {
     return drop.keysBefore().isEmpty() || !same(drop.keysAfter(), key);
   }

@@ -16,10 +16,9 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk that hangs, while it hangs ({@link WalHang}). When it recovers, {@code DiskStallRule}
- * reports the length; a disk that never recovers is reported only here.
+ * Reports a disk that is hanging right now ({@link WalHang}). After it recovers, {@code DiskStallRule} reports the length of the stall. A disk that never recovers is reported only here.
  *
- * <p>It is as severe as a stall of that length, or as the wait of its clients.
+ * <p>The severity is that of a stall of the same length, or that of the clients' wait.
  */
 public final class DiskHangRule implements MemberRule {
 

@@ -28,25 +28,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A slow disk: many of its fdatasyncs or commits take long.
+ * Reports a slow disk, on which many fdatasyncs or backend commits take too long.
  *
- * <p>etcd's documents recommend a WAL fsync p99 under 10 ms and a backend commit p99 under 25 ms
- * (faq.md). etcd's histogram has no bound at either: fdatasyncs are judged at 16 ms, the next bound
- * above, and commits at 64 ms. A warning needs many slow events, so that it comes within seconds
- * but not after a single stall. Critical is a leader whose fdatasyncs take as long as a heartbeat
- * interval on average. A p99 over the limit for a minute, with 97.5 % confidence, is a notice.
+ * <p>etcd's documentation recommends a WAL fsync p99 under 10ms and a backend commit p99 under 25ms (faq.md). etcd's histograms have no bucket bound at either value, so fdatasyncs are compared with 16ms, the next bound above, and commits with 64ms. A warning needs many slow events, so it comes within seconds but not after a single stall. The finding is critical if the leader's mean fdatasync takes a heartbeat interval or longer. A p99 above the limit for a minute, with 97.5% confidence, has INFO severity.
  */
 public final class DiskSlowRule implements MemberRule {
 
-  /** One side of the confidence interval that the disk probe's p99 has too. */
+  /**
+   * The one-sided confidence level that matches the confidence interval of the disk probe's p99.
+   */
   private static final double SURE = (1 + QuantileInterval.DEFAULT_CONFIDENCE) / 2;
 
-  /** etcd's documents: faq.md, "What does the etcd warning apply entries took too long mean?". */
+  /**
+   * The fsync p99 limit from etcd's faq.md, "What does the etcd warning apply entries took too long mean?".
+   */
   private static final long PROBE_LIMIT_NANOS = 10_000_000;
 
   /**
-   * A device is slow if its writes or flushes take this long on average, as an fdatasync needs
-   * both.
+   * A device is slow if its writes or flushes take this long on average. It is half the limit because an fdatasync needs both.
    */
   private static final double SLOW_DEVICE_NANOS = PROBE_LIMIT_NANOS / 2.0;
 
@@ -87,7 +86,9 @@ public final class DiskSlowRule implements MemberRule {
         : null;
   }
 
-  /** Whether no fdatasync took long in the longest window of this rule. */
+  /**
+   * Returns whether no fdatasync was slow in the longest window of this rule.
+   */
   private static boolean quick(MemberWindow member, ClusterWindow cluster) {
     return Lookback.slowSteps(
             member,
@@ -104,12 +105,14 @@ public final class DiskSlowRule implements MemberRule {
 
   private static List<Lookback.Step> syncs(MemberWindow member, Facts facts, long nanos) {
     List<Lookback.Step> steps = undisturbed(member, facts, EtcdMetric.WAL_FSYNC, nanos);
-    // A thread that waits for a processor seems to sync slowly, though the disk is not slow.
+    // When a thread waits for a CPU, its fsyncs look slow although the disk is fast.
     steps.removeIf(step -> facts.waitedForCpu(member, step, 0));
     return steps;
   }
 
-  /** The steps without those in which the member rewrote its own database. */
+  /**
+   * Returns the steps of a histogram, except those during a defragmentation.
+   */
   private static List<Lookback.Step> undisturbed(
       MemberWindow member, Facts facts, String family, long nanos) {
     List<Lookback.Step> steps =
@@ -119,7 +122,9 @@ public final class DiskSlowRule implements MemberRule {
     return steps;
   }
 
-  /** The median of the other members' mean fdatasync times, seconds; 0 if unknown. */
+  /**
+   * Returns the median of the other members' mean fdatasync latencies in seconds, or 0 if unknown.
+   */
   private static double others(MemberWindow member, Facts facts) {
     double[] means =
         facts.window().members().stream()
@@ -133,8 +138,7 @@ public final class DiskSlowRule implements MemberRule {
   }
 
   /**
-   * Allowed time for the bytes of an average fdatasync, seconds: etcd's hardware guide recommends
-   * 10 MB/s. Large values take time on any disk.
+   * Returns the seconds allowed for writing the bytes of an average fdatasync, at the 10 MB/s that etcd's hardware guide recommends. Large values take time on any disk.
    */
   private static double transfer(
       MemberWindow member, ClusterWindow cluster, @Nullable Buckets syncs) {
@@ -155,8 +159,7 @@ public final class DiskSlowRule implements MemberRule {
   }
 
   /**
-   * Whether fewer events are slow, but the loop spends most of its time in them: a tenth of all
-   * events, in nearly every step, not just a stall or two.
+   * Returns whether slow fdatasyncs are a minority but keep recurring, so that the Raft loop spends most of its time in them. That takes 10% of all events, in nearly every step, and not just one or two stalls.
    */
   private static boolean isSlowAgain(
       MemberWindow member, Facts facts, Buckets events, double mean) {
@@ -211,7 +214,7 @@ public final class DiskSlowRule implements MemberRule {
         .evidence("mean_fsync_of_others_seconds", others, EtcdMetric.WAL_FSYNC)
         .advice(device(member, cluster) + Advice.disk(member, facts, events.mean() >= heartbeat))
 
-        // By the next evaluation.
+        // Report it at the next evaluation.
         .after(Lookback.SECOND / 2);
   }
 
@@ -222,7 +225,9 @@ public final class DiskSlowRule implements MemberRule {
         "p99_fsync_seconds", Math.max(seconds, events.mean()), EtcdMetric.WAL_FSYNC);
   }
 
-  /** The assumption about the bytes of its WAL, if they matter. */
+  /**
+   * Returns a note about the assumed etcd version if it affects how WAL bytes are counted, and otherwise an empty string.
+   */
   private static String assumption(MemberWindow member, ClusterWindow cluster, Buckets events) {
     boolean counts =
         transfer(member, cluster, events)
@@ -233,9 +238,7 @@ public final class DiskSlowRule implements MemberRule {
   }
 
   /**
-   * The latencies of the device itself, for the local member. A hypervisor that throttles a volume
-   * may hold up its writes and let flushes pass, so both count. If both are quick, the slow part is
-   * above the device: the file system, its other writers, the limits of a control group.
+   * Describes the latency of the local member's block device. Both writes and flushes count, because a hypervisor that throttles a volume may delay writes but not flushes. If both are fast, the delay is above the device, such as in the file system, its other writers or cgroup limits.
    */
   private static String device(MemberWindow member, ClusterWindow cluster) {
     HostReading.Device before = null;
@@ -274,11 +277,13 @@ public final class DiskSlowRule implements MemberRule {
     if (flushesSlow) {
       return writes ? ", so its flushes are slow" : ", so the device is slow";
     }
-    // If one of the two is unknown, the other being quick does not clear the device.
+    // If one latency is unknown, the device may be slow even though the other latency is low.
     return writes && flushes ? ", so the delay is above it, such as in the file system" : "";
   }
 
-  /** The mean of the operations between the readings; null if unavailable or without operations. */
+  /**
+   * Returns the mean latency between two readings in nanoseconds, or null if it is unavailable or there were no operations.
+   */
   private static @Nullable Double mean(
       @Nullable Long countBefore,
       @Nullable Long countAfter,

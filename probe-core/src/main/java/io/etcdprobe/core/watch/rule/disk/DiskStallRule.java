@@ -29,18 +29,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Single stalled fdatasyncs. No quantile shows one stall of a second among thousands of quick
- * fdatasyncs, but its histogram bucket does, and the growth of the sum gives its length.
+ * Reports individual fdatasyncs that stalled. No quantile shows a single 1s stall among thousands of fast fdatasyncs. Its histogram bucket does, and the increase of the sum gives its length.
  *
- * <p>{@link StallSeverity} rates their severity.
+ * <p>{@link StallSeverity} rates the severity.
  */
 public final class DiskStallRule implements MemberRule {
 
   /**
-   * A stall of a member.
+   * One stall of a member.
    *
-   * @param led whether the member led during the stall. A stall counts when it ends, and a stall
-   *     that costs the leadership ends on a follower
+   * @param led whether the member was the leader during the stall. A stall is recorded when it ends, and by then it may have cost the member its leadership
    */
   private record Length(double seconds, boolean led) {}
 
@@ -56,8 +54,7 @@ public final class DiskStallRule implements MemberRule {
   }
 
   /**
-   * A member's recent stalls, without shared ones and those that its processor or its own rewriting
-   * of the database explains.
+   * Returns a member's recent stalls, except shared stalls and those caused by CPU waits or defragmentation.
    */
   private static List<Length> lengths(
       MemberWindow member, Facts facts, SharedStalls shared, double atLeast) {
@@ -84,8 +81,7 @@ public final class DiskStallRule implements MemberRule {
   }
 
   /**
-   * The low-rate probe's longest recent stall, seconds. A stall under way counts with its time so
-   * far.
+   * Returns the disk probe's longest recent stall in seconds. A stall in progress counts with its length so far.
    */
   private static double ofProbe(MemberWindow member, Facts facts, SharedStalls shared) {
     ClusterWindow cluster = facts.window();
@@ -124,7 +120,7 @@ public final class DiskStallRule implements MemberRule {
       led |= length.led() && scale.risky(length.seconds());
       lateStalls++;
     }
-    // A member that does not sync does not wait for its disk either.
+    // A member that skips fsync does not wait for its disk.
     double probed = facts.of(member).unsafe() ? 0 : ofProbe(member, facts, shared);
     boolean byProbe = probed > longest;
     longest = Math.max(longest, probed);
@@ -170,7 +166,7 @@ public final class DiskStallRule implements MemberRule {
                 "election timeout minus one heartbeat interval")
             .evidence("late_heartbeats", failures, EtcdMetric.HEARTBEAT_SEND_FAILURES)
             .advice(failover.orElseGet(() -> Advice.disk(member, facts, hopeless)));
-    // etcd's histogram alone is no direct evidence, because it also counts waits for a CPU.
+    // etcd's histogram alone is not direct evidence, because it also includes waits for a CPU.
     return facts.waitedForDisk(facts.of(member)) ? stall.asMeasured() : stall;
   }
 
@@ -181,7 +177,9 @@ public final class DiskStallRule implements MemberRule {
     return byProbe ? "a test write to its disk took " : "fsync took ";
   }
 
-  /** The period of its stalls and the time of the next one; empty if they are not periodic. */
+  /**
+   * Describes the period of a member's stalls and the time of the next one. Returns an empty string if they are not periodic.
+   */
   private static String rhythm(MemberWindow member, ClusterWindow cluster) {
     List<Long> times = member.stalls().stream().map(WalStall::atNanos).toList();
     Periodicity found = Periodicity.of(times, Lookback.POLL_NANOS).orElse(null);

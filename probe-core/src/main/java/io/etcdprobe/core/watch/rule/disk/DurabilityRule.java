@@ -14,11 +14,7 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member without durable writes: with {@code --unsafe-no-fsync} it confirms writes that are only
- * in the kernel's memory. Its command line shows the flag. If the setting comes from the
- * environment or from a configuration file, the histogram shows it. Such a member syncs when it
- * creates a file but never when it appends (server/storage/wal/wal.go, sync), so entries get
- * committed while the count of syncs stays the same.
+ * Reports a member whose writes are not durable. With {@code --unsafe-no-fsync}, a member confirms writes that are only in the kernel's memory. The flag is visible on its command line. If it is set in the environment or a configuration file, the fsync histogram reveals it instead. Such a member syncs when it creates a file but never when it appends (server/storage/wal/wal.go, sync), so entries are committed while the fsync count stays the same.
  */
 public final class DurabilityRule implements MemberRule {
 

@@ -23,15 +23,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Several members whose WALs stalled at the same moment, more often than by chance ({@link
- * SharedStalls}). They have a common cause, and no single member is it: a host, storage or a power
- * supply that they share, or a compaction, which all members make at the same time. It is as severe
- * as its worst stall would be alone. A compaction is work rather than a fault, so it is a notice
- * unless the leadership was at risk.
+ * Reports members whose WALs stalled at the same time, more often than chance explains ({@link SharedStalls}). The cause is not a single member, but a shared host, storage or power supply, or a compaction, which all members run at the same time. The severity is that of the worst individual stall. A compaction is maintenance rather than a fault, so it has INFO severity unless the leadership was at risk.
  */
 public final class SharedStallRule implements Rule {
 
-  /** The window of stalls, and one of the longest intervals between readings before it. */
+  /**
+   * The window in which stalls are reported, plus the longest interval between readings.
+   */
   private static final long PAUSES_NANOS = Thresholds.EVENT_WINDOW_NANOS + Lookback.POLL_NANOS;
 
   @Override
@@ -112,7 +110,9 @@ public final class SharedStallRule implements Rule {
         : suspicion;
   }
 
-  /** Whether its member compacted during a stall: a compaction pauses after each batch of keys. */
+  /**
+   * Returns whether the member was compacting during a stall. A compaction records a pause after each batch of keys.
+   */
   private static boolean compacts(SharedStalls.Share share, ClusterWindow cluster) {
     WalStall stall = share.stall();
     return Lookback.steps(

@@ -18,32 +18,41 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the volumes of the local member's database and WAL. etcd preallocates the next WAL segment
- * of 64,000,000 bytes before it needs it, and exits if that fails (file_pipeline.go, wal.go). It
- * also exits if it cannot write a page of the database. So with less free space than two segments
- * it is about to exit. A warning comes before that.
+ * Checks the volumes of the local member's database and WAL. etcd preallocates the next WAL segment of 64,000,000 bytes, and exits if that fails (file_pipeline.go, wal.go). It also exits if it cannot write a database page. So etcd is about to exit when less than two segments are free. A warning comes earlier.
  */
 public final class VolumeRule implements MemberRule {
 
-  /** Two WAL segments (etcd: wal.go SegmentSizeBytes): the one prepared and the next. */
+  /**
+   * The size of two WAL segments (etcd's wal.go, SegmentSizeBytes), the preallocated one and the next.
+   */
   private static final long TWO_SEGMENTS = 2L * 64 * 1000 * 1000;
 
-  /** The warning level of NodeFilesystemAlmostOutOfSpace in the node exporter's mixin. */
+  /**
+   * The warning threshold of NodeFilesystemAlmostOutOfSpace in the node exporter's mixin.
+   */
   private static final double LITTLE = 0.05;
 
-  /** A volume that loses a smaller part of its free space in that time is not full soon. */
+  /**
+   * A volume that loses less than this fraction of its free space in the trend window will not be full soon.
+   */
   private static final double LEAST_PART =
       Thresholds.TREND_NANOS / 1e9 / QuotaForecast.HORIZON_SECONDS;
 
   /** The database file grows in steps of 16 MiB (bbolt, DefaultAllocSize). */
   private static final long TWO_GROWTH_STEPS = 32L << 20;
 
-  /** The volumes of a reading. */
+  /**
+   * The volumes that a host reading can contain.
+   */
   private enum Role {
-    /** That of the database, which holds the WAL too unless there is one for {@link #WAL}. */
+    /**
+     * The database volume. It also holds the WAL, unless there is a separate {@link #WAL} volume.
+     */
     DATA,
     WAL,
-    /** That of the probe's directory, unless it is one of the others. */
+    /**
+     * The volume of the probe's directory, if it is not one of the other two.
+     */
     PROBED;
 
     @Nullable Volume of(@Nullable HostReading host) {
@@ -130,7 +139,9 @@ public final class VolumeRule implements MemberRule {
             .text("%s has only %s free (%s)".formatted(name, free, FigureText.percent(part)));
   }
 
-  /** Time until the volume is full at the growth of the last minutes; null if it does not fill. */
+  /**
+   * Returns the seconds until the volume is full at the rate of the last few minutes, or null if it is not filling steadily.
+   */
   private static @Nullable Double secondsUntilFull(
       MemberWindow member, Role role, Volume now, ClusterWindow cluster) {
     ReadResult<HostReading> first = before(member, cluster, Thresholds.TREND_NANOS);
@@ -141,7 +152,8 @@ public final class VolumeRule implements MemberRule {
       return null;
     }
     double used = then.freeBytes() - now.freeBytes();
-    // A snapshot or a segment takes space once. A steady pace shows in each third of the time.
+    // A snapshot or a WAL segment uses space only once. Steady growth shows in each third of the
+    // window.
     double least =
         Math.min(
             then.freeBytes() - second.freeBytes(),
@@ -156,7 +168,9 @@ public final class VolumeRule implements MemberRule {
     return outcome == null ? null : outcome.answer();
   }
 
-  /** The last reading of the machine that is at least this old, null if there is none. */
+  /**
+   * Returns the latest host reading that is at least this old, or null if there is none.
+   */
   private static @Nullable ReadResult<HostReading> before(
       MemberWindow member, ClusterWindow cluster, long age) {
     ReadResult<HostReading> found = null;

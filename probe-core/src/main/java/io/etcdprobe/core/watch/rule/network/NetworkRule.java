@@ -21,17 +21,11 @@ import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /**
- * The network between members, judged by reads. A linearizable read through a member needs the
- * quorum's answer over the member's links; a serializable read needs no other member. If the first
- * takes longer, the network or the disks are slow, and the disks have metrics.
+ * Detects network problems between members from read latencies. A linearizable read needs a response from the quorum over the member's links, while a serializable read needs no other member. If the linearizable read is slower, either the network or the disks are slow, and the disk metrics show which.
  *
- * <p>Without metrics of the disks, the cause remains open ({@link Cause#SLOW_REQUESTS}).
+ * <p>Without disk metrics, the cause stays unknown ({@link Cause#SLOW_REQUESTS}).
  *
- * <p>A follower's bad links slow only its own reads. A leader's bad links slow all reads, so if all
- * followers are affected, the finding is on the leader. Slow is a median of half a heartbeat
- * interval or more on a member's own links (by etcd's tuning guide, the interval is about the round
- * trip). Members that are always so far apart are no fault. Loss is when some requests take long
- * and others do not ({@link Retransmissions}).
+ * <p>A follower's bad links slow only its own reads. A leader's bad links slow all reads, so the finding is on the leader if all followers are affected. Links are slow if they add a median of half a heartbeat interval or more (etcd's tuning guide sets the interval to about the round-trip time). It is not a fault if members are always that far apart. Packet loss shows as some requests being slow while others are fast ({@link Retransmissions}).
  */
 public final class NetworkRule implements Rule {
 
@@ -68,8 +62,7 @@ public final class NetworkRule implements Rule {
   }
 
   /**
-   * Whether metrics exist for the disks behind a request through a member: its own, the leader's,
-   * and those of a quorum.
+   * Returns whether there are metrics for all disks that a request through a member depends on, which are its own, the leader's and those of a quorum.
    */
   private static boolean disksSeen(
       MemberWindow member, MemberWindow leader, ClusterWindow cluster) {
@@ -104,9 +97,7 @@ public final class NetworkRule implements Rule {
   }
 
   /**
-   * Whether a member's latest read was slow too. For members that are polled too seldom for a
-   * finding of their own: a sidecar polls its local member more often than the others. If all are
-   * slow, the leader is the cause.
+   * Returns whether the latest read through a rarely polled member was slow. A sidecar polls other members too rarely for findings of their own. If all followers are slow, the leader is the cause.
    */
   private static boolean lastReadSlow(
       MemberWindow member, MemberWindow leader, ClusterWindow cluster) {
@@ -120,7 +111,9 @@ public final class NetworkRule implements Rule {
     return extra - ofQuorum(member, leader, cluster) >= cluster.timing(member).heartbeatNanos() / 2;
   }
 
-  /** The usual time of a read that needs no other member. */
+  /**
+   * Returns the usual latency of a read that needs no other member, in nanoseconds.
+   */
   private static long alone(MemberWindow member, ClusterWindow cluster) {
     List<ReadResult<Long>> reads =
         Lookback.within(
@@ -129,8 +122,7 @@ public final class NetworkRule implements Rule {
   }
 
   /**
-   * The part of a follower's reads that is not on its own link: the leader asks a quorum for each
-   * (etcd's v3_server.go, linearizableReadLoop), and its own reads show how long that takes.
+   * Returns the nanoseconds of a follower's read that are not spent on its own link. The leader contacts a quorum for each read (etcd's v3_server.go, linearizableReadLoop), and the leader's own reads show how long that takes.
    */
   private static long ofQuorum(MemberWindow member, MemberWindow leader, ClusterWindow cluster) {
     List<ReadResult<Long>> reads = member.is(leader) ? List.of() : reads(leader, cluster);
@@ -159,7 +151,7 @@ public final class NetworkRule implements Rule {
       boolean otherDelays =
           disksLookLikeLoss(facts) || facts.probe().recentlyExplains(RESENT_NANOS);
       if (Retransmissions.uneven(reads) && !otherDelays) {
-        // The reads are uneven as well just after a slow link has recovered.
+        // Read latencies are also uneven just after a slow link has recovered.
         return slow.test(reads.getLast().nanos() - alone(member, cluster))
             ? Links.LOSING
             : Links.GOOD;
@@ -251,8 +243,7 @@ public final class NetworkRule implements Rule {
   }
 
   /**
-   * Whether a request that needs no other member was late too: a processor was busy, or packets
-   * between the member and the probe were lost.
+   * Returns whether a request that needs no other member was also slow. That means a busy CPU, or packet loss between the member and the probe.
    */
   private static boolean lateAlone(MemberWindow member, long now) {
     long distance = member.distanceNanos();
@@ -312,9 +303,7 @@ public final class NetworkRule implements Rule {
   }
 
   /**
-   * Whether the way between the members is long rather than slow: it takes less than a heartbeat
-   * interval, as etcd's tuning guide wants it, and took as long in each read that is kept, those of
-   * the last minute.
+   * Returns whether the latency comes from distance rather than a fault. The link must take less than a heartbeat interval, as etcd's tuning guide requires, and must have been about as slow in every read of the last minute.
    */
   private static boolean usual(
       MemberWindow seen, MemberWindow leader, long extra, ClusterWindow cluster) {

@@ -18,10 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The paths from the local member to its peers, by the kernel's figures of its connections. etcd
- * itself reports little, and late: from 3.5.0 to 3.7.1 its peer connections have no timeouts, so a
- * peer that is cut off is noticed after minutes, and a path that drops large packets is not noticed
- * at all (see docs/decisions/0025-peer-connections.md).
+ * Checks the network paths from the local member to its peers, using the kernel's TCP statistics. etcd itself reports little, and late, because its peer connections have no timeouts from 3.5.0 to 3.7.1. It notices a partitioned peer only after minutes, and never notices a path that drops large packets (see docs/decisions/0025-peer-connections.md).
  */
 public final class PathRule implements Rule {
 
@@ -30,10 +27,10 @@ public final class PathRule implements Rule {
   /**
    * One faulty path, or all paths of a member with the same fault.
    *
-   * @param named the member with the finding
-   * @param from the local member
-   * @param to its peer, or all of them
-   * @param state the one to take the figures from
+   * @param named the member that gets the finding
+   * @param from the local member's name
+   * @param to the name of the peer, or of all peers
+   * @param state the path whose statistics are reported
    */
   private record Faulty(String named, String from, String to, PathState state, Severity severity) {
 
@@ -62,7 +59,9 @@ public final class PathRule implements Rule {
     return suspicions;
   }
 
-  /** Blames the member itself if all of its several paths have the fault, and else each peer. */
+  /**
+   * Blames the local member if it has several paths and all have the fault. Otherwise blames each affected peer.
+   */
   private static List<Faulty> faulty(
       List<PathState> bad, MemberFacts local, ClusterWindow cluster) {
     MemberWindow member = local.member();
@@ -78,7 +77,7 @@ public final class PathRule implements Rule {
         bad.stream().map(state -> cluster.displayName(state.path().peer())).sorted().toList();
     String peers =
         String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
-    // TCP replaces lost segments, so a leader with lossy paths still reaches its quorum.
+    // TCP retransmits lost segments, so a leader with lossy paths still reaches its quorum.
     boolean noQuorum =
         bad.getFirst().fault() != PathState.Fault.LOSES
             && cluster.leads(member)

@@ -58,7 +58,9 @@ public final class PeerLinkRule implements Rule {
             .after(Thresholds.CONFIRM_NANOS));
   }
 
-  /** On a member's machine the kernel names the peer, which makes a more exact finding. */
+  /**
+   * Returns whether the kernel's statistics show the broken link. They identify the peer, which gives a more precise finding.
+   */
   private static boolean kernelSeesIt(Facts facts) {
     return facts.members().stream()
         .anyMatch(member ->
@@ -83,7 +85,9 @@ public final class PeerLinkRule implements Rule {
     return heard != null && heard.atMost() < peers(member, cluster, heard.sinceNanos()).size();
   }
 
-  /** Returns the peers that ran and had a leader ever since, provided that the member did too. */
+  /**
+   * Returns the peers that have been running with a leader since the given time, or an empty list if the member itself has not.
+   */
   private static List<MemberWindow> peers(MemberWindow member, ClusterWindow cluster, long since) {
     return followedSince(member, cluster, since)
         ? cluster.members().stream()

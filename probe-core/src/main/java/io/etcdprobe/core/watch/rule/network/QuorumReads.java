@@ -16,7 +16,9 @@ final class QuorumReads {
 
   private QuorumReads() {}
 
-  /** Returns the reads through a member within a window and since the cluster last settled. */
+  /**
+   * Returns the reads through a member within a window, except those before the cluster last stabilized.
+   */
   static List<ReadResult<Long>> within(
       MemberWindow member, ClusterWindow cluster, long windowNanos) {
     return Lookback.within(
@@ -26,8 +28,7 @@ final class QuorumReads {
   }
 
   /**
-   * Returns how much of a window has passed since the cluster settled after its last election or
-   * failed read. Requests around those are slow for other reasons.
+   * Returns the nanoseconds since the cluster stabilized after its last election or failed read, up to the window length. Requests around those events are slow for other reasons.
    */
   static long settledNanos(MemberWindow member, ClusterWindow cluster, long windowNanos) {
     return Stream.concat(

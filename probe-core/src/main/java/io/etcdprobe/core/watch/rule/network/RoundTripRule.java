@@ -24,36 +24,35 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network between members, judged by their own round trips to each other. etcd shows a smoothed
- * value twice in half a minute (rafthttp/probing_status.go), so this finds links that are slow for
- * minutes. etcd's own alert (etcdMemberCommunicationSlow) needs 150 ms over five minutes. The
- * finding is on the member with the most slow links. The value is smoothed (each new trip counts an
- * eighth, one every 4 s), so it stays high for a minute after the links have healed. It counts if
- * it was as high half a minute before and no read has crossed the link quickly since. etcd goes on
- * recording the last value of a peer that is dead, so both ends must be alive.
+ * Detects slow links from the round-trip times that members measure to each other. etcd records a smoothed value twice in 30s (rafthttp/probing_status.go), so this rule finds links that are slow for minutes. etcd's own alert (etcdMemberCommunicationSlow) needs 150ms over five minutes. The finding is on the member with the most slow links.
  *
- * <p>Half of these trips are of connections that etcd makes anew each time, so the figure tends to
- * one and a half round trips, with TLS to two (docs/decisions/0025-peer-connections.md). Below two
- * it is only a hint. If the kernel's figures are available, they count instead ({@link PathState}).
+ * <p>Each new round trip, one every 4s, has a weight of 1/8, so the value stays high for a minute after a link has recovered. It counts only if it was as high 30s earlier and no read has crossed the link quickly since. Both members must be alive, because etcd keeps recording the last value of a peer that is down.
+ *
+ * <p>Half of the measurements use a new connection, so the value approaches 1.5 round trips, or 2 with TLS (docs/decisions/0025-peer-connections.md). Below two heartbeat intervals it is only a hint. The kernel's statistics are used instead if they are available ({@link PathState}).
  */
 public final class RoundTripRule implements Rule {
 
   /** Long enough for three of the values that etcd records every 30s. */
   private static final long TRIPS_NANOS = 90 * Lookback.SECOND + Lookback.POLL_NANOS;
 
-  /** With TLS, etcd's figure tends to two round trips. */
+  /**
+   * With TLS handshakes, the value that etcd reports approaches two round trips.
+   */
   private static final double HANDSHAKES = 2;
 
-  /** A little less than the 30 s after which etcd reports a round trip of the same kind again. */
+  /**
+   * Slightly less than the 30s after which etcd records the same kind of round trip again.
+   */
   private static final long APART_NANOS = 25 * Lookback.SECOND;
 
   /**
-   * A value that fell to less than this is falling. In a quarter of a minute, four trips over a
-   * healed link take off a third or more.
+   * A round-trip time is falling if it drops below this fraction of its earlier value. In 15s, four round trips over a recovered link reduce it by a third or more.
    */
   private static final double FALLING = 0.8;
 
-  /** After this time fifteen new trips have taken the value down to an eighth. */
+  /**
+   * After this time, 15 new round trips have reduced the smoothed value to an eighth.
+   */
   private static final long FALLEN_NANOS = 60 * Lookback.SECOND;
 
   @Override
@@ -116,7 +115,9 @@ public final class RoundTripRule implements Rule {
     return suspicions;
   }
 
-  /** Whether both ends of a link run, and the first has a connection to the other. */
+  /**
+   * Returns whether both members are running and the first has a connection to the second.
+   */
   private static boolean connected(MemberWindow from, MemberWindow to, ClusterWindow cluster) {
     MetricsReading page = Lookback.last(from.metrics());
     return (page == null || page.byLabel(EtcdMetric.ACTIVE_PEERS).getOrDefault(to.id(), 1.0) > 0)
@@ -148,9 +149,7 @@ public final class RoundTripRule implements Rule {
   }
 
   /**
-   * Whether a link is fast again, according to reads. No read crosses a link between two followers.
-   * If one of them had slow links to the leader or stood still within the minute that etcd's value
-   * needs to fall, and both answer quickly now, then the value is outdated.
+   * Returns whether reads show that a link is fast again. No read uses a link between two followers. Its value counts as outdated if both followers respond quickly now, and one of them was paused or had a slow link to the leader in the last minute. etcd's value needs that long to fall.
    */
   private static boolean healed(MemberWindow one, MemberWindow other, ClusterWindow cluster) {
     MemberWindow leader = cluster.leader().orElse(null);
@@ -180,7 +179,7 @@ public final class RoundTripRule implements Rule {
   }
 
   /**
-   * Whether the link between a follower and its leader is fast, according to the follower's reads.
+   * Returns whether a follower's reads show that its link to the leader is fast.
    */
   private static boolean fastNow(MemberWindow one, MemberWindow other, ClusterWindow cluster) {
     MemberWindow leader = cluster.leader().orElse(null);
@@ -190,7 +189,7 @@ public final class RoundTripRule implements Rule {
     MemberWindow follower = one.is(leader) ? other : one;
     List<ReadResult<Long>> reads = QuorumReads.within(follower, cluster, Thresholds.WINDOW_NANOS);
     if (reads.size() < Thresholds.ENOUGH_SAMPLES) {
-      // Reads are rare here.
+      // This member is rarely polled, so use a longer window.
       reads =
           QuorumReads.within(
               follower, cluster, Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS);
@@ -206,12 +205,13 @@ public final class RoundTripRule implements Rule {
         : readings.getLast().histogramGrowth(EtcdMetric.PEER_RTT, peer, readings.getFirst());
   }
 
-  /** The mean round trip from one reading to the next, seconds. */
+  /**
+   * The mean round-trip time between two readings, in seconds.
+   */
   private record Trips(long endNanos, double mean) {}
 
   /**
-   * Whether the round trips have been slow for as long as it takes to see them twice, and do not
-   * get shorter. Over a link that has healed they get shorter.
+   * Returns whether the round trips were slow in two measurements and are not getting faster, as they would on a recovered link.
    */
   private static boolean staySlow(
       MemberWindow member, String peer, double limit, ClusterWindow cluster) {

@@ -22,21 +22,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members' clocks that differ, and jumps of the probe's own clock. etcd itself needs no common
- * time, but certificates, clients' view of lease times, and readers of logs do. etcd warns from one
- * second of difference on (rafthttp/probing_status.go).
+ * Reports clock skew between members, and jumps of the probe's own clock. etcd itself does not need synchronized clocks, but certificates, lease times on clients and log analysis do. etcd warns at a difference of 1s or more (rafthttp/probing_status.go).
  *
- * <p>An answer carries the member's time in whole seconds. The member read its clock between
- * request and answer, which limits the difference to a little over a second. Many answers, each at
- * another point of its second, limit it to about their round trip. Members are compared with the
- * median clock, so that a wrong clock of the probe causes no finding.
+ * <p>A response contains the member's time in whole seconds. The member read its clock between the request and the response, so one response gives the offset to slightly over a second. Many responses, at different points within a second, narrow it to about the round-trip time. Members are compared with the median clock, so a wrong clock on the probe causes no finding.
  */
 public final class ClockRule implements Rule {
 
-  /** etcd warns from this offset on (rafthttp/probing_status.go). */
+  /**
+   * The clock offset at which etcd logs a warning (rafthttp/probing_status.go).
+   */
   private static final double APART_SECONDS = 1;
 
-  /** The bounds of a member's clock minus the probe's, seconds. */
+  /**
+   * The possible range of a member's clock offset from the probe's clock, in seconds.
+   */
   private record Bounds(double least, double most) {
     double middle() {
       return (least + most) / 2;
@@ -63,7 +62,7 @@ public final class ClockRule implements Rule {
       return suspicions;
     }
     double[] middles = clocks.values().stream().mapToDouble(Bounds::middle).sorted().toArray();
-    // Of two clocks, the one nearer to the probe's counts as right.
+    // With only two clocks, the one closer to the probe's clock counts as correct.
     double right =
         middles.length == 2
             ? (Math.abs(middles[0]) <= Math.abs(middles[1]) ? middles[0] : middles[1])
@@ -78,7 +77,9 @@ public final class ClockRule implements Rule {
     return suspicions;
   }
 
-  /** A sidecar rarely reads other members' metrics, so their Raft state stands in for those. */
+  /**
+   * Returns the range of a member's clock offset, or null if unknown. Falls back to the Raft state, because a sidecar rarely reads other members' metrics.
+   */
   private static @Nullable Bounds bounds(MemberWindow member, ClusterWindow cluster) {
     Bounds bounds = bounds(member.metrics(), MetricsReading::serverSeconds, cluster);
     return bounds != null ? bounds : bounds(member.raft(), RaftReading::serverSeconds, cluster);
@@ -100,7 +101,7 @@ public final class ClockRule implements Rule {
       least = Math.max(least, seconds - wall(outcome.endNanos(), cluster));
       most = Math.min(most, seconds + 1 - wall(outcome.startNanos(), cluster));
     }
-    // If the clock was set meanwhile, no single difference fits all answers.
+    // If the clock was adjusted during the window, no single offset fits all responses.
     return answers < Thresholds.ENOUGH_SAMPLES || least > most ? null : new Bounds(least, most);
   }
 

@@ -15,7 +15,9 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Steal time and pressure of the local member's machine. */
+/**
+ * Reports CPU steal, memory pressure and CPU pressure on the local member's machine.
+ */
 public final class HostRule implements MemberRule {
 
   /** The window of the kernel's shortest pressure average (Documentation/accounting/psi.rst). */
@@ -59,7 +61,9 @@ public final class HostRule implements MemberRule {
             .under(facts.of(member).ownLoad());
   }
 
-  /** How much a total grew, as a part of the window's time; 0 if unknown. */
+  /**
+   * Returns the increase of a time counter as a fraction of the elapsed time, or 0 if unknown.
+   */
   private static double ratio(
       MemberWindow member,
       ClusterWindow cluster,

@@ -22,13 +22,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Overloaded members, without a fault of disk, processor or network. */
+/**
+ * Reports members that are overloaded without a disk, CPU or network fault.
+ */
 public final class LoadRule implements Rule {
 
-  /** The critical level of etcdHighNumberOfFailedGRPCRequests in the etcd mixin. */
+  /**
+   * The critical threshold of etcdHighNumberOfFailedGRPCRequests in the etcd mixin.
+   */
   private static final double FAILED = 0.05;
 
-  /** Failures of the probe's own requests that the member counts with these codes. */
+  /**
+   * The errors of the probe's own requests that the member counts as server errors.
+   */
   private static final Set<ReadError.Kind> OURS =
       Set.of(ReadError.Kind.UNAVAILABLE, ReadError.Kind.TIMEOUT);
 
@@ -44,11 +50,11 @@ public final class LoadRule implements Rule {
         continue;
       }
       double pending = metrics.value(EtcdMetric.PROPOSALS_PENDING);
-      // Reads that were slow or failed count as slow applies, too.
+      // etcd also counts slow or failed reads as slow applies.
       double slowRequests =
           Lookback.growthOf(
               member, EtcdMetric.SLOW_APPLY, cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS);
-      // Proposals lost in an election are no overload.
+      // Proposals that are lost in an election do not indicate overload.
       double failed =
           elected
               ? 0
@@ -81,9 +87,7 @@ public final class LoadRule implements Rule {
   }
 
   /**
-   * Whether so many proposals need long to be committed at the present rate (Little's law). A
-   * cluster with tens of thousands of writes a second always has hundreds on their way. Without the
-   * rate, their number counts.
+   * Returns whether the pending proposals would take long to commit at the current rate (Little's law). A cluster with tens of thousands of writes per second always has hundreds in flight. Returns true if the rate is unknown.
    */
   private static boolean pendLong(MemberWindow member, double pending, ClusterWindow cluster) {
     List<ReadResult<MetricsReading>> readings =
@@ -105,8 +109,7 @@ public final class LoadRule implements Rule {
   }
 
   /**
-   * Whether it was a learner in the window. A learner refuses most requests ("rpc not supported for
-   * learner"), and etcd counts them as Unavailable. That is no overload.
+   * Returns whether the member was a learner during the window. A learner rejects most requests ("rpc not supported for learner"), and etcd counts them as Unavailable although there is no overload.
    */
   private static boolean learnerLately(MemberWindow member, ClusterWindow cluster) {
     return member.learner()
@@ -116,8 +119,7 @@ public final class LoadRule implements Rule {
   }
 
   /**
-   * The probe's own requests that the member counts as failed in the window. They are no evidence.
-   * Refusals (rights, space) have other codes.
+   * Returns how many of the probe's own requests the member counted as failed in the window. They are not evidence of overload. Permission and quota errors have other codes, so they are not included.
    */
   private static long ourFailures(MemberWindow member, ClusterWindow cluster) {
     List<ReadResult<MetricsReading>> readings =
@@ -136,10 +138,7 @@ public final class LoadRule implements Rule {
   }
 
   /**
-   * Requests that failed with an error of the server. The probe's own failures are left out, and
-   * streams are not among the requests ({@link EtcdMetric#HANDLED}). etcd's alert (mixin,
-   * etcdHighNumberOfFailedGRPCRequests) needs 5 % in five minutes. This window is shorter, so there
-   * is a minimum number too.
+   * Adds a suspicion if many requests failed with a server error. The probe's own failures and streams are excluded ({@link EtcdMetric#HANDLED}). etcd's alert (mixin, etcdHighNumberOfFailedGRPCRequests) needs 5% in five minutes. This window is shorter, so a minimum count applies too.
    */
   private static void failedRequests(
       MemberWindow member, ClusterWindow cluster, boolean elected, List<Suspicion> suspicions) {

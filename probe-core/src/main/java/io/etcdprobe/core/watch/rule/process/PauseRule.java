@@ -20,14 +20,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delays of a raft loop other than by the disk: pauses of the process ({@link Pause}), and late
- * heartbeats of the leader without a slow fdatasync. Both are measured on the scale of the disk's
- * stalls ({@link StallSeverity}).
+ * Reports Raft loop delays that the disk did not cause. These are pauses of the process ({@link Pause}), and late leader heartbeats without a slow fdatasync. Both are rated like disk stalls ({@link StallSeverity}).
  *
- * <p>The leader counts each heartbeat that it sends more than 2H after the last one, once for each
- * peer (server/etcdserver/raft.go, TimeoutDetector). The count for each peer is the number of
- * stalls beyond 2H. If no fdatasync in that time took as long as H, the disk's sync did not hold up
- * the loop. A missing processor, a write(2) or a blocking log line did.
+ * <p>The leader counts each heartbeat that it sends more than two heartbeat intervals after the previous one, once per peer (server/etcdserver/raft.go, TimeoutDetector). So the count per peer is the number of such stalls. If no fdatasync in that time took a heartbeat interval, the loop was blocked by a CPU shortage, a write(2) or a blocking log call.
  */
 public final class PauseRule implements MemberRule {
 
@@ -38,7 +33,7 @@ public final class PauseRule implements MemberRule {
       return null;
     }
     StallSeverity scale = StallSeverity.of(member, cluster);
-    // Requests that a process left unanswered at its end look like a pause.
+    // Requests that a process left unanswered when it exited look like a pause.
     List<Pause> pauses =
         facts.of(member).exited() ? List.of() : facts.of(member).recentPauses(cluster.nowNanos());
     int late = lateHeartbeats(member, facts);
@@ -58,14 +53,14 @@ public final class PauseRule implements MemberRule {
     if (!scale.reportable(stalls)) {
       return null;
     }
-    // Over gRPC alone, a member whose store waits for the disk looks like a paused process.
+    // With gRPC alone, a member that waits for its disk looks like a paused process.
     boolean doubtful = longest != null && !member.live() && !member.diskSeen();
     Severity severity = scale.severity(stalls);
     if (doubtful && severity == Severity.CRITICAL) {
       severity = Severity.WARNING;
     }
     if (severity != Severity.CRITICAL && facts.of(member).lateness().always()) {
-      // It lacks a processor all the time, which is a more exact finding.
+      // The member is constantly short of CPU, and CpuRule reports that more precisely.
       return null;
     }
     Suspicion suspicion = Suspicion.of(member, Cause.CPU_STARVED, severity).asUnrelatedToDisk();
@@ -119,7 +114,9 @@ public final class PauseRule implements MemberRule {
         .formatted(late == 1 ? "once" : late + " times", FigureText.seconds(longest));
   }
 
-  /** The number of a leader's stalls of 2H or more that its disk does not explain. */
+  /**
+   * Returns the number of leader stalls of two heartbeat intervals or more that the disk does not explain.
+   */
   private static int lateHeartbeats(MemberWindow member, Facts facts) {
     ClusterWindow cluster = facts.window();
     if (cluster.voters() < 2

@@ -15,9 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reports a member that applies entries more slowly than the cluster commits them.
  *
- * <p>A member refuses every write with "etcdserver: too many requests" while its committed index is
- * more than 5000 ahead of its applied index (server/etcdserver/v3_server.go,
- * maxGapBetweenApplyAndCommitIndex). No flag changes that. The warning comes at half of the limit.
+ * <p>A member rejects every write with "etcdserver: too many requests" while its committed index is more than 5000 ahead of its applied index (server/etcdserver/v3_server.go, maxGapBetweenApplyAndCommitIndex). No flag changes that limit. The warning starts at half of it.
  */
 public final class ApplyBacklogRule implements MemberRule {
 
@@ -32,7 +30,7 @@ public final class ApplyBacklogRule implements MemberRule {
       return null;
     }
     double backlog = backlog(last);
-    // The gauges move in batches, so the smallest recent backlog counts.
+    // The gauges change in batches, so use the smallest recent backlog.
     double least =
         Lookback.answers(member.metrics(), now, Thresholds.LASTING_NANOS).stream()
             .mapToDouble(ApplyBacklogRule::backlog)

@@ -22,15 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Members that are down, cut off or unreachable for the probe, and a cluster without a leader.
+ * Reports members that are down, partitioned or unreachable from the probe, and a cluster without a leader.
  *
- * <p>A member that its peers reach is not down, even if the probe does not reach it ({@link
- * PeerReachability}). A closed connection counts against a member only if it has answered before;
- * otherwise the probe may have a wrong port, scheme or certificate.
+ * <p>A member that its peers can reach is not down, even if the probe cannot reach it ({@link PeerReachability}). A closed connection counts against a member only if the member has responded before. Otherwise the probe may have the wrong port, scheme or certificate.
  *
- * <p>A member that answers but has no leader, while others follow one, is cut off from them. If no
- * member that answers has a leader, the cluster has none. A cluster with fewer members than its
- * quorum has none either.
+ * <p>A member that responds but has no leader, while the others have one, is partitioned from them. The cluster has no leader if no responding member has one, or if fewer members than a quorum are left.
  */
 public final class AvailabilityRule implements Rule {
 
@@ -45,7 +41,7 @@ public final class AvailabilityRule implements Rule {
     for (MemberWindow member : cluster.members()) {
       RaftReading raft = Lookback.fresh(member.raft(), cluster.nowNanos());
       answered |= raft != null;
-      network |= raft != null && member.local().host().isEmpty(); // The local member needs none.
+      network |= raft != null && member.local().host().isEmpty(); // The local member is reachable without a network.
       led |= raft != null && raft.hasLeader();
     }
     for (MemberWindow member : cluster.members()) {
@@ -76,7 +72,9 @@ public final class AvailabilityRule implements Rule {
     return suspicions;
   }
 
-  /** Whether a member is unreachable only for the probe. */
+  /**
+   * Returns whether a member is unreachable only from the probe.
+   */
   private static boolean outOfReach(MemberWindow member, ClusterWindow cluster) {
     return PeerReachability.quorumWorksWithout(member, cluster)
         && switch (PeerReachability.of(member, cluster)) {
@@ -87,8 +85,7 @@ public final class AvailabilityRule implements Rule {
   }
 
   /**
-   * Whether a member has only a name that never resolved here. A name that did resolve may be gone
-   * with its member (headless services of Kubernetes).
+   * Returns whether a member's host name has never resolved on this machine. A name that resolved earlier may have disappeared with its member (Kubernetes headless services).
    */
   private static boolean neverResolved(
       MemberWindow member, ClusterWindow cluster, ReadError error) {
@@ -109,7 +106,9 @@ public final class AvailabilityRule implements Rule {
   }
 
   /**
-   * @param answered whether any member answers. If none does, the probe's own network may be why
+   * Returns the suspicion that a member is down.
+   *
+   * @param answered whether any member responds. If none does, the cause may be the probe's own network
    */
   private static Suspicion downSuspicion(
       MemberWindow member, Facts facts, ReadError error, boolean answered) {
@@ -195,8 +194,7 @@ public final class AvailabilityRule implements Rule {
   }
 
   /**
-   * Whether a member has just started: it then has no leader for a moment. A member that had to
-   * wait for a quorum gets the leader a moment after the others.
+   * Returns whether any member has just started, and so briefly has no leader. A member that had to wait for a quorum learns of the leader slightly later than the others.
    */
   private static boolean freshlyStarted(ClusterWindow cluster) {
     return cluster.members().stream()
@@ -219,7 +217,9 @@ public final class AvailabilityRule implements Rule {
                 : "Check the disk and the network on each member's node: `sudo etcd-probe check`");
   }
 
-  /** Returns the error in a few words. Its full text has the endpoint, and may have advice. */
+  /**
+   * Returns a short form of the error. The full text includes the endpoint and may include advice.
+   */
   private static String reason(MemberWindow member, ReadError error) {
     return error.kind() == ReadError.Kind.REFUSED
         ? "connection refused"

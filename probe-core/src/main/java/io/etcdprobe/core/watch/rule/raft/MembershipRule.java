@@ -16,12 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Members that were added but never started. Such a voter counts for the quorum but casts no vote.
- * A cluster of three with a fourth that was never started stops when one of the three is lost.
+ * Reports members that were added but never started. Such a voter counts toward the quorum but never votes. So three members plus a fourth that never started lose their quorum when one of the three fails.
  *
- * <p>A member is usually started a moment after it is added. So it must be listed without a name in
- * two answers that are some seconds apart. A member with a connection to another one has been
- * started, see {@link ServingRule}.
+ * <p>A member is usually started right after it is added, so it must be listed without a name in two responses that are several seconds apart. A member that is connected to a peer has started, and {@link ServingRule} covers it.
  */
 public final class MembershipRule implements Rule {
 

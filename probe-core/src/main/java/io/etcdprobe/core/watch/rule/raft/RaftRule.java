@@ -23,18 +23,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The raft state: a leader with a stalled loop, members that apply nothing, followers that lag, and
- * frequent leader changes.
+ * Reports a leader with a stuck Raft loop, members that apply nothing, lagging followers, and frequent leader changes.
  *
- * <p>A loop that is stuck in its disk freezes the metrics' gauges, but {@code raft.status} of
- * {@code /debug/vars} stays live. Requests are evidence only if they were accepted and not
- * answered. Four leader changes in a quarter of an hour are etcd's own alert (mixin,
- * etcdHighNumberOfLeaderChanges). A rolling restart makes one for each member at most, which is
- * more in a cluster of five or seven. Planned moves do not count.
+ * <p>A loop that is blocked on the disk freezes the gauges in the metrics, but {@code raft.status} in {@code /debug/vars} stays current. Requests are evidence only if they were accepted and then timed out. Four leader changes in 15 minutes trigger etcd's own alert (mixin, etcdHighNumberOfLeaderChanges). A rolling restart causes up to one change per member, which can exceed that count with five or seven members. Planned moves do not count.
  */
 public final class RaftRule implements Rule {
 
-  /** The window and the count of etcdHighNumberOfLeaderChanges in the etcd mixin. */
+  /**
+   * The window of etcdHighNumberOfLeaderChanges in the etcd mixin. The next constant is its count.
+   */
   private static final long FLAPPING_NANOS = 15 * 60 * Lookback.SECOND;
 
   private static final int FLAPPING = 4;
@@ -93,7 +90,9 @@ public final class RaftRule implements Rule {
                         + " that write or delete many keys at once."));
   }
 
-  /** Whether reads through a follower hang, while others are answered and it shows its state. */
+  /**
+   * Returns whether reads through a follower hang, although it reports its Raft state and reads through other members succeed.
+   */
   private static boolean hangsAlone(MemberWindow member, ClusterWindow cluster) {
     long now = cluster.nowNanos();
     RaftReading raft = Lookback.fresh(member.raft(), now);
@@ -125,7 +124,9 @@ public final class RaftRule implements Rule {
                 .orElse(Cause.SLOW_REQUESTS.advice(member.name())));
   }
 
-  /** How many members' processes were started within the time of the changes. */
+  /**
+   * Returns the number of members that started within the flapping window.
+   */
   private static int startedLately(ClusterWindow cluster) {
     int started = 0;
     for (MemberWindow member : cluster.members()) {
@@ -178,9 +179,7 @@ public final class RaftRule implements Rule {
   }
 
   /**
-   * Returns how long ago the leader committed the oldest entry that a voter has not confirmed, at
-   * least, in nanoseconds. Unlike the number of entries, this does not depend on the write rate.
-   * Returns 0 unless the voter responds and follows a leader, because other rules cover that.
+   * Returns the minimum age, in nanoseconds, of the oldest committed entry that a voter has not confirmed. Unlike the number of entries, this does not depend on the write rate. Returns 0 if the voter does not respond or has no leader, because other rules cover that.
    */
   private static long lateNanos(MemberWindow leader, MemberWindow member, ClusterWindow cluster) {
     RaftReading own = Lookback.fresh(member.raft(), cluster.nowNanos());
@@ -202,8 +201,7 @@ public final class RaftRule implements Rule {
   }
 
   /**
-   * Whether so many members are gone that the others decide nothing. Then requests hang on a leader
-   * whose loop and disk are well, until it steps down after an election timeout.
+   * Returns whether so many members are down that the rest have no quorum. Requests then hang on a healthy leader until it steps down after an election timeout.
    */
   private static boolean lacksQuorum(Facts facts) {
     ClusterWindow cluster = facts.window();
@@ -217,8 +215,7 @@ public final class RaftRule implements Rule {
   }
 
   /**
-   * Whether it lacks many entries in three answers, and some that were committed a second ago. At
-   * thousands of writes a second, a distant follower always lacks those that are on their way.
+   * Returns whether a follower lags by many entries in three responses, and lacks some that were committed a second ago. At thousands of writes per second, a distant follower always lacks the entries that are in flight.
    */
   private static boolean lastingly(MemberWindow leader, MemberWindow member) {
     ReadResult<RaftReading> latest = leader.raft().getLast();
@@ -243,11 +240,10 @@ public final class RaftRule implements Rule {
   }
 
   /**
-   * The time without a sync of the leader's WAL while its writes hang; 0 if they do not hang. Time
-   * before it led does not count.
+   * Returns the nanoseconds since the leader last synced its WAL, or 0 if its requests do not hang. Requests that hung before it became the leader do not count.
    */
   private static long stuck(MemberWindow leader, ClusterWindow cluster) {
-    // Reads need the loop like writes, so hanging reads are enough if nothing is written.
+    // Reads need the Raft loop too, so hanging reads are enough evidence when nothing is written.
     long hanging =
         Math.max(
             Lookback.unanswered(leader.canary().puts(), cluster.nowNanos()),
@@ -277,8 +273,7 @@ public final class RaftRule implements Rule {
   }
 
   /**
-   * Whether the member has led for a while according to its raft state, but not to the gauge that
-   * the loop sets: then the loop is stalled.
+   * Returns whether the Raft loop is stuck, judging by an outdated gauge. The member has been the leader for a while according to its Raft state, but the gauge that the loop sets does not show that.
    */
   private static boolean frozen(MemberWindow leader, ClusterWindow cluster) {
     long since = cluster.nowNanos();

@@ -21,14 +21,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members that run but do not serve yet, and the remaining quorum. A member that was replaced or
- * down for long first receives the leader's whole database, or only the missing entries if the
- * leader still has them. That takes minutes if its disk or network is slow, and it confirms no
- * writes until then. A member that was started again reads its own data first. In both cases its
- * client port is open, but does not answer (embed/etcd.go: the listeners are opened first, and
- * served when the member is published).
+ * Reports members that are running but not serving yet, and the remaining quorum. A member that was replaced or down for a long time first receives the leader's whole database, or only the missing entries if the leader still has them. That takes minutes with a slow disk or network, and the member confirms no writes until then. A restarted member first reads its own data. In both cases the client port is open but does not respond, because etcd opens its listeners first and serves them only after the member is published (embed/etcd.go).
  *
- * <p>It is a warning if the cluster can lose no other member meanwhile.
+ * <p>The finding is a warning if the cluster cannot lose another member in that time.
  */
 public final class ServingRule implements Rule {
 

@@ -36,7 +36,9 @@ public final class CertificateRule implements Rule {
           "kube-etcd-healthcheck-client", "etcd-healthcheck-client",
           "kube-apiserver-etcd-client", "apiserver-etcd-client");
 
-  /** A certificate that is due, and the chain in which it was seen. */
+  /**
+   * A certificate that is due for renewal, and the chain that contains it.
+   */
   private record Due(CertificateChain chain, Certificate certificate, boolean authority) {}
 
   @Override
@@ -75,7 +77,7 @@ public final class CertificateRule implements Rule {
             Duration.between(now, first.certificate.notAfter()).toSeconds(),
             first.chain.source())
         .advice(advice(due))
-        // Until the member list is read, a member has a provisional name.
+        // Wait briefly, because a member has a temporary name until the member list is read.
         .after(Thresholds.LASTING_NANOS);
   }
 
@@ -104,7 +106,9 @@ public final class CertificateRule implements Rule {
     return time.toMinutes() >= 2 ? time.toMinutes() + "m" : time.toSeconds() + "s";
   }
 
-  /** etcd reads its certificates at each handshake, but its CAs only when it starts. */
+  /**
+   * Returns the renewal advice. etcd reloads its certificates at each handshake, but reads its CAs only at startup.
+   */
   private static String advice(List<Due> due) {
     Due first = due.getFirst();
     if (first.authority) {
@@ -136,8 +140,7 @@ public final class CertificateRule implements Rule {
   }
 
   /**
-   * Returns kubeadm's name of a certificate; empty if kubeadm did not issue it. Other installers
-   * give their CA the same name, but do not name a member's certificates after the member.
+   * Returns kubeadm's name for a certificate, or an empty string if kubeadm did not issue it. Other installers use the same CA name, but do not name a member's certificates after the member.
    */
   private static String kubeadmName(Due due) {
     String subject = due.certificate.subject();

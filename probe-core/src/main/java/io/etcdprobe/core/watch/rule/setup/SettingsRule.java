@@ -47,7 +47,9 @@ public final class SettingsRule implements Rule {
   private static final Duration ROLLOUT = Duration.ofDays(1);
 
   /**
-   * @param harmful whether it is worth a warning once it lasts
+   * A setting in which a member differs from the others.
+   *
+   * @param harmful whether the difference deserves a warning if it lasts
    * @param fix a phrase that follows "restart the member with"
    */
   private record Difference(String member, boolean harmful, String text, String fix) {}
@@ -77,11 +79,13 @@ public final class SettingsRule implements Rule {
                 ? "Restart the members one at a time with " + fix + "."
                 : "Restart %s with %s. First check on its node that this is safe: %s"
                     .formatted(member, fix, Advice.canStop(member)))
-        // Until the member list is read, a member has a provisional name.
+        // Wait briefly, because a member has a temporary name until the member list is read.
         .after(Thresholds.LASTING_NANOS);
   }
 
-  /** Returns whether a member was recently restarted without the others, or that is unknown. */
+  /**
+   * Returns whether a rolling restart may be in progress, because a member restarted recently without the others or the start times are unknown.
+   */
   private static boolean mayBeRolling(Facts facts) {
     DoubleSummaryStatistics starts =
         facts.window().members().stream()
@@ -160,7 +164,7 @@ public final class SettingsRule implements Rule {
   }
 
   /**
-   * A member without timing flags probably has the defaults, but its environment is not visible.
+   * Adds a difference if only some members have timing flags. The others probably use the defaults, but their environment is not visible.
    */
   private static void unseenTimings(
       ClusterWindow cluster, Map<ElectionTiming, List<String>> timings, List<Difference> all) {
@@ -187,7 +191,9 @@ public final class SettingsRule implements Rule {
     }
   }
 
-  /** Prefers the command line, which is read in the same way for local and remote members. */
+  /**
+   * Returns a member's election timing, or null if unknown. Prefers the command line, which is read in the same way for local and remote members.
+   */
   private static @Nullable ElectionTiming timing(MemberWindow member) {
     RaftReading raft = lastBeforeMetrics(member, member.raft());
     FlagsReading start = member.local().start();
@@ -234,8 +240,7 @@ public final class SettingsRule implements Rule {
   }
 
   /**
-   * Returns the last response that is not newer than the member's metrics. Only they have the start
-   * time, so a newer one could show the settings of a restart that is not known yet.
+   * Returns the last response that is not newer than the member's metrics. Only the metrics have the process start time, so a newer response could show settings from a restart that is not known yet.
    */
   private static <T> @Nullable T lastBeforeMetrics(
       MemberWindow member, List<ReadResult<T>> results) {
@@ -247,7 +252,9 @@ public final class SettingsRule implements Rule {
             .toList());
   }
 
-  /** Returns the names of the members by their value, without those whose value is unknown. */
+  /**
+   * Groups the member names by the value of a setting. Members with an unknown value are omitted.
+   */
   private static <T> Map<T, List<String>> group(
       ClusterWindow cluster, Function<MemberWindow, @Nullable T> setting) {
     Map<T, List<String>> groups = new LinkedHashMap<>();

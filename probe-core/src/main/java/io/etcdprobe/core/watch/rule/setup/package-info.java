@@ -1,4 +1,6 @@
-/** Rules for how the members are set up: their certificates and settings. */
+/**
+ * Rules about the members' certificates and settings.
+ */
 @NullMarked
 package io.etcdprobe.core.watch.rule.setup;
 

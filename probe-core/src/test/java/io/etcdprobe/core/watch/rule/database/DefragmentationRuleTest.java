@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class DefragmentationRuleTest {
 
   @Test
-  void shouldNameItsLengthAndWhatWaitsForIt() {
+  void reportsDurationAndBlockedRequests() {
     Samples follower = rewriting(follower("m2").healthy(30), 8);
 
     Suspicion only = only(cluster(leader().healthy(38), follower, follower("m3").healthy(38)));
@@ -37,7 +37,7 @@ class DefragmentationRuleTest {
   }
 
   @Test
-  void shouldNotSayThatAnythingWaitsWhereNothingIsLate() {
+  void doesNotMentionBlockedRequestsWhenNoneAreSlow() {
     Samples follower = follower("m2").healthy(30).value(EtcdMetric.DEFRAG_INFLIGHT, 1).healthy(2);
 
     assertThat(only(cluster(leader().healthy(32), follower, follower("m3").healthy(32))).text())
@@ -45,7 +45,7 @@ class DefragmentationRuleTest {
   }
 
   @Test
-  void shouldWarnOfALeaderThatTakesLongerThanAStallThatCostsTheLeadership() {
+  void warnsWhenLeaderDefragmentsLongEnoughToRiskAnElection() {
     ClusterWindow shortly = cluster(rewriting(leader().healthy(30), 1), follower("m2").healthy(31));
     ClusterWindow longer = cluster(rewriting(leader().healthy(30), 3), follower("m2").healthy(33));
 
@@ -56,7 +56,7 @@ class DefragmentationRuleTest {
   }
 
   @Test
-  void shouldWarnOfTwoMembersAtOnce() {
+  void warnsWhenTwoMembersDefragmentAtOnce() {
     List<Suspicion> both =
         judge(
             cluster(
@@ -74,9 +74,11 @@ class DefragmentationRuleTest {
         .anySatisfy(text -> assertThat(text).contains("at the same time as m2"));
   }
 
-  /** As etcdctl defrag --cluster does it, seen by readings that are five seconds apart. */
+  /**
+   * Simulates {@code etcdctl defrag --cluster}, with readings that are 5s apart.
+   */
   @Test
-  void shouldNotTakeOneAfterTheOtherForTwoAtOnce() {
+  void doesNotTreatConsecutiveDefragmentationsAsSimultaneous() {
     Samples first = rewriting(follower("m2").healthy(31), 4).value(EtcdMetric.DEFRAG_INFLIGHT, 0);
     Samples second = rewriting(follower("m3").healthy(36), 2);
 
@@ -88,7 +90,7 @@ class DefragmentationRuleTest {
   }
 
   @Test
-  void shouldExplainWhatFollowsFromItOnThatMember() {
+  void suppressesItsEffectsOnTheSameMember() {
     Samples follower = follower("m2").healthy(30).value(EtcdMetric.DEFRAG_INFLIGHT, 1);
     follower.value(EtcdMetric.PROPOSALS_PENDING, 3000);
     for (int second = 0; second < 15; second++) {
@@ -106,7 +108,7 @@ class DefragmentationRuleTest {
   }
 
   @Test
-  void shouldNotTakeTheOnlyMembersLoopForStuckMeanwhile() {
+  void doesNotReportStuckRaftLoopWhileOnlyMemberDefragments() {
     Samples only = leader().healthy(30).value(EtcdMetric.DEFRAG_INFLIGHT, 1);
     for (int second = 1; second <= 6; second++) {
       // Raft still commits the entries, which then wait to be applied.
@@ -121,7 +123,7 @@ class DefragmentationRuleTest {
   }
 
   @Test
-  void shouldWeighAsMuchAsTheStallOfTheLeadersDiskThatItStandsFor() {
+  void isAsSevereAsTheLeaderDiskStallThatItCauses() {
     Samples leader = leader().healthy(30).value(EtcdMetric.DEFRAG_INFLIGHT, 1).fsync(1.2);
     leader.second(2 * MS, 2 * MS, 2 * MS, MS);
 
@@ -132,7 +134,7 @@ class DefragmentationRuleTest {
   }
 
   @Test
-  void shouldStillTellOfAStallThatCameAfterIt() {
+  void reportsDiskStallAfterDefragmentation() {
     Samples leader =
         rewriting(leader().healthy(30), 2).value(EtcdMetric.DEFRAG_INFLIGHT, 0).healthy(4);
     leader.fsync(1.2).healthy(1);
@@ -145,7 +147,7 @@ class DefragmentationRuleTest {
   }
 
   @Test
-  void shouldTellOfOneThatNoReadingMet() {
+  void reportsDefragmentationThatRanBetweenTwoReadings() {
     Samples follower = follower("m2").histogram(EtcdMetric.DEFRAG, 0, 0).healthy(30).askedEvery(5);
     follower.histogram(EtcdMetric.DEFRAG, 1, 3.2).healthy(5);
 
@@ -154,7 +156,7 @@ class DefragmentationRuleTest {
   }
 
   @Test
-  void shouldExplainForAsLongAsTheRulesLookBackWhatItLeft() {
+  void suppressesRemainingEffectsAfterDefragmentationEnds() {
     Samples leader = leader().healthy(60);
     Samples follower =
         rewriting(follower("m2").healthy(30), 15).value(EtcdMetric.DEFRAG_INFLIGHT, 0);
@@ -175,7 +177,7 @@ class DefragmentationRuleTest {
   }
 
   @Test
-  void shouldNotExplainAMemberThatServesNothingAnyMore() {
+  void doesNotBlameDefragmentationForUnresponsiveMember() {
     Samples leader = rewriting(leader().healthy(30), 3);
     leader.silent(io.etcdprobe.core.watch.member.ReadError.Kind.TIMEOUT, 4);
 

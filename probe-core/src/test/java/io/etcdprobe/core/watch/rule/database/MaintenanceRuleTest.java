@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class MaintenanceRuleTest {
 
   @Test
-  void shouldNameWhoSendsASnapshotToWhomAndWhoTakesItIn() {
+  void reportsSenderAndReceiverOfSnapshot() {
     Samples leader =
         leader().healthy(30).byLabel(EtcdMetric.SNAPSHOT_SENDING, Map.of("m2", 1.0)).healthy(2);
     Samples follower =
@@ -40,7 +40,7 @@ class MaintenanceRuleTest {
   }
 
   @Test
-  void shouldTellOfASnapshotThatNoReadingMet() {
+  void reportsSnapshotSentBetweenTwoReadings() {
     Samples leader =
         leader().healthy(30).byLabel(EtcdMetric.SNAPSHOT_SENT, Map.of("m2", 1.0)).healthy(2);
 
@@ -51,7 +51,7 @@ class MaintenanceRuleTest {
   }
 
   @Test
-  void shouldExplainAFollowerThatLagsWhileItPutsASnapshotInPlace() {
+  void explainsLagOfFollowerThatAppliesASnapshot() {
     Samples leader = leader().healthy(30).match("m2", 100).healthy(4);
     Samples follower = follower("m2").healthy(30).value(EtcdMetric.SNAPSHOT_APPLYING, 1).healthy(4);
 
@@ -61,7 +61,7 @@ class MaintenanceRuleTest {
   }
 
   @Test
-  void shouldTellOfACompactionThatLastsAndNotOfAQuickOne() {
+  void reportsLongCompactionButNotShortOne() {
     Samples quick = compacting(leader().healthy(30), 300);
     Samples lasting = compacting(leader().healthy(30), 4200);
 
@@ -72,7 +72,7 @@ class MaintenanceRuleTest {
   }
 
   @Test
-  void shouldSeeACompactionGoingOnByItsPauses() {
+  void detectsRunningCompactionFromItsPauses() {
     Samples leader =
         leader()
             .histogram(EtcdMetric.COMPACTION, 3, 100)
@@ -88,7 +88,7 @@ class MaintenanceRuleTest {
   }
 
   @Test
-  void shouldNotHideACriticalStallBehindWork() {
+  void reportsCriticalStallDuringMaintenance() {
     Samples leader = leader().healthy(30);
     leader.byLabel(EtcdMetric.SNAPSHOT_SENDING, Map.of("m2", 1.0)).fsync(1.2).healthy(2);
 
@@ -99,7 +99,7 @@ class MaintenanceRuleTest {
   }
 
   @Test
-  void shouldKnowAClusterThatWasRestoredByItsTerm() {
+  void detectsRestoredClusterFromLowerTerm() {
     List<Suspicion> found =
         judge(cluster(restored(leader()), restored(follower("m2")), restored(follower("m3"))));
 
@@ -111,7 +111,7 @@ class MaintenanceRuleTest {
   }
 
   @Test
-  void shouldNameTheMemberWhoseDataAloneWereReplaced() {
+  void reportsSingleMemberWhoseDataWasReplaced() {
     assertThat(
             judge(
                 cluster(
@@ -134,7 +134,7 @@ class MaintenanceRuleTest {
   }
 
   private static Samples compacting(Samples leader, double millis) {
-    // A reading from before the compaction.
+    // Add a reading from before the compaction.
     leader.histogram(EtcdMetric.COMPACTION, 3, 100).healthy(1);
     return leader.histogram(EtcdMetric.COMPACTION, 4, 100 + millis).healthy(1);
   }

@@ -21,7 +21,9 @@ import io.etcdprobe.core.watch.window.Membership;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Alarms, whatever shows them. While NOSPACE is raised, the cluster takes no writes. */
+/**
+ * Tests that alarms are detected from every source. While NOSPACE is raised, the cluster rejects writes.
+ */
 class QuotaRuleTest {
 
   private static final String IN_STATUS = "memberID:10276657743932975437 alarm:NOSPACE ";
@@ -30,9 +32,11 @@ class QuotaRuleTest {
     return Samples.judge(cluster).stream().filter(each -> each.cause() == Cause.ALARM).toList();
   }
 
-  /** The list of alarms requires root in some releases, the status does not. */
+  /**
+   * In some releases, listing alarms requires root but reading the status does not.
+   */
   @Test
-  void shouldFindAnAlarmThatOnlyTheStatusOfAMemberShows() {
+  void detectsAlarmThatOnlyTheStatusShows() {
     ClusterWindow cluster =
         cluster(leader().healthy(20), follower("m2").error(IN_STATUS).healthy(20));
 
@@ -42,7 +46,7 @@ class QuotaRuleTest {
   }
 
   @Test
-  void shouldBelieveAnAcceptedWriteRatherThanAnOlderStatus() {
+  void trustsSuccessfulWriteOverOlderStatus() {
     ClusterWindow disarmed =
         cluster(leader().healthy(22), follower("m2").error(IN_STATUS).healthy(20).unwatched(2));
 
@@ -50,7 +54,7 @@ class QuotaRuleTest {
   }
 
   @Test
-  void shouldFindAnAlarmByARefusedWrite() {
+  void detectsAlarmFromRejectedWrite() {
     Samples full = leader().healthy(20).failing(ReadError.Kind.NO_SPACE);
 
     assertThat(alarms(cluster(full, follower("m2").healthy(21))))
@@ -63,7 +67,7 @@ class QuotaRuleTest {
   }
 
   @Test
-  void shouldFindTheAlarmsOfMembersThatAreNotWatchedOrHaveLeft() {
+  void detectsAlarmsOfUnwatchedAndRemovedMembers() {
     List<Alarm> raised = List.of(new Alarm("a3", "NOSPACE"), new Alarm("a4", "CORRUPT"));
     MemberInfo unwatched = new MemberInfo("a3", "m3", List.of(), List.of(), false);
     ClusterWindow cluster =

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class SharedStallRuleTest {
 
   @Test
-  void shouldSayOnceThatTwoMembersStalledTogetherAndBlameNeither() {
+  void reportsOneClusterFindingWhenTwoMembersStallTogether() {
     Samples leader = stall(leader().healthy(300), 1.2).healthy(3);
     Samples second = stall(follower("m2").healthy(300), 0.9).healthy(3);
 
@@ -43,7 +43,7 @@ class SharedStallRuleTest {
   }
 
   @Test
-  void shouldTellThreeAtOnceAlreadyAfterAMinute() {
+  void reportsThreeSimultaneousStallsAfterOnlyAMinute() {
     Samples[] members = {leader(), follower("m2"), follower("m3")};
     for (Samples member : members) {
       stall(member.healthy(60), 0.5).healthy(2);
@@ -54,9 +54,11 @@ class SharedStallRuleTest {
         .containsExactly(org.assertj.core.groups.Tuple.tuple(Cause.SHARED_STALL, Severity.WARNING));
   }
 
-  /** All members compact at the same time, whatever machines they have. */
+  /**
+   * All members compact at the same time, even if they share no hardware.
+   */
   @Test
-  void shouldNotSupposeASharedHostIfAllCompactedThen() {
+  void doesNotSuspectSharedHostWhenAllMembersWereCompacting() {
     Samples[] members = {leader(), follower("m2"), follower("m3")};
     for (Samples member : members) {
       member.histogram(EtcdMetric.COMPACTION_PAUSE, 50, 100).healthy(60);
@@ -73,7 +75,7 @@ class SharedStallRuleTest {
   }
 
   @Test
-  void shouldKeepTheFindingOfAMemberThatStallsAloneToo() {
+  void alsoReportsMemberThatStallsAlone() {
     Samples leader = leader().healthy(300);
     stall(stall(leader, 1.2).healthy(5), 1.1).healthy(3);
     Samples second = stall(follower("m2").healthy(300), 0.9).healthy(9);
@@ -87,7 +89,7 @@ class SharedStallRuleTest {
   }
 
   @Test
-  void shouldBlameEachForItselfWhereTheyStallAtDifferentMoments() {
+  void blamesEachMemberWhenStallsDoNotCoincide() {
     Samples leader = stall(leader().healthy(300), 1.2).healthy(9);
     Samples second = stall(follower("m2").healthy(305), 0.9).healthy(4);
 
@@ -97,7 +99,7 @@ class SharedStallRuleTest {
   }
 
   @Test
-  void shouldNotTakeOneMeetingInTheFirstMinuteForMoreThanChance() {
+  void treatsOneOverlapInFirstMinuteAsChance() {
     Samples leader = stall(leader().healthy(50), 1.2).healthy(3);
     Samples second = stall(follower("m2").healthy(50), 0.9).healthy(3);
 
@@ -107,7 +109,7 @@ class SharedStallRuleTest {
   }
 
   @Test
-  void shouldNotTakeMeetingsOfSeldomReadMembersForMoreThanChance() {
+  void treatsOverlapOfRarelyPolledMembersAsChance() {
     Samples leader = stall(leader().healthy(300), 1.2).healthy(3);
     Samples second = follower("m2").healthy(300).fsync(0.9);
     second.second(2 * MS, 2 * MS, 2 * MS, MS).stalled(301 * SECOND, 900 * MS, 292 * SECOND);
@@ -118,7 +120,7 @@ class SharedStallRuleTest {
   }
 
   @Property(tries = 100)
-  void shouldSeldomTakeDisksThatOftenStallByThemselvesForOne(@ForAll Random random) {
+  void rarelyReportsIndependentStallsAsShared(@ForAll Random random) {
     int told = 0;
     for (int round = 0; round < 20; round++) {
       Samples[] members = {leader(), follower("m2"), follower("m3")};
@@ -134,7 +136,7 @@ class SharedStallRuleTest {
   }
 
   @Test
-  void shouldTellDisksThatOftenStallTogether() {
+  void reportsDisksThatOftenStallTogether() {
     Samples[] members = {leader(), follower("m2"), follower("m3")};
     for (int i = 0; i < 20; i++) {
       for (Samples member : members) {
@@ -158,7 +160,9 @@ class SharedStallRuleTest {
     }
   }
 
-  /** A second with a stall; the reading at its end shows it. */
+  /**
+   * Adds one second with a stall, which the reading at its end shows.
+   */
   private static Samples stall(Samples member, double seconds) {
     member.fsync(seconds).healthy(1);
     return member.stalled(

@@ -18,24 +18,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Networks that only look slow or lossy, and slow ones that are seen from far away. */
+/**
+ * Tests networks that only look slow or lossy, and slow networks that a distant probe observes.
+ */
 class NetworkRuleTest {
 
   /**
-   * Three sites, as far apart as etcd's guide allows with a heartbeat interval of 100 ms. A read
-   * through a follower crosses two links.
+   * Simulates three sites that are as far apart as etcd's guide allows with a heartbeat interval of 100ms. A read through a follower crosses two links.
    */
   @ParameterizedTest
   @CsvSource({"40, NONE", "70, INFO", "110, WARNING"})
-  void shouldNotCallAStretchedClusterSlow(long roundTrip, String severity) {
+  void ratesStretchedClusterByItsRoundTripTime(long roundTrip, String severity) {
     assertThat(judge(stretched(roundTrip, follower("m2"))))
         .extracting(suspicion -> suspicion.cause() + " " + suspicion.severity())
         .isEqualTo(severity.equals("NONE") ? List.of() : List.of("NETWORK_SLOW " + severity));
   }
 
-  /** The distance lasts for ever, and so would the silence about all that it explained. */
+  /**
+   * The distance is permanent, so any warning that it suppressed would be hidden forever.
+   */
   @Test
-  void shouldHideNoWarningBehindTheDistanceOfMembers() {
+  void distanceBetweenMembersDoesNotSuppressWarnings() {
     Samples failing = follower("m2").byLabel(EtcdMetric.HANDLED, Map.of("Unavailable", 0.0));
     Samples[] members = stretched(70, failing);
     failing
@@ -49,16 +52,18 @@ class NetworkRuleTest {
             tuple("m2", Cause.OVERLOAD, Severity.WARNING));
   }
 
-  /** A watch of seconds does not know how it was before. */
+  /**
+   * A short watch does not know the latency before it started.
+   */
   @Test
-  void shouldClaimNoLongerTimeThanItHasSeen() {
+  void reportsOnlyTheObservedPeriod() {
     assertThat(judge(stretched(70, follower("m2"))))
         .singleElement()
         .satisfies(one -> assertThat(one.text()).contains("throughout the last 29"));
   }
 
   @Test
-  void doesNotCallALinkSlowThatEveryOtherReadCrossesQuickly() {
+  void doesNotReportSlowLinkWhenEveryOtherReadIsFast() {
     Samples busy = follower("m2").healthy(20);
     for (int i = 0; i < 21; i++) {
       long read = i % 2 == 0 ? 80 * MS : 5 * MS;
@@ -95,9 +100,11 @@ class NetworkRuleTest {
     return members;
   }
 
-  /** As a sidecar on m2 sees it, which asks the others seldom and may not read the key. */
+  /**
+   * Uses the view of a sidecar on m2, which rarely polls the other members and may not read the test key.
+   */
   @Test
-  void shouldBlameTheLeaderForItsSlowLinksAlsoWithoutTheRightToRead() {
+  void blamesLeaderForSlowLinksEvenWithoutReadPermission() {
     Samples[] members = {leader(), follower("m2"), follower("m3")};
     for (int i = 0; i < 30; i++) {
       long more = i < 15 ? 2 : 200;
@@ -115,9 +122,11 @@ class NetworkRuleTest {
         .containsExactly(tuple("m1", Cause.NETWORK_SLOW));
   }
 
-  /** As from another continent: each answer takes 300 ms or more. */
+  /**
+   * Every response takes 300ms or more, as if the probe were on another continent.
+   */
   @Test
-  void shouldFindASlowLinkHoweverFarTheProbeIs() {
+  void detectsSlowLinkFromDistantProbe() {
     Samples[] members = {leader(), follower("m2"), follower("m3")};
     for (int i = 0; i < 30; i++) {
       long more = i < 20 ? 2 : 200;
@@ -132,9 +141,11 @@ class NetworkRuleTest {
         .containsExactly(tuple("m2", Cause.NETWORK_SLOW));
   }
 
-  /** All requests to that member take the same path from here. */
+  /**
+   * All of the probe's requests to m3 use the same lossy path.
+   */
   @Test
-  void shouldNotTakePacketsThatTheProbeLosesForThoseOfMembers() {
+  void doesNotBlameMembersForPacketLossOnProbesPath() {
     Samples lossy = follower("m3").healthy(20);
     for (int i = 0; i < 20; i++) {
       long raft = i % 7 == 3 ? 220 * MS : 2 * MS;
@@ -146,9 +157,11 @@ class NetworkRuleTest {
         .doesNotContain(Cause.NETWORK_LOSS);
   }
 
-  /** Over a path of 60 ms, single answers take some 50 ms longer. */
+  /**
+   * On a path with a 60ms round trip, some responses take about 50ms longer.
+   */
   @Test
-  void shouldNotTakeALongPathToAMemberForAMissingProcessor() {
+  void doesNotMistakeDistantMemberForCpuStarvation() {
     Samples far = follower("m3");
     for (int i = 0; i < 30; i++) {
       far.fsync(0.001).second((i % 2 == 0 ? 60 : 115) * MS, 62 * MS, 62 * MS, 61 * MS);
@@ -157,10 +170,12 @@ class NetworkRuleTest {
     assertThat(judge(leader().healthy(30), follower("m2").healthy(30), far)).isEmpty();
   }
 
-  /** The path to the leader's site stood still for a second, and the leader did not. */
+  /**
+   * The path to the leader's site was blocked for a second, while the leader kept running.
+   */
   @ParameterizedTest
   @CsvSource({"0, false", "2, true"})
-  void shouldNotTakeAPathThatStoodStillForAPausedLeader(int lateHeartbeats, boolean paused) {
+  void doesNotMistakeBlockedPathForPausedLeader(int lateHeartbeats, boolean paused) {
     Samples far = leader();
     for (int i = 0; i < 25; i++) {
       long more = i == 22 ? 1000 : 0;
@@ -173,9 +188,11 @@ class NetworkRuleTest {
         .isEqualTo(paused ? List.of(Cause.CPU_STARVED) : List.of());
   }
 
-  /** A sidecar reads the metrics of other members each 5 s. */
+  /**
+   * A sidecar reads the metrics of other members every 5s.
+   */
   @Test
-  void shouldAwaitTheCountOfLateHeartbeatsBeforeItCallsADistantLeaderPaused() {
+  void waitsForLateHeartbeatCountBeforeReportingDistantLeaderAsPaused() {
     Samples far = leader();
     for (int i = 0; i < 24; i++) {
       far.fsync(0.001).second((i == 20 ? 1040 : 40) * MS, 42 * MS, 42 * MS, 41 * MS);

@@ -34,10 +34,14 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** The rule about paths, on connections that change second by second as real ones do. */
+/**
+ * Tests the path rule with simulated connections that change every second like real ones.
+ */
 class PathRuleTest {
 
-  /** One connection of the leader, with what the test changes. */
+  /**
+   * One connection of the leader, with the statistics that tests change.
+   */
   private static final class Stream {
     private final String peer;
     private final boolean dialled;
@@ -60,7 +64,9 @@ class PathRuleTest {
       this.port = port;
     }
 
-    /** A second in which all that was sent was acknowledged. */
+    /**
+     * Simulates a second in which all sent data was acknowledged.
+     */
     void well() {
       sent += 10;
       queued = 0;
@@ -70,7 +76,9 @@ class PathRuleTest {
       receivedAgo = 30 * MS;
     }
 
-    /** A second in which the oldest segment got no acknowledgement. */
+    /**
+     * Simulates a second in which the oldest segment was not acknowledged.
+     */
     void unanswered(long bytes) {
       queued += bytes;
       unacked = 6;
@@ -117,7 +125,9 @@ class PathRuleTest {
       all.forEach(Stream::well);
     }
 
-    /** A second in which nothing passes. */
+    /**
+     * Simulates a second in which no packet gets through.
+     */
     void cut() {
       messages.unanswered(1000);
       appends.unanswered(50);
@@ -160,14 +170,14 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldFindNothingOnPathsThatAreWell() {
+  void findsNothingOnHealthyPaths() {
     seconds(30, Wire::well, Wire::well);
 
     assertThat(found()).isEmpty();
   }
 
   @Test
-  void shouldNameThePeerFromWhichNothingComesBack() {
+  void reportsPeerThatSendsNothingBack() {
     seconds(20, Wire::well, Wire::well);
     seconds(3, Wire::cut, Wire::well);
 
@@ -183,7 +193,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldCallACutCriticalBehindWhichAMemberIsMissed() {
+  void ratesPartitionAsCriticalWhenClusterCannotSpareTheMember() {
     seconds(20, Wire::well, Wire::well);
     silentSecond(3, Wire::cut);
 
@@ -195,9 +205,11 @@ class PathRuleTest {
         });
   }
 
-  /** The probe's own requests time out a moment before the cut is certain. */
+  /**
+   * The probe's own requests time out shortly before the partition is certain.
+   */
   @Test
-  void shouldNotCallAMemberPausedWhileItsHostAcknowledgesNothing() {
+  void doesNotReportPauseWhileHostAcknowledgesNothing() {
     seconds(20, Wire::well, Wire::well);
     silentSecond(2, Wire::cut);
 
@@ -205,7 +217,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldCallASilentMemberPausedWhileItsHostAcknowledges() {
+  void reportsUnresponsiveMemberAsPausedWhileItsHostAcknowledges() {
     seconds(20, Wire::well, Wire::well);
     silentSecond(2, Wire::well);
 
@@ -213,7 +225,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldWaitForTwoTimeoutsAndALinkHeartbeat() {
+  void waitsForTwoTimeoutsAndALinkHeartbeat() {
     seconds(20, Wire::well, Wire::well);
     seconds(2, Wire::cut, Wire::well);
 
@@ -221,7 +233,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldNameTheMemberThatGetsNothingBackFromAnyPeer() {
+  void blamesLocalMemberWhenNoPeerResponds() {
     seconds(20, Wire::well, Wire::well);
     seconds(4, Wire::cut, Wire::cut);
 
@@ -235,7 +247,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldSeeACutToWhichOnlyRequestsForConnectionsAreLeft() {
+  void detectsPartitionWhenOnlyConnectionAttemptsRemain() {
     seconds(20, Wire::well, Wire::well);
     toM2.all.clear();
     Stream dial = new Stream("m2", true, 40_010);
@@ -253,7 +265,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldNotCountTheSilenceOfConnectionsOnWhichNothingEverCame() {
+  void ignoresIdleTimeOfConnectionsThatNeverReceivedData() {
     seconds(20, Wire::well, Wire::well);
     toM2.all.clear();
     Stream fresh = new Stream("m2", false, 40_020);
@@ -274,7 +286,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldNotCallAProcessThatEndedCutOff() {
+  void doesNotReportExitedProcessAsPartitioned() {
     seconds(20, Wire::well, Wire::well);
     toM2.all.clear();
     seconds(3, wire -> {}, Wire::well);
@@ -282,7 +294,9 @@ class PathRuleTest {
     assertThat(found()).isEmpty();
   }
 
-  /** Appends hang while heartbeats and all answers pass. */
+  /**
+   * Simulates an MTU black hole, in which appends hang while heartbeats and responses get through.
+   */
   private static void hole(Wire wire) {
     wire.messages.well();
     wire.itsMessages.well();
@@ -291,7 +305,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldNameAHoleForLargePacketsWithDirectionSizeAndMend() {
+  void reportsMtuBlackHoleWithDirectionSizeAndFix() {
     seconds(20, Wire::well, Wire::well);
     seconds(3, PathRuleTest::hole, Wire::well);
 
@@ -309,7 +323,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldBlameALeaderWhoseLargePacketsReachNoFollower() {
+  void blamesLeaderWhoseLargePacketsReachNoFollower() {
     seconds(20, Wire::well, Wire::well);
     seconds(4, PathRuleTest::hole, PathRuleTest::hole);
 
@@ -322,9 +336,11 @@ class PathRuleTest {
         });
   }
 
-  /** A connection that has just begun is not stuck yet. */
+  /**
+   * A connection that was just opened is not stuck yet.
+   */
   @Test
-  void shouldNotBlameAFollowerForTheHoleThatWasTheLeadersAMomentAgo() {
+  void doesNotBlameFollowerForLeadersRecentMtuBlackHole() {
     seconds(20, Wire::well, Wire::well);
     seconds(4, PathRuleTest::hole, Wire::well);
     Finding leaders =
@@ -334,7 +350,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldStillCallItAHoleWhenLargeMessagesBlockTheHeartbeatsToo() {
+  void reportsMtuBlackHoleWhenLargeMessagesAlsoBlockHeartbeats() {
     seconds(20, Wire::well, Wire::well);
     seconds(3, PathRuleTest::hole, Wire::well);
     seconds(
@@ -350,7 +366,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldNotCallAStuckSegmentAHoleIfItIsSmall() {
+  void doesNotReportMtuBlackHoleForSmallStuckSegment() {
     seconds(20, Wire::well, Wire::well);
     seconds(
         4,
@@ -364,9 +380,11 @@ class PathRuleTest {
     assertThat(found()).extracting(Suspicion::cause).doesNotContain(Cause.NETWORK_MTU);
   }
 
-  /** Ten heartbeats a second pile up behind the first one. */
+  /**
+   * Ten heartbeats per second queue up after the stuck one.
+   */
   @Test
-  void shouldNotCallAConnectionAHoleBehindWhichSmallMessagesPileUp() {
+  void doesNotReportMtuBlackHoleWhenSmallMessagesQueueUp() {
     seconds(20, Wire::well, Wire::well);
     seconds(
         6,
@@ -382,7 +400,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldCallItLossIfOtherConnectionsLoseToo() {
+  void reportsPacketLossWhenOtherConnectionsAlsoRetransmit() {
     seconds(20, Wire::well, Wire::well);
     seconds(
         8,
@@ -399,7 +417,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldNameAPathThatLosesAndCountWhatItLost() {
+  void reportsLossyPathWithNumberOfLostSegments() {
     seconds(
         20,
         wire -> {
@@ -423,7 +441,7 @@ class PathRuleTest {
         30,
         wire -> {
           wire.well();
-          // The last one of each second is reported only in the next reading.
+          // The last duplicate of each second appears only in the next reading.
           wire.messages.resent += 3;
           wire.messages.duplicates = wire.messages.resent - 1;
         },
@@ -451,7 +469,7 @@ class PathRuleTest {
   }
 
   @Test
-  void findsLossAmongDuplicates() {
+  void detectsRealLossAmongDuplicateRetransmissions() {
     seconds(
         20,
         wire -> {
@@ -467,7 +485,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldNotMindASingleBurstOfLoss() {
+  void ignoresSingleBurstOfLoss() {
     seconds(10, Wire::well, Wire::well);
     toM2.messages.resent += 40;
     seconds(10, Wire::well, Wire::well);
@@ -476,7 +494,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldSayThatThePathIsWellIfThePeerTookEverythingAndIsSilent() {
+  void reportsPausedPeerWhenItsHostAcknowledgesButItSendsNothing() {
     seconds(20, Wire::well, Wire::well);
     seconds(
         3,
@@ -501,7 +519,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldTellAFullConnectionTableFromACut() {
+  void distinguishesFullConntrackTableFromPartition() {
     seconds(20, Wire::well, Wire::well);
     Stream dial = new Stream("m2", true, 40_010);
     dial.state = State.DIALLING;
@@ -523,9 +541,11 @@ class PathRuleTest {
         });
   }
 
-  /** A member hears its peer over connections that it asked for itself. */
+  /**
+   * A member receives a peer's messages over connections that it opened itself.
+   */
   @Test
-  void shouldBlameAFirewallAndNotAPeerThatTheMemberCannotAsk() {
+  void blamesFirewallInsteadOfPeerWhenOutgoingConnectionsFail() {
     seconds(20, Wire::well, Wire::well);
     toM2.all.removeAll(List.of(toM2.itsMessages, toM2.itsAppends));
     Stream dial = new Stream("m2", true, 40_010);
@@ -549,7 +569,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldNameAPathAsLongAsAHeartbeatInterval() {
+  void reportsRoundTripOfAtLeastAHeartbeatInterval() {
     toM2.all.forEach(stream -> stream.roundTrip = 120 * MS);
     seconds(20, Wire::well, Wire::well);
 
@@ -563,7 +583,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldNotBlameANetworkThatTheKernelShowsToBeWell() {
+  void doesNotBlameNetworkThatKernelShowsAsHealthy() {
     seconds(20, Wire::well, Wire::well);
     for (int i = 0; i < 12; i++) {
       toM2.well();
@@ -586,7 +606,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldNotCallAMemberPausedWhoseConnectionsAllEnded() {
+  void detectsExitedPeerWhenAllItsConnectionsClosed() {
     seconds(20, Wire::well, Wire::well);
     assertThat(Facts.of(window()).of(second.window()).exited()).isFalse();
     toM2.all.clear();
@@ -599,7 +619,9 @@ class PathRuleTest {
     assertThat(Facts.of(window()).of(second.window()).exited()).as("long ago").isFalse();
   }
 
-  /** The leader and m3 go on, m2 answers nothing; its connections do what the test says. */
+  /**
+   * Advances time while m2 does not respond and the other members are healthy. The callback updates m2's connections.
+   */
   private void silentSecond(int count, Consumer<Wire> m2) {
     for (int i = 0; i < count; i++) {
       m2.accept(toM2);
@@ -614,7 +636,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldCallAMemberStarvedThatAnswersNothingOverAPathThatIsWell() {
+  void reportsCpuStarvationForUnresponsiveMemberOnHealthyPath() {
     seconds(20, Wire::well, Wire::well);
     silentSecond(3, Wire::well);
 
@@ -622,7 +644,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldNotCallAMemberStarvedWhoseAnswersTakeThePathThatIsCut() {
+  void reportsPartitionInsteadOfCpuStarvationOnBrokenPath() {
     seconds(20, Wire::well, Wire::well);
     silentSecond(3, Wire::cut);
 
@@ -630,7 +652,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldNotCallAMemberStarvedThatWaitsForItsFirstSnapshot() {
+  void doesNotReportCpuStarvationWhileMemberWaitsForFirstSnapshot() {
     seconds(20, Wire::well, Wire::well);
     here = false;
     leader.byLabel(EtcdMetric.SNAPSHOT_SENDING, Map.of("m9", 1.0));
@@ -653,7 +675,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldSayNothingOfAnotherNamespace() {
+  void reportsNothingFromAnotherNetworkNamespace() {
     here = false;
     seconds(20, Wire::well, Wire::well);
     seconds(5, Wire::cut, Wire::cut);
@@ -662,7 +684,7 @@ class PathRuleTest {
   }
 
   @Test
-  void shouldSayNothingOfWhatIsOld() {
+  void ignoresOldConnectionReadings() {
     seconds(20, Wire::well, Wire::well);
     seconds(5, Wire::cut, Wire::well);
     for (Samples member : List.of(leader, second, third)) {
@@ -672,9 +694,11 @@ class PathRuleTest {
     assertThat(found()).isEmpty();
   }
 
-  /** Whatever happens to connections, a healthy peer is never blamed for another one's path. */
+  /**
+   * Whatever happens to the connections to m2, the healthy m3 is never blamed.
+   */
   @Property(tries = 300)
-  void shouldNotBlameThePathThatIsWell(
+  void neverBlamesHealthyPath(
       @ForAll @IntRange(max = 5) int stuck,
       @ForAll @IntRange(max = 20_000) int bytes,
       @ForAll @IntRange(max = 6) int silent,

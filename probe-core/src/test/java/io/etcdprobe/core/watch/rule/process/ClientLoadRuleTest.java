@@ -38,7 +38,7 @@ class ClientLoadRuleTest {
   }
 
   @Test
-  void namesTheRequestsOfABusyAndSlowMember() {
+  void listsRequestsOfBusyAndSlowMember() {
     assertThat(withPeers(reading(0.25, 63e6, 105, 2)))
         .singleElement()
         .satisfies(found -> {
@@ -56,7 +56,7 @@ class ClientLoadRuleTest {
     "0.25, 1e3, 55, true",
     "0.09, 30e6, 55, true"
   })
-  void needsBothBusyAndSlow(double cpus, double sentBytes, long readMillis, boolean found) {
+  void reportsMemberOnlyIfBothBusyAndSlow(double cpus, double sentBytes, long readMillis, boolean found) {
     assertThat(withPeers(reading(cpus, sentBytes, readMillis, 2)))
         .filteredOn(suspicion -> suspicion.cause() == Cause.CLIENT_LOAD)
         .hasSize(found ? 1 : 0);

@@ -28,7 +28,7 @@ class ClockRuleTest {
     "45000, WARNING",
     "-45000, WARNING"
   })
-  void shouldNameTheMemberWhoseClockDiffers(long aheadMillis, String severity) {
+  void reportsMemberWithClockSkew(long aheadMillis, String severity) {
     List<Suspicion> found =
         Samples.judge(
             cluster(
@@ -48,7 +48,7 @@ class ClockRuleTest {
   }
 
   @Test
-  void shouldFindItInAnswersThatComeSeldom() {
+  void detectsClockSkewOfRarelyPolledMember() {
     assertThat(
             Samples.judge(
                 cluster(
@@ -61,7 +61,7 @@ class ClockRuleTest {
   }
 
   @Test
-  void shouldAccuseNobodyWhereOurOwnClockIsWrong() {
+  void blamesNoMemberWhenProbesClockIsWrong() {
     assertThat(
             Samples.judge(
                 cluster(
@@ -72,7 +72,7 @@ class ClockRuleTest {
   }
 
   @Test
-  void shouldNotTakeAClockThatIsSetForOneThatDiffers() {
+  void doesNotReportSkewOfClockThatWasCorrected() {
     assertThat(
             Samples.judge(
                 cluster(
@@ -83,7 +83,7 @@ class ClockRuleTest {
   }
 
   @Test
-  void shouldAdviseToCheckOurOwnMachineAfterAJumpOfItsClock() {
+  void advisesCheckingProbesMachineAfterItsClockJumps() {
     assertThat(
             Samples.judge(
                 Samples.clockStep(

@@ -15,12 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Late answers count only beside answers of another member from the same time. */
+/**
+ * Checks that late responses count only when another member responded during the same period.
+ */
 class CpuRuleTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void shouldNotBlameAMemberForAnswersFromBeforeTheOthersAnswered(int secondsOfOthers) {
+  void doesNotBlameMemberWithoutConcurrentResponsesFromOthers(int secondsOfOthers) {
     assertThat(
             blamed(
                 late(),
@@ -30,7 +32,7 @@ class CpuRuleTest {
   }
 
   @Test
-  void shouldBlameAMemberThatIsLateBesideTheOnlyOtherOneThatAnswers() {
+  void blamesMemberThatIsSlowerThanTheOnlyOtherRespondingMember() {
     assertThat(
             blamed(
                 late(),
@@ -39,7 +41,9 @@ class CpuRuleTest {
         .containsExactly("m1");
   }
 
-  /** A leader of whose twelve answers the last ten were late. */
+  /**
+   * Returns a leader whose last 10 of 12 responses were late.
+   */
   private static Samples late() {
     Samples member = leader().healthy(2);
     for (int i = 0; i < 10; i++) {

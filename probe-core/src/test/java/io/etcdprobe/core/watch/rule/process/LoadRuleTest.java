@@ -14,7 +14,7 @@ class LoadRuleTest {
 
   /** etcd's counter of slow applies also counts reads that were slow or failed. */
   @Test
-  void shouldNotCallReadsThatTheMemberCountsAsSlowApplies() {
+  void describesSlowApplyCounterAsSlowRequests() {
     Samples busy =
         Samples.leader()
             .value(EtcdMetric.PROPOSALS_FAILED, 0)
@@ -31,10 +31,12 @@ class LoadRuleTest {
             "600 proposals are pending, 7 failed and 5 requests were slow in the last 20s");
   }
 
-  /** With 20,000 writes a second, 600 are on their way for 30 ms. */
+  /**
+   * At 20,000 writes per second, 600 pending proposals wait only 30ms.
+   */
   @ParameterizedTest
   @CsvSource({"20000, false", "1000, true", "0, true"})
-  void shouldJudgeProposalsByHowLongTheyWait(int perSecond, boolean named) {
+  void ratesPendingProposalsByTheirWaitTime(int perSecond, boolean named) {
     Samples busy = Samples.leader().value(EtcdMetric.PROPOSALS_PENDING, 600);
     for (int second = 0; second < 20; second++) {
       busy.value(EtcdMetric.PROPOSALS_COMMITTED, 1e6 + second * perSecond).healthy(1);

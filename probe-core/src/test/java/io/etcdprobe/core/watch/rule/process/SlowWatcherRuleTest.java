@@ -23,14 +23,14 @@ class SlowWatcherRuleTest {
   }
 
   @Test
-  void reportsWatchersBehindAFullQueue() {
+  void reportsSlowWatchersWhenQueueIsFull() {
     assertThat(texts(watched(Samples.leader(), 20, 128, 10)))
         .containsExactly(
             "20 of its 1000 watchers are behind, and 128 events are waiting to be sent");
   }
 
   @Test
-  void reportsMoreWatchersThanOneRoundTakes() {
+  void reportsMoreSlowWatchersThanOneRoundHandles() {
     assertThat(texts(watched(Samples.leader(), 513, 0, 10))).hasSize(1);
   }
 
@@ -40,7 +40,7 @@ class SlowWatcherRuleTest {
   }
 
   @Test
-  void ignoresABurst() {
+  void ignoresShortBurstOfSlowWatchers() {
     assertThat(texts(watched(watched(Samples.leader(), 0, 0, 10), 900, 500, 4))).isEmpty();
   }
 }

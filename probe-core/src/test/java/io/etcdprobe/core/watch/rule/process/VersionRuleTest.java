@@ -26,7 +26,7 @@ class VersionRuleTest {
     "nonsense,false",
     "3.4.999999999999,false"
   })
-  void shouldKnowTheVersionsThatRevokeLeasesWhenStuck(String version, boolean defective) {
+  void recognizesVersionsThatRevokeLeasesWhenStuck(String version, boolean defective) {
     assertThat(VersionRule.revokesLeases(version)).isEqualTo(defective);
   }
 
@@ -47,7 +47,7 @@ class VersionRuleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"3.4.31", "3.5.26", "3.6.0", "3.7.1"})
-  void shouldHaveNothingAgainstOtherVersions(String version) {
+  void reportsNothingForFixedVersions(String version) {
     assertThat(new VersionRule().suspect(Facts.of(cluster(leader().version(version).healthy(5)))))
         .isEmpty();
   }

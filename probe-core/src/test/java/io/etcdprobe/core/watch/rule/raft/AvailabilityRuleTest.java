@@ -21,13 +21,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Which member is down, which is only out of our reach, and which was never there. */
+/**
+ * Tests the distinction between members that are down, unreachable only from the probe, or never started.
+ */
 class AvailabilityRuleTest {
 
   private static final long SECOND = Samples.SECOND;
 
   @Test
-  void shouldCallAMemberUnreachableFromHereThatTheLeaderSeesWriting() {
+  void reportsMemberAsUnreachableWhenLeaderSeesItReplicating() {
     Samples leader = writing(Samples.leader(), "m3", 10);
 
     List<Suspicion> said = judge(leader, Samples.follower("m2").healthy(10), unmet("m3", 10));
@@ -43,7 +45,7 @@ class AvailabilityRuleTest {
   }
 
   @Test
-  void shouldGoOnCallingAMemberSoThatAnsweredBefore() {
+  void reportsReplicatingMemberAsUnreachableEvenIfItRespondedBefore() {
     Samples leader = writing(Samples.leader(), "m3", 10);
     Samples lost = Samples.follower("m3").healthy(5).silent(ReadError.Kind.NO_CONNECTION, 5);
 
@@ -52,10 +54,12 @@ class AvailabilityRuleTest {
         .containsExactly(Cause.NOT_REACHABLE);
   }
 
-  /** A probe without rights on the keys: what the cluster decides shows it all the same. */
+  /**
+   * Even without permissions on the keys, the probe can see that the cluster has a working quorum.
+   */
   @ParameterizedTest
   @CsvSource({"FORBIDDEN, true", "FORBIDDEN, false", "UNAUTHENTICATED, true"})
-  void shouldNotCallAMemberDownBecauseTheProbeMayNotReadAndWrite(
+  void doesNotReportMemberDownWhenProbeLacksPermissions(
       ReadError.Kind refusal, boolean written) {
     Samples leader = Samples.leader().byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("m3", 1.0));
     for (int i = 0; i < 10; i++) {
@@ -70,7 +74,7 @@ class AvailabilityRuleTest {
   }
 
   @Test
-  void shouldBlameNobodyWhileTheNetworkOfThisMachineIsDown() {
+  void blamesNoMemberWhileProbesNetworkIsDown() {
     Samples[] members = {
       Samples.leader().healthy(10), Samples.follower("m2").healthy(10), Samples.follower("m3")
     };
@@ -86,7 +90,7 @@ class AvailabilityRuleTest {
   }
 
   @Test
-  void shouldSayThatItMayBeItsOwnNetworkIfNobodyAnswers() {
+  void suggestsCheckingProbesNetworkWhenNoMemberResponds() {
     List<Suspicion> said =
         judge(
             Samples.leader().healthy(10).silent(ReadError.Kind.REFUSED, 5),
@@ -100,7 +104,7 @@ class AvailabilityRuleTest {
   }
 
   @Test
-  void shouldCallAMemberDownThatTheLeaderSeesNoLongerWriting() {
+  void reportsMemberDownWhenItStopsReplicating() {
     Samples leader = Samples.leader();
     for (int i = 0; i < 10; i++) {
       leader.committed(10_000 + i).match("m3", Math.min(10_002, 10_000 + i)).healthy(1);
@@ -113,19 +117,19 @@ class AvailabilityRuleTest {
   }
 
   @Test
-  void shouldNotCallAMemberDownWhoseNameHasNeverHadAnAddressHere() {
+  void doesNotReportMemberDownWhenItsNameNeverResolved() {
     Samples neverResolved = Samples.follower("m1").silent(ReadError.Kind.UNRESOLVABLE, 10);
     Samples gone = Samples.follower("m1").healthy(10).silent(ReadError.Kind.UNRESOLVABLE, 10);
 
     assertThat(judge(neverResolved))
         .extracting(Suspicion::cause, Suspicion::severity)
         .containsExactly(tuple(Cause.NOT_REACHABLE, Severity.INFO));
-    // A pod that is gone takes its name with it.
+    // The DNS name of a pod disappears with the pod.
     assertThat(judge(gone)).extracting(Suspicion::cause).contains(Cause.MEMBER_DOWN);
   }
 
   @Test
-  void shouldWarnOfAMemberOfWhichNobodyKnows() {
+  void warnsAboutUnreachableMemberWhoseStateIsUnknown() {
     assertThat(
             judge(
                 Samples.leader().healthy(10), Samples.follower("m2").healthy(10), unmet("m3", 10)))
@@ -138,7 +142,7 @@ class AvailabilityRuleTest {
   }
 
   @Test
-  void shouldBelieveTheConnectionsOfOthersWhereNoLeaderIsSeen() {
+  void usesPeerConnectionsWhenLeaderIsUnreachable() {
     Samples follower =
         Samples.follower("m2")
             .byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("leader", 1.0, "m3", 0.0))
@@ -153,7 +157,7 @@ class AvailabilityRuleTest {
   }
 
   @Test
-  void shouldCallAllDownWhereNothingIsDecidedAnyMore() {
+  void reportsUnreachableMembersAsDownWhenNothingCommits() {
     Samples leader = writing(Samples.leader(), "m3", 5).silent(ReadError.Kind.REFUSED, 5);
 
     assertThat(judge(leader, unmet("m2", 10), unmet("m3", 10)))
@@ -166,7 +170,7 @@ class AvailabilityRuleTest {
   @EnumSource(
       value = ReadError.Kind.class,
       names = {"OTHER", "TLS", "NOT_ETCD", "FORBIDDEN", "UNAUTHENTICATED", "GARBAGE"})
-  void shouldNeverBlameAMemberForHowItWasAsked(ReadError.Kind kind) {
+  void neverBlamesMemberForProbeConfigurationErrors(ReadError.Kind kind) {
     assertThat(judge(Samples.leader().healthy(10), Samples.follower("m2").silent(kind, 10)))
         .filteredOn(said -> said.member().equals("m2"))
         .allSatisfy(said -> {
@@ -179,7 +183,7 @@ class AvailabilityRuleTest {
   @EnumSource(
       value = ReadError.Kind.class,
       names = {"OTHER", "REFUSED", "NOT_ETCD", "UNAVAILABLE", "NO_CONNECTION", "FORBIDDEN"})
-  void shouldTakeOnlyRequestsForEvidenceThatWereAcceptedAndNotAnswered(ReadError.Kind kind) {
+  void reportsStuckRaftLoopOnlyForRequestsThatTimedOut(ReadError.Kind kind) {
     Samples idle = Samples.leader().healthy(5);
     for (int i = 0; i < 10; i++) {
       idle.failing(kind);
@@ -194,7 +198,7 @@ class AvailabilityRuleTest {
   }
 
   @Test
-  void shouldWarnOfAVoterThatWasNeverStartedAndSayThatNobodyIsLeftToSpare() {
+  void warnsThatNeverStartedVoterLeavesNoMemberToSpare() {
     List<Suspicion> said = judgeListed(false, 4 * SECOND);
 
     assertThat(said)
@@ -210,19 +214,19 @@ class AvailabilityRuleTest {
   }
 
   @Test
-  void shouldTellALearnerThatWasNeverStartedAsMereNews() {
+  void ratesNeverStartedLearnerAsInfo() {
     assertThat(judgeListed(true, 4 * SECOND))
         .extracting(Suspicion::severity)
         .containsExactly(Severity.INFO);
   }
 
   @Test
-  void shouldLeaveTimeToStartAMemberThatWasJustAdded() {
+  void allowsTimeToStartNewlyAddedMember() {
     assertThat(judgeListed(false, 2 * SECOND)).isEmpty();
   }
 
   @Test
-  void shouldSayThatAMemberIsDownThatNobodyAsksAndNobodyReaches() {
+  void reportsUnwatchedMemberDownWhenItsPeersCannotReachIt() {
     MemberInfo unwatched = new MemberInfo("m3", "m3", List.of("unix://m3:2379"), List.of(), false);
     Samples leader =
         Samples.leader().byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("m2", 1.0, "m3", 0.0)).healthy(10);
@@ -245,7 +249,7 @@ class AvailabilityRuleTest {
   }
 
   @Test
-  void shouldNotPretendToKnowTheSizeOfAClusterThatNobodyTold() {
+  void reportsClusterSizeAsUnknownWithoutMemberList() {
     Samples lost = Samples.follower("m2").healthy(5).silent(ReadError.Kind.REFUSED, 5);
     ClusterWindow window =
         with(new Membership(2, 0, false, List.of(), List.of()), Samples.leader().healthy(10), lost);
@@ -281,7 +285,9 @@ class AvailabilityRuleTest {
     return Samples.judge(Samples.cluster(members));
   }
 
-  /** Lets entries be committed each second; a follower has each at once. */
+  /**
+   * Makes the leader commit one entry per second, which the follower replicates immediately.
+   */
   private static Samples writing(Samples leader, String follower, int seconds) {
     for (int i = 0; i < seconds; i++) {
       leader.committed(10_000 + i).match(follower, 10_000 + i).healthy(1);
@@ -289,7 +295,9 @@ class AvailabilityRuleTest {
     return leader;
   }
 
-  /** A member that never answered. */
+  /**
+   * Returns a member that has never responded.
+   */
   private static Samples unmet(String name, int seconds) {
     return Samples.follower(name).silent(ReadError.Kind.REFUSED, seconds);
   }

@@ -67,7 +67,7 @@ class CommitRuleTest {
   }
 
   @Test
-  void ignoresOneHangingFollowerEvenIfNobodyElseWrites() {
+  void ignoresOneHangingFollowerEvenWithoutOtherWrites() {
     assertThat(severities(Samples.cluster(m1.unwatched(4), m2.hanging(4), m3.unwatched(4))))
         .isEmpty();
   }
@@ -84,7 +84,7 @@ class CommitRuleTest {
   }
 
   @Test
-  void doesNotSpeakForMembersThatItCannotReach() {
+  void drawsNoConclusionAboutUnreachableMembers() {
     m1.silent(ReadError.Kind.NO_CONNECTION, 8);
     m3.silent(ReadError.Kind.NO_CONNECTION, 8);
 
@@ -106,7 +106,7 @@ class CommitRuleTest {
   }
 
   @Test
-  void reportsMembersThatAllWentSilent() {
+  void reportsStallWhenAllMembersStopResponding() {
     List.of(m1, m2, m3).forEach(member -> member.silent(ReadError.Kind.TIMEOUT, 4));
 
     assertThat(severities(Samples.cluster(m1, m2, m3))).containsExactly(Severity.CRITICAL);

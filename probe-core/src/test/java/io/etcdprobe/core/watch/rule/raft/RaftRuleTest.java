@@ -22,13 +22,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a busy, large or restarting cluster shows of its raft state without a fault. */
+/**
+ * Tests the Raft rule, especially on busy, large or restarting clusters that have no fault.
+ */
 class RaftRuleTest {
 
-  /** The leadership moves on with each restart, perhaps each time to the next one to restart. */
+  /**
+   * Each restart can move the leadership, in the worst case to the member that restarts next.
+   */
   @ParameterizedTest
   @CsvSource({"5, 5, false", "5, 6, true", "0, 4, true", "0, 3, false"})
-  void shouldAllowOneChangeOfTheLeaderForEachRestart(int restarted, int changes, boolean named) {
+  void allowsOneLeaderChangePerRestart(int restarted, int changes, boolean named) {
     Samples[] members = {leader(), follower("m2"), follower("m3"), follower("m4"), follower("m5")};
     for (int i = 0; i < members.length; i++) {
       members[i].value(EtcdMetric.PROCESS_START, i < restarted ? 10 * i : -100_000).healthy(60);
@@ -42,7 +46,7 @@ class RaftRuleTest {
 
   @ParameterizedTest
   @CsvSource({"6, false", "3, false", "2, true"})
-  void leavesPlannedMovesOutOfFlapping(int moves, boolean flapping) {
+  void doesNotCountPlannedMovesAsFlapping(int moves, boolean flapping) {
     List<Long> changes = LongStream.rangeClosed(1, 6).map(i -> i * SECOND).boxed().toList();
     ClusterWindow window =
         RecordBuilder.from(
@@ -60,9 +64,11 @@ class RaftRuleTest {
         .isEqualTo(flapping ? List.of(Cause.LEADER_FLAPPING) : List.of());
   }
 
-  /** It leads on for an election timeout, and its requests hang. */
+  /**
+   * The leader keeps its role for one election timeout, and its requests hang during that time.
+   */
   @Test
-  void shouldNotTakeTheLoopOfALeaderForStuckThatLostItsFollowers() {
+  void doesNotReportStuckLoopOnLeaderThatLostItsFollowers() {
     Samples left = leader().healthy(20).hanging(4);
 
     assertThat(
@@ -74,10 +80,12 @@ class RaftRuleTest {
         .containsExactly(Cause.MEMBER_DOWN, Cause.MEMBER_DOWN, Cause.WRITES_STALLED);
   }
 
-  /** With 20,000 writes a second, 1,600 are on their way to a member that is 80 ms away. */
+  /**
+   * At 20,000 writes per second, 1,600 entries are in flight to a member that is 80ms away.
+   */
   @ParameterizedTest
   @CsvSource({"1600, false", "40000, true"})
-  void shouldNotCallAFollowerLateForEntriesThatAreOnTheirWay(int behind, boolean late) {
+  void doesNotReportLagForEntriesInFlight(int behind, boolean late) {
     Samples leader = leader();
     for (int second = 0; second < 20; second++) {
       long index = 100_000 + 20_000L * second;
@@ -89,10 +97,12 @@ class RaftRuleTest {
         .isEqualTo(late ? List.of(Cause.FOLLOWER_LAGGING) : List.of());
   }
 
-  /** The WAL has a disk of its own, and that of the database hangs. */
+  /**
+   * The WAL is on a separate disk, and the database disk hangs.
+   */
   @ParameterizedTest
   @CsvSource({"2, NONE", "5, CRITICAL", "8, CRITICAL"})
-  void shouldNameALeaderThatAppliesNothing(int seconds, String severity) {
+  void reportsLeaderThatAppliesNothing(int seconds, String severity) {
     assertThat(judge(appliesNothing(seconds, 0.002)))
         .extracting(suspicion -> suspicion.cause() + " " + suspicion.severity())
         .isEqualTo(severity.equals("NONE") ? List.of() : List.of("RAFT_STUCK " + severity));
@@ -100,7 +110,7 @@ class RaftRuleTest {
 
   /** A disk is often slow before it hangs. */
   @Test
-  void shouldNotHideThatAllWritesHangBehindADiskThatWasSlow() {
+  void reportsHangingWritesEvenAfterSlowDiskFinding() {
     Finding slow =
         new Finding("m1", Cause.DISK_SLOW, Severity.WARNING, Instant.EPOCH, "", List.of(), "");
 
@@ -130,9 +140,11 @@ class RaftRuleTest {
     };
   }
 
-  /** As on k3s without --metrics-endpoints: a disk that hangs shows in nothing else. */
+  /**
+   * On k3s without --metrics-endpoints, hanging reads are the only sign of a hanging disk.
+   */
   @Test
-  void shouldNameAFollowerWhoseReadsHangAndWhoseDiskIsNotSeen() {
+  void reportsFollowerWithHangingReadsAndNoDiskMetrics() {
     Samples hangs = follower("m2").healthy(20).hanging(8).withoutMetrics("gRPC alone");
 
     assertThat(judge(leader().healthy(28), hangs, follower("m3").healthy(28)))

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Who counts as a voter and does not serve yet, and how many members a cluster can lose. */
+/**
+ * Tests voters that are not serving yet, and how many more members the cluster can lose.
+ */
 class ServingRuleTest {
 
   private static final MemberInfo NAMELESS =
@@ -43,7 +45,7 @@ class ServingRuleTest {
   }
 
   @Test
-  void shouldSayThatNobodyIsLeftToSpareWhileAMemberGetsItsData() {
+  void warnsThatNoMemberIsSpareWhileOneReceivesASnapshot() {
     ClusterWindow cluster = Samples.cluster(sending("m3"), follower("m2"), unanswering("m3"));
 
     assertThat(notServing(cluster))
@@ -60,7 +62,7 @@ class ServingRuleTest {
   }
 
   @Test
-  void shouldOnlyMentionItWhereAnotherMemberMayBeLost() {
+  void ratesAsInfoWhenClusterCanLoseAnotherMember() {
     ClusterWindow cluster =
         Samples.cluster(
             sending("m5"), follower("m2"), follower("m3"), follower("m4"), unanswering("m5"));
@@ -69,9 +71,11 @@ class ServingRuleTest {
     assertThat(Facts.of(cluster).quorum().margin()).isEqualTo(1);
   }
 
-  /** Its port is open while it reads its data. It is not paused. */
+  /**
+   * A starting member's port is open while it reads its data, but the member is not paused.
+   */
   @Test
-  void shouldNotTakeAMemberThatStartsForAHangingOne() {
+  void doesNotMistakeStartingMemberForHangingMember() {
     Samples starts =
         Samples.follower("m3")
             .healthy(3)
@@ -86,9 +90,11 @@ class ServingRuleTest {
         });
   }
 
-  /** A leader that still has all entries sends those, and no snapshot. */
+  /**
+   * A leader that still has all missing entries sends them instead of a snapshot.
+   */
   @Test
-  void shouldNotTakeAMemberForPausedThatWritesWhatItLacks() {
+  void doesNotReportPauseOfMemberThatIsCatchingUp() {
     Samples leader = Samples.leader();
     for (int i = 0; i < 12; i++) {
       leader.match("m3", 100 * i).healthy(1);
@@ -107,9 +113,11 @@ class ServingRuleTest {
         .doesNotContain(Cause.NOT_SERVING);
   }
 
-  /** The list has its name only after it has written that itself. */
+  /**
+   * The member list has a member's name only after the member has published it.
+   */
   @Test
-  void shouldNotAdviseToRemoveAMemberThatRunsAndHasNoNameYet() {
+  void doesNotAdviseRemovingRunningMemberWithoutAName() {
     Membership membership =
         new Membership(
             4, 0, true, List.of(), List.of(new NeverStarted(NAMELESS, 9 * Samples.SECOND)));
@@ -128,9 +136,11 @@ class ServingRuleTest {
         });
   }
 
-  /** Without client URLs nobody asks it; the others do not reach it less for that. */
+  /**
+   * The probe cannot poll a member without client URLs, but its peers can still reach it.
+   */
   @Test
-  void shouldNotCallAMemberDownThatGetsItsDataAndHasNoClientUrl() {
+  void doesNotReportMemberDownWhileItReceivesSnapshotWithoutClientUrl() {
     MemberInfo unwatched = new MemberInfo("m3", "m3", List.of(), List.of(), false);
     Samples leader = Samples.leader().byLabel(EtcdMetric.SNAPSHOT_SENDING, Map.of("m3", 1.0));
     for (int i = 0; i < 12; i++) {
@@ -148,7 +158,7 @@ class ServingRuleTest {
   }
 
   @Test
-  void shouldNotCountAMemberThatAnswersButWritesNothing() {
+  void doesNotCountMemberThatRespondsButDoesNotReplicate() {
     Samples leader = Samples.leader();
     for (int i = 0; i < 12; i++) {
       leader.committed(10_000 + i).match("m2", 10_000 + i).match("m3", 10_002).healthy(1);
@@ -158,9 +168,11 @@ class ServingRuleTest {
         .isEqualTo(new Quorum(3, 2, 2, true));
   }
 
-  /** A cluster of two can lose nobody, however well it is. That is its size and no fault. */
+  /**
+   * A two-member cluster cannot lose a member even when it is healthy. That follows from its size and is not a fault.
+   */
   @Test
-  void shouldFindNothingInAClusterOfTwoThatIsWell() {
+  void findsNothingInHealthyTwoMemberCluster() {
     ClusterWindow cluster = Samples.cluster(Samples.leader().healthy(12), follower("m2"));
 
     assertThat(Samples.judge(cluster)).isEmpty();

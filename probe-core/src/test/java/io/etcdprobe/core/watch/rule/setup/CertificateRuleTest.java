@@ -53,7 +53,7 @@ class CertificateRuleTest {
     "P365D, PT25H, warning",
     "P365D, PT24H, critical",
     "P365D, -PT1S, critical",
-    // cert-manager's default, a day after it should have been renewed.
+    // cert-manager's default lifetime, one day after the certificate should have been renewed.
     "P90D, P29D, ''",
     "P90D, P9D, warning",
     "PT1H, PT7M, ''",
@@ -68,7 +68,7 @@ class CertificateRuleTest {
   }
 
   @Test
-  void isCriticalIfAnExpiredCertificateKeepsTheProbeOut() {
+  void isCriticalIfExpiredCertificateBlocksTheProbe() {
     ClusterWindow window =
         RecordBuilder.from(cluster(leader().silent(ReadError.Kind.TLS, 5)))
             .with(
@@ -90,7 +90,7 @@ class CertificateRuleTest {
   }
 
   @Test
-  void reportsACaOnceEvenIfTheCertificatesBelowItExpireSooner() {
+  void reportsCaOnceEvenIfItsLeafCertificatesExpireSooner() {
     Certificate ca = certificate("root", "root", "P3650D", "P12D");
     Certificate rotated = certificate("any", "root", "PT24H", "PT20H");
 

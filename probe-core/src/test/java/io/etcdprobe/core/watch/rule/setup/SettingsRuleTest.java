@@ -31,7 +31,7 @@ class SettingsRuleTest {
   }
 
   @Test
-  void namesTheMembersWithTheSmallerQuota() {
+  void reportsMembersWithSmallerQuota() {
     m3.value(EtcdMetric.QUOTA, 8e9);
 
     assertThat(found())
@@ -60,7 +60,7 @@ class SettingsRuleTest {
   }
 
   @Test
-  void namesNoMemberWithoutAMajorityForATiming() {
+  void blamesNoMemberWhenNoTimingHasAMajority() {
     m1.timing(SLOW);
     m3.timing(ElectionTiming.DEFAULT);
 
@@ -68,14 +68,14 @@ class SettingsRuleTest {
   }
 
   @Test
-  void onlyNotesTimingFlagsThatTheOthersMayHaveInTheirEnvironment() {
+  void ratesMissingTimingFlagsAsInfoBecauseEnvironmentMaySetThem() {
     m3.timing(SLOW);
 
     assertThat(found()).singleElement().asString().startsWith("info cluster");
   }
 
   @Test
-  void onlyNotesAnotherPatchVersion() {
+  void ratesDifferentPatchVersionAsInfo() {
     m3.version("3.5.29");
 
     assertThat(found())
@@ -83,7 +83,7 @@ class SettingsRuleTest {
   }
 
   @Test
-  void warnsOfAnOlderMinorVersionOnlyADayAfterTheLastRestart() {
+  void warnsAboutOlderMinorVersionOnlyADayAfterLastRestart() {
     Stream.of(m1, m2, m3).forEach(member -> member.value(EtcdMetric.PROCESS_START, -1e6));
     m1.version("3.6.0");
     m2.version("3.6.0").value(EtcdMetric.PROCESS_START, -86_000);
