@@ -24,7 +24,7 @@ class DiskComparisonTest {
   @ParameterizedTest
   @CsvSource({"10, 0, 40", "100, 0, 40", "300, 0, 40", "100, 0, 10"})
   void rarelyReportsAFalseDifferenceWithCorrelatedLatencies(int neighbours, int seconds, int length) {
-    shouldCallTheSameDiskDifferentInAtMostFiveOfAHundredComparisons(neighbours, seconds, length);
+    reportsAFalseDifferenceInAtMostFivePercentOfComparisons(neighbours, seconds, length);
   }
 
   @ParameterizedTest
@@ -44,7 +44,7 @@ class DiskComparisonTest {
   @ParameterizedTest
   @CsvSource({"0, 40, 99", "10, 60, 95"})
   void detectsASlowerDiskMoreOftenInLongerOrSteadierRuns(int neighbours, int length, int least) {
-    shouldSeeThatADiskIsSlowerByAFifth(neighbours, length, least);
+    detectsThatADiskIsTwentyPercentSlower(neighbours, length, least);
   }
 
   @ParameterizedTest
