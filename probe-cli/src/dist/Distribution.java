@@ -16,9 +16,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Assembles the distribution as a tar.gz with a minimal Java runtime, the jars and the launcher. The runtime comes from the JDK that runs the build, or from a second JDK when building for another architecture.
+ * Assembles the distribution as a tar.gz with a minimal Java runtime, the jars and the launcher.
+ * The runtime comes from the JDK that runs the build, or from a second JDK when building for
+ * another architecture.
  *
- * <p>The archive omits the AOT caches, because they are larger than everything else and each machine can create them. The unpacked copy in the build directory includes them.
+ * <p>The archive omits the AOT caches, because they are larger than everything else and each
+ * machine can create them. The unpacked copy in the build directory includes them.
  */
 final class Distribution {
 
@@ -26,26 +29,18 @@ final class Distribution {
 
   private static final String JAR = "lib/etcd-probe.jar";
 
-  /**
-   * The file in the build directory that holds the output of the last program run.
-   */
+  /** The file in the build directory that holds the output of the last program run. */
   private static final String LOG = "distribution.log";
 
-  /**
-   * Matches the CPU architecture in the JDK's "release" file.
-   */
+  /** Matches the CPU architecture in the JDK's "release" file. */
   private static final Pattern PROCESSOR = Pattern.compile("(?m)^OS_ARCH=\"(.+)\"$");
 
-  /**
-   * The text in the launcher script that starts the JVM.
-   */
+  /** The text in the launcher script that starts the JVM. */
   private static final String START = "$how \"$java\"";
 
   private final Path module;
 
-  /**
-   * The JDK that the runtime is built from.
-   */
+  /** The JDK that the runtime is built from. */
   private final Path jdk;
 
   private final boolean foreign;
@@ -74,7 +69,9 @@ final class Distribution {
   }
 
   /**
-   * Builds the distribution. The arguments are the module directory, the version, the release time and the build start time. To build for another architecture, also pass a JDK for it that includes jmods.
+   * Builds the distribution. The arguments are the module directory, the version, the release time
+   * and the build start time. To build for another architecture, also pass a JDK for it that
+   * includes jmods.
    */
   public static void main(String[] arguments) throws Exception {
     String jdk = arguments.length > 4 ? arguments[4] : "";
@@ -130,7 +127,8 @@ final class Distribution {
   }
 
   /**
-   * Runs etcd-probe to generate the man pages and shell completions in the standard package locations.
+   * Runs etcd-probe to generate the man pages and shell completions in the standard package
+   * locations.
    */
   private void describe() throws IOException, InterruptedException {
     List<String> program =
@@ -162,7 +160,8 @@ final class Distribution {
   }
 
   /**
-   * Returns the libraries listed in the jar's manifest. The lib directory may also contain stale jars from an earlier build.
+   * Returns the libraries listed in the jar's manifest. The lib directory may also contain stale
+   * jars from an earlier build.
    */
   private List<String> libraries() throws IOException {
     try (JarFile jar = new JarFile(home.resolve(JAR).toFile())) {
@@ -172,7 +171,8 @@ final class Distribution {
   }
 
   /**
-   * Sets every file's modification time to the release time, so that the archive does not depend on the build time.
+   * Sets every file's modification time to the release time, so that the archive does not depend on
+   * the build time.
    */
   private void setTimes() throws IOException {
     try (Stream<Path> files = Files.walk(home)) {
@@ -185,7 +185,8 @@ final class Distribution {
   }
 
   /**
-   * Moves the finished distribution to where the launcher in the repository root expects it. A failed build leaves the previous distribution in place.
+   * Moves the finished distribution to where the launcher in the repository root expects it. A
+   * failed build leaves the previous distribution in place.
    */
   private Path publish() throws IOException {
     Path dist = target.resolve("dist");
@@ -209,7 +210,8 @@ final class Distribution {
   }
 
   /**
-   * Checks that each cache is usable with the JVM flags of its commands. By default, the JVM silently ignores a cache that does not match.
+   * Checks that each cache is usable with the JVM flags of its commands. By default, the JVM
+   * silently ignores a cache that does not match.
    */
   private void checkCaches(Path published) throws IOException, InterruptedException {
     Path launcher = published.resolve("bin/etcd-probe");
@@ -226,7 +228,8 @@ final class Distribution {
   }
 
   /**
-   * Writes the name and size of every file needed at startup, so that the launcher can detect an incomplete copy before it starts the JVM.
+   * Writes the name and size of every file needed at startup, so that the launcher can detect an
+   * incomplete copy before it starts the JVM.
    */
   private void listFiles() throws IOException {
     List<String> names = new ArrayList<>();
@@ -245,7 +248,9 @@ final class Distribution {
   }
 
   /**
-   * Adds empty cache files, so that unpacking over an older installation overwrites its caches. The JVM accepts a cache if the jars have the same sizes and times, which can be true for two builds of one version.
+   * Adds empty cache files, so that unpacking over an older installation overwrites its caches. The
+   * JVM accepts a cache if the jars have the same sizes and times, which can be true for two builds
+   * of one version.
    */
   private void emptyCaches() throws IOException {
     for (String cache : List.of("lib/disk.aot", "lib/cluster.aot")) {

@@ -6,13 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Builds the Java runtime of a distribution, with only the required modules.
- */
+/** Builds the Java runtime of a distribution, with only the required modules. */
 final class LinkedRuntime {
 
   /**
-   * The modules that the jars need, according to jdeps. The management modules report JVM pauses, and gRPC needs logging.
+   * The modules that the jars need, according to jdeps. The management modules report JVM pauses,
+   * and gRPC needs logging.
    */
   private static final String MODULES =
       "java.base,java.logging,java.management,"

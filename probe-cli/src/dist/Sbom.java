@@ -8,7 +8,8 @@ import java.util.Properties;
 final class Sbom {
 
   /**
-   * The SBOM entry for the runtime. It uses the CPE name under which the NVD lists OpenJDK vulnerabilities.
+   * The SBOM entry for the runtime. It uses the CPE name under which the NVD lists OpenJDK
+   * vulnerabilities.
    */
   private static final String COMPONENT =
       """

@@ -1,6 +1,4 @@
-/**
- * Samples etcd members over gRPC and HTTP, and runs the loop that monitors them.
- */
+/** Samples etcd members over gRPC and HTTP, and runs the loop that monitors them. */
 @NullMarked
 package io.etcdprobe.watch;
 

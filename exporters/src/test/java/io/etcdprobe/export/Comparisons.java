@@ -7,24 +7,18 @@ import io.etcdprobe.core.disk.compare.IncomparableException;
 import io.etcdprobe.testing.RecordBuilder;
 import java.util.List;
 
-/**
- * Provides test comparisons of the disk reports in {@link Reports}.
- */
+/** Provides test comparisons of the disk reports in {@link Reports}. */
 public final class Comparisons {
 
   private Comparisons() {}
 
-  /**
-   * Returns a comparison of a healthy disk and a stalling disk with the same path.
-   */
+  /** Returns a comparison of a healthy disk and a stalling disk with the same path. */
   public static Comparison stalling() {
     return of(
         List.of("runs/before.json", "runs/after.json"), Reports.healthy(), Reports.stalling());
   }
 
-  /**
-   * Returns a comparison of three disks, the last of which has control characters in its names.
-   */
+  /** Returns a comparison of three disks, the last of which has control characters in its names. */
   public static Comparison three() {
     return of(
         List.of("a.json", "b.json", "c\u001b[2J\u202e.json"),
@@ -33,9 +27,7 @@ public final class Comparisons {
         Reports.hostile());
   }
 
-  /**
-   * Returns a comparison of a healthy disk and a stalling disk, with the given file names.
-   */
+  /** Returns a comparison of a healthy disk and a stalling disk, with the given file names. */
   public static Comparison named(String first, String second) {
     return of(List.of(first, second), Reports.healthy(), Reports.stalling());
   }
@@ -48,9 +40,7 @@ public final class Comparisons {
     }
   }
 
-  /**
-   * Returns a comparison of two runs on the same disk that are too short to compare.
-   */
+  /** Returns a comparison of two runs on the same disk that are too short to compare. */
   public static Comparison tooShort() {
     DiskReport first = Reports.hopeless();
     DiskReport second =
@@ -59,7 +49,8 @@ public final class Comparisons {
   }
 
   /**
-   * Returns a comparison of a fast disk and a disk that is so slow that it completes only two fsync calls.
+   * Returns a comparison of a fast disk and a disk that is so slow that it completes only two fsync
+   * calls.
    */
   public static Comparison hopeless() {
     return of(List.of("fast.json", "slow.json"), Reports.tooShort(), Reports.hopeless());

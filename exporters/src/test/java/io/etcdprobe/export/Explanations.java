@@ -22,9 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Provides test explanations of past incidents, as derived from logs and metrics.
- */
+/** Provides test explanations of past incidents, as derived from logs and metrics. */
 public final class Explanations {
 
   private static final long SECOND = 1_000_000_000L;
@@ -34,9 +32,7 @@ public final class Explanations {
 
   private Explanations() {}
 
-  /**
-   * Returns an explanation in which the leader's disk stalled and another member was elected.
-   */
+  /** Returns an explanation in which the leader's disk stalled and another member was elected. */
   public static Explanation stalledLeader() {
     Event sync =
         Event.of(
@@ -88,7 +84,8 @@ public final class Explanations {
   }
 
   /**
-   * Returns an explanation in which quorum was lost because m2 and m3 were missing. The given members are reported as down.
+   * Returns an explanation in which quorum was lost because m2 and m3 were missing. The given
+   * members are reported as down.
    */
   public static Explanation withoutQuorum(String... named) {
     TimeRange time = new TimeRange(NIGHT, NIGHT + 20 * SECOND);
@@ -108,9 +105,7 @@ public final class Explanations {
                 List.of())));
   }
 
-  /**
-   * Returns an explanation of an election with no known cause.
-   */
+  /** Returns an explanation of an election with no known cause. */
   public static Explanation open() {
     Event elected =
         Event.of(
@@ -137,15 +132,14 @@ public final class Explanations {
                 List.of())));
   }
 
-  /**
-   * Returns an explanation with no incidents.
-   */
+  /** Returns an explanation with no incidents. */
   public static Explanation quiet() {
     return explanation(List.of());
   }
 
   /**
-   * Returns an explanation whose names and texts contain terminal escape sequences, HTML tags and line breaks.
+   * Returns an explanation whose names and texts contain terminal escape sequences, HTML tags and
+   * line breaks.
    */
   public static Explanation hostile() {
     String name = "m\u001b[2J<script>\n|\u202e";
@@ -188,7 +182,8 @@ public final class Explanations {
   }
 
   /**
-   * Returns an explanation in which a member was slow twice, and the cause could be either its disk or its CPU.
+   * Returns an explanation in which a member was slow twice, and the cause could be either its disk
+   * or its CPU.
    */
   public static Explanation undecided() {
     Incident incident =
@@ -207,9 +202,7 @@ public final class Explanations {
     return explanation(List.of(incident, incident));
   }
 
-  /**
-   * Returns an explanation in which requests that list all pods slowed down a member.
-   */
+  /** Returns an explanation in which requests that list all pods slowed down a member. */
   public static Explanation overloaded() {
     Event slow =
         Event.of(
@@ -241,7 +234,8 @@ public final class Explanations {
   }
 
   /**
-   * Returns an explanation of a slow disk, based on logs that contain only warnings and therefore omit elections.
+   * Returns an explanation of a slow disk, based on logs that contain only warnings and therefore
+   * omit elections.
    */
   public static Explanation warningsOnly() {
     Event sync =

@@ -15,9 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Provides test reports that cover many clusters.
- */
+/** Provides test reports that cover many clusters. */
 public final class FleetReports {
 
   public static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
@@ -25,7 +23,8 @@ public final class FleetReports {
   private FleetReports() {}
 
   /**
-   * Returns a report on clusters named c0, c1, and so on. A disk stalls in c1, c2 has no report, and all other clusters are healthy.
+   * Returns a report on clusters named c0, c1, and so on. A disk stalls in c1, c2 has no report,
+   * and all other clusters are healthy.
    */
   public static FleetReport of(int clusters) {
     List<ClusterState> states = new ArrayList<>();
@@ -38,7 +37,8 @@ public final class FleetReports {
   }
 
   /**
-   * Returns a report on cluster c1 in which the leader's sidecar names the process that competes for the disk.
+   * Returns a report on cluster c1 in which the leader's sidecar names the process that competes
+   * for the disk.
    */
   public static FleetReport disturbed() {
     WatchReport report = report(1);

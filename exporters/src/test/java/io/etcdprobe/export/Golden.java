@@ -15,7 +15,8 @@ public final class Golden {
   private Golden() {}
 
   /**
-   * Asserts that the text equals the golden file. On a mismatch, rewrites the file and fails, so that the change can be reviewed with {@code git diff}.
+   * Asserts that the text equals the golden file. On a mismatch, rewrites the file and fails, so
+   * that the change can be reviewed with {@code git diff}.
    */
   public static void assertMatches(String name, String text) {
     Path file = DIRECTORY.resolve(name);
@@ -31,9 +32,7 @@ public final class Golden {
     }
   }
 
-  /**
-   * Asserts that the text fits in an 80x24 terminal and leaves one line for the prompt.
-   */
+  /** Asserts that the text fits in an 80x24 terminal and leaves one line for the prompt. */
   public static void assertFitsScreen(String text) {
     assertThat(text.lines())
         .hasSizeLessThan(24)

@@ -16,26 +16,23 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * Provides test heat maps with realistic fdatasync latencies. All of them end at {@link WatchReports#NOW}.
+ * Provides test heat maps with realistic fdatasync latencies. All of them end at {@link
+ * WatchReports#NOW}.
  */
 public final class Heatmaps {
 
   private static final Instant NOW = WatchReports.NOW;
-  private static final Duration EACH = Duration.ofSeconds(5);
+  private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(5);
   private static final long MILLI = 1_000_000;
 
   private Heatmaps() {}
 
-  /**
-   * Returns a heat map with no measurements.
-   */
+  /** Returns a heat map with no measurements. */
   public static Heatmap empty() {
     return shown(recorder(Map.of()), "m1");
   }
 
-  /**
-   * Returns a 50-minute heat map with a stall that lasts several minutes.
-   */
+  /** Returns a 50-minute heat map with a stall that lasts several minutes. */
   public static Heatmap hour() {
     Map<Instant, Long> fdatasyncs = new TreeMap<>();
     fill(fdatasyncs, NOW.minus(Duration.ofMinutes(50)), NOW);
@@ -49,7 +46,8 @@ public final class Heatmaps {
   }
 
   /**
-   * Returns a 24-hour heat map with findings, a gap in the data, and one stall per hour from 13:30 on.
+   * Returns a 24-hour heat map with findings, a gap in the data, and one stall per hour from 13:30
+   * on.
    */
   public static Heatmap day() {
     Map<Instant, Long> fdatasyncs = new TreeMap<>();
@@ -73,9 +71,7 @@ public final class Heatmaps {
     return shown(recorder, "m1");
   }
 
-  /**
-   * Returns a heat map of all members of a cluster. One member's disk is slow from 22:00 on.
-   */
+  /** Returns a heat map of all members of a cluster. One member's disk is slow from 22:00 on. */
   public static Heatmap members() {
     HeatmapRecorder recorder = new HeatmapRecorder(null, HeatmapRecorder.COARSE);
     double[] bounds = new double[15];
@@ -101,13 +97,14 @@ public final class Heatmaps {
   }
 
   /**
-   * Returns a heat map with malicious names and the full range of fdatasync latencies in every column.
+   * Returns a heat map with malicious names and the full range of fdatasync latencies in every
+   * column.
    */
   public static Heatmap hostile() {
     String name = "</title></style><script>alert(1)</script>".repeat(3);
     HeatmapRecorder recorder = new HeatmapRecorder("/" + name, HeatmapRecorder.FINE);
     Random random = new Random(3);
-    for (Instant at = NOW.minus(Heatmap.DAY); at.isBefore(NOW); at = at.plus(EACH)) {
+    for (Instant at = NOW.minus(Heatmap.DAY); at.isBefore(NOW); at = at.plus(SAMPLE_INTERVAL)) {
       recorder.add(at.toEpochMilli(), 20_000L << random.nextInt(20));
     }
     for (int i = 0; i < 200; i++) {
@@ -125,7 +122,7 @@ public final class Heatmaps {
 
   private static void fill(Map<Instant, Long> fdatasyncs, Instant from, Instant to) {
     Random random = new Random(5);
-    for (Instant at = from; at.isBefore(to); at = at.plus(EACH)) {
+    for (Instant at = from; at.isBefore(to); at = at.plus(SAMPLE_INTERVAL)) {
       double factor = Math.exp(0.6 * random.nextGaussian()) * (random.nextInt(40) == 0 ? 9 : 1);
       fdatasyncs.put(at, (long) (factor * MILLI));
     }

@@ -5,9 +5,7 @@ import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.member.ReadError;
 
-/**
- * Provides test histories of a cluster with three members, m1 to m3.
- */
+/** Provides test histories of a cluster with three members, m1 to m3. */
 public final class Histories {
 
   private Histories() {}
@@ -21,9 +19,7 @@ public final class Histories {
         Samples.follower("m3").healthy(seconds));
   }
 
-  /**
-   * Returns a 100s history in which m2's disk stalls twice and m3 goes down.
-   */
+  /** Returns a 100s history in which m2's disk stalls twice and m3 goes down. */
   public static ClusterHistory troubled() {
     return of(
         WatchStatus.CRITICAL,

@@ -9,16 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Generates variants of a JSON document, each with one value replaced by an unexpected value.
- */
+/** Generates variants of a JSON document, each with one value replaced by an unexpected value. */
 public final class Mutations {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
-  /**
-   * The replacement values, which a buggy program or an attacker might send.
-   */
+  /** The replacement values, which a buggy program or an attacker might send. */
   private static final List<String> VALUES =
       List.of(
           "null",
@@ -35,11 +31,12 @@ public final class Mutations {
           "{}");
 
   /**
-   * The number of items that are mutated per array. The remaining items have the same structure, so they are skipped.
+   * The number of items that are mutated per array. The remaining items have the same structure, so
+   * they are skipped.
    */
-  private static final int ITEMS = 2;
+  private static final int MAX_ARRAY_ITEMS = 2;
 
-  private static final int EACH = 5;
+  private static final int KEEP_EVERY = 5;
 
   private final JsonNode root;
   private final List<byte[]> documents = new ArrayList<>();
@@ -50,7 +47,8 @@ public final class Mutations {
   }
 
   /**
-   * Returns mutated copies of the document. Each position gets a few of the replacement values, and each value is used in many positions.
+   * Returns mutated copies of the document. Each position gets a few of the replacement values, and
+   * each value is used in many positions.
    */
   public static List<byte[]> of(byte[] document) throws IOException {
     Mutations mutations = new Mutations(MAPPER.readTree(document));
@@ -59,10 +57,11 @@ public final class Mutations {
   }
 
   /**
-   * Keeps only every fifth mutation, so that the replacement values vary from one position to the next.
+   * Keeps only every fifth mutation, so that the replacement values vary from one position to the
+   * next.
    */
   private void add() throws IOException {
-    if (count++ % EACH == 0) {
+    if (count++ % KEEP_EVERY == 0) {
       documents.add(MAPPER.writeValueAsBytes(root));
     }
   }
@@ -79,7 +78,7 @@ public final class Mutations {
         object.set(name, value);
       }
     } else if (parent instanceof ArrayNode array) {
-      for (int i = 0; i < Math.min(ITEMS, array.size()); i++) {
+      for (int i = 0; i < Math.min(MAX_ARRAY_ITEMS, array.size()); i++) {
         JsonNode value = array.get(i);
         within(value);
         for (String other : VALUES) {

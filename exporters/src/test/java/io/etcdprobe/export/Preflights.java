@@ -19,9 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Provides preflight reports for rendering tests.
- */
+/** Provides preflight reports for rendering tests. */
 public final class Preflights {
 
   private static final Instant START = Instant.parse("2026-05-01T08:00:00Z");
@@ -30,36 +28,31 @@ public final class Preflights {
 
   private Preflights() {}
 
-  /**
-   * Returns a report on three members with healthy network paths.
-   */
+  /** Returns a report on three members with healthy network paths. */
   public static PreflightReport healthy() {
-    return report(List.of("a", "b", "c"), (from, to) -> List.of(well(to, 120_000)));
+    return report(List.of("a", "b", "c"), (from, to) -> List.of(healthyPath(to, 120_000)));
   }
 
-  /**
-   * Returns a report on two members that have both an overlay and an underlay network.
-   */
+  /** Returns a report on two members that have both an overlay and an underlay network. */
   public static PreflightReport overlay() {
     return report(
         List.of("a", "b"),
-        (from, to) -> List.of(well("10.0.0." + to, 120_000), well("10.244.0." + to, 150_000)));
+        (from, to) ->
+            List.of(healthyPath("10.0.0." + to, 120_000), healthyPath("10.244.0." + to, 150_000)));
   }
 
-  /**
-   * Returns a report in which large packets to b are silently dropped and nothing listens on c.
-   */
-  public static PreflightReport holed() {
+  /** Returns a report in which large packets to b are silently dropped and nothing listens on c. */
+  public static PreflightReport blackHole() {
     return report(
         List.of("a", "b", "c"),
         (from, to) ->
             List.of(
-                to.equals("c") ? closed() : to.equals("b") ? holed(from) : well(to, 90_000_000)));
+                to.equals("c")
+                    ? closed()
+                    : to.equals("b") ? blackHole(from) : healthyPath(to, 90_000_000)));
   }
 
-  /**
-   * Returns a report whose names and messages contain malicious text.
-   */
+  /** Returns a report whose names and messages contain malicious text. */
   public static PreflightReport hostile() {
     String evil = "\u001b[2J\u202e<script>\ud800\n" + "x".repeat(300);
     return report(
@@ -74,9 +67,7 @@ public final class Preflights {
                     List.of(new PortCheck(1, 0, evil)))));
   }
 
-  /**
-   * Returns the report of a run that was stopped before it probed any path.
-   */
+  /** Returns the report of a run that was stopped before it probed any path. */
   public static PreflightReport stopped() {
     return preflight().report("1.0", START, List.of("a", "b"), List.of(), 2, List.of());
   }
@@ -114,13 +105,13 @@ public final class Preflights {
             new PortCheck(2379, 0, "nothing listens there")));
   }
 
-  private static PathRecord well(String address, long roundTrip) {
+  private static PathRecord healthyPath(String address, long roundTrip) {
     Transfer request = new Transfer(3 << 19, 14_000_000, true, true);
     Transfer bulk = new Transfer(235_000_000, 2_000_000_000, true, true);
     return record(address, roundTrip, new PathMtu(1500, 1500, PathMtu.Kind.WHOLE), request, bulk);
   }
 
-  private static PathRecord holed(String address) {
+  private static PathRecord blackHole(String address) {
     return record(
         address,
         120_000,

@@ -29,9 +29,7 @@ import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 
-/**
- * Provides disk reports for rendering tests.
- */
+/** Provides disk reports for rendering tests. */
 public final class Reports {
 
   public static final long MILLI = 1_000_000;
@@ -40,9 +38,7 @@ public final class Reports {
 
   private Reports() {}
 
-  /**
-   * Returns a report on a healthy disk with all details filled in.
-   */
+  /** Returns a report on a healthy disk with all details filled in. */
   public static DiskReport healthy() {
     return report(
         nvme("Samsung SSD 990"), profile(8990, MILLI / 2, 10, 4 * MILLI), List.of(), List.of());
@@ -65,9 +61,7 @@ public final class Reports {
                 true)));
   }
 
-  /**
-   * Returns a report on a fast disk with one stall that is long enough to trigger an election.
-   */
+  /** Returns a report on a fast disk with one stall that is long enough to trigger an election. */
   public static DiskReport stallsOnce() {
     return report(
         nvme("Samsung SSD 990"),
@@ -76,9 +70,7 @@ public final class Reports {
         List.of());
   }
 
-  /**
-   * Returns a report on a disk that takes 1.5s per fsync, so the run ends after only two calls.
-   */
+  /** Returns a report on a disk that takes 1.5s per fsync, so the run ends after only two calls. */
   public static DiskReport hopeless() {
     return report(
         nvme("Samsung SSD 990"),
@@ -92,9 +84,7 @@ public final class Reports {
         List.of());
   }
 
-  /**
-   * Returns a report on a fast disk whose writes were delayed by CPU contention.
-   */
+  /** Returns a report on a fast disk whose writes were delayed by CPU contention. */
   public static DiskReport slowedByCpus() {
     TargetWarning busy =
         new TargetWarning(
@@ -111,9 +101,7 @@ public final class Reports {
     return RecordBuilder.from(run).with("verdict", DiskJudge.withBusyCpus(run.verdict())).build();
   }
 
-  /**
-   * Returns a report on a fast disk that was measured for only five seconds.
-   */
+  /** Returns a report on a fast disk that was measured for only five seconds. */
   public static DiskReport tooShort() {
     return report(
         nvme("Samsung SSD 990"),
@@ -125,9 +113,7 @@ public final class Reports {
         List.of());
   }
 
-  /**
-   * Returns a report with no measurements and no details about the disk.
-   */
+  /** Returns a report with no measurements and no details about the disk. */
   public static DiskReport empty() {
     TargetFacts unknown =
         RecordBuilder.of(TargetFacts.class)
@@ -147,7 +133,8 @@ public final class Reports {
   }
 
   /**
-   * Returns a report on a healthy disk whose model name and warning contain terminal control characters.
+   * Returns a report on a healthy disk whose model name and warning contain terminal control
+   * characters.
    */
   public static DiskReport hostile() {
     return report(
@@ -157,9 +144,7 @@ public final class Reports {
         List.of(new TargetWarning("x", "line\none\u001b[31m", false)));
   }
 
-  /**
-   * Returns a report on a healthy disk that was measured while the CPUs were overloaded.
-   */
+  /** Returns a report on a healthy disk that was measured while the CPUs were overloaded. */
   public static DiskReport busy() {
     return report(
         nvme("Samsung SSD 990"),
@@ -170,16 +155,15 @@ public final class Reports {
   }
 
   /**
-   * Returns a copy of the report in which the given processes also wrote to the disk during the run.
+   * Returns a copy of the report in which the given processes also wrote to the disk during the
+   * run.
    */
-  public static DiskReport beside(DiskReport run, HostNoise.OtherWriter... writers) {
+  public static DiskReport withOtherWriters(DiskReport run, HostNoise.OtherWriter... writers) {
     HostNoise host = RecordBuilder.from(run.host()).with("otherWriters", List.of(writers)).build();
     return RecordBuilder.from(run).with("host", host).build();
   }
 
-  /**
-   * Returns a report on a healthy disk that uses the given text as both its path and its model.
-   */
+  /** Returns a report on a healthy disk that uses the given text as both its path and its model. */
   public static DiskReport named(String name) {
     return report(nvme(name, name), profile(9000, MILLI, 0, 0), List.of(), List.of());
   }
@@ -283,7 +267,8 @@ public final class Reports {
   }
 
   /**
-   * Builds a timeline with one point per second. Each stall appears in the second in which it ended.
+   * Builds a timeline with one point per second. Each stall appears in the second in which it
+   * ended.
    */
   private static RunTimeline timeline(
       LatencyProfile fsync, LatencyProfile commit, List<Stall> stalls, long measured) {
@@ -327,7 +312,8 @@ public final class Reports {
   }
 
   /**
-   * Returns the IOPS of eight seconds of back-to-back writes that each take {@code nanos} nanoseconds.
+   * Returns the IOPS of eight seconds of back-to-back writes that each take {@code nanos}
+   * nanoseconds.
    */
   private static SequentialIops backToBack(double nanos) {
     WriteCounter writes = new WriteCounter();

@@ -29,9 +29,7 @@ import java.util.Random;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Provides sidecar reports for tests.
- */
+/** Provides sidecar reports for tests. */
 public final class SidecarReports {
 
   private static final long MILLI = 1_000_000;
@@ -40,23 +38,20 @@ public final class SidecarReports {
 
   private SidecarReports() {}
 
-  /**
-   * Returns a report from m1's sidecar with no problems.
-   */
+  /** Returns a report from m1's sidecar with no problems. */
   public static SidecarReport healthy() {
     return sidecar("m1", WatchReports.healthy(), probe(ProbeState.RUNNING, 0, List.of()), host());
   }
 
   /**
-   * Returns a report in which the monitored members are healthy but half of the members are not monitored.
+   * Returns a report in which the monitored members are healthy but half of the members are not
+   * monitored.
    */
   public static SidecarReport partly() {
     return sidecar("m1", WatchReports.partly(), probe(ProbeState.RUNNING, 0, List.of()), host());
   }
 
-  /**
-   * Returns a report in which the disk of the leader, m2, stalls and a disk probe sample hangs.
-   */
+  /** Returns a report in which the disk of the leader, m2, stalls and a disk probe sample hangs. */
   public static SidecarReport critical() {
     List<Stall> stalls =
         List.of(
@@ -78,9 +73,7 @@ public final class SidecarReports {
     return sidecar("", WatchReports.blind(), DiskProbeReport.off(), null);
   }
 
-  /**
-   * Returns a report in which every name field contains malicious text.
-   */
+  /** Returns a report in which every name field contains malicious text. */
   public static SidecarReport hostile() {
     String evil = "<script>alert('1')</script>\"'&\u0000\u001b[31m\n\\ \ud83d";
     WatchReport watch = WatchReports.hostile();
@@ -119,9 +112,7 @@ public final class SidecarReports {
         false);
   }
 
-  /**
-   * Returns a report on members with the given names, which may be malicious or duplicated.
-   */
+  /** Returns a report on members with the given names, which may be malicious or duplicated. */
   public static SidecarReport named(String... names) {
     List<Finding> findings =
         List.of(
@@ -156,16 +147,12 @@ public final class SidecarReports {
     return sidecar(names[0], watch, probe(ProbeState.RUNNING, 0, List.of()), host());
   }
 
-  /**
-   * Returns a copy of the report with the given election timing.
-   */
+  /** Returns a copy of the report with the given election timing. */
   public static SidecarReport with(SidecarReport report, ElectionTiming timing) {
     return RecordBuilder.from(report).with("timing", MemberTiming.configured(timing)).build();
   }
 
-  /**
-   * Returns a copy of the report with the given watch report.
-   */
+  /** Returns a copy of the report with the given watch report. */
   public static SidecarReport with(SidecarReport report, WatchReport watch) {
     return RecordBuilder.from(report)
         .with("watch", watch.with(peers(report.member(), watch)))
@@ -173,7 +160,8 @@ public final class SidecarReports {
   }
 
   /**
-   * Returns a sample that was scheduled at time 0, started without delay, and has the given write and fsync latencies.
+   * Returns a sample that was scheduled at time 0, started without delay, and has the given write
+   * and fsync latencies.
    */
   public static DiskSample sample(long writeNanos, long fsyncNanos, StallOrigin origin) {
     return new DiskSample(WatchReports.NOW, 0, 0, writeNanos, writeNanos + fsyncNanos, origin);
@@ -203,47 +191,47 @@ public final class SidecarReports {
             .toList());
   }
 
-  private static PeersReport.Peer peer(String name, long resent) {
+  private static PeersReport.Peer peer(String name, long retransmitted) {
     return new PeersReport.Peer(
         name,
         5,
         310_000L,
-        1448 * resent,
+        1448 * retransmitted,
         86_400,
-        resent,
+        retransmitted,
         204_000_000L,
         12_000_000L,
-        resent,
-        resent / 4,
+        retransmitted,
+        retransmitted / 4,
         1450,
         1398);
   }
 
-  public static DiskProbeReport probe(ProbeState state, long underWayNanos, List<Stall> stalls) {
-    boolean well = state == ProbeState.RUNNING;
+  public static DiskProbeReport probe(ProbeState state, long inFlightNanos, List<Stall> stalls) {
+    boolean running = state == ProbeState.RUNNING;
     Histogram fsync = LatencyRecorder.emptyHistogram();
     Histogram write = LatencyRecorder.emptyHistogram();
-    Random chance = new Random(7);
+    Random random = new Random(7);
     for (int i = 0; i < 296; i++) {
-      double median = well ? 420_000 : 3.1 * MILLI;
-      fsync.recordValue((long) (median * Math.exp(0.55 * chance.nextGaussian())));
-      write.recordValue((long) (22_000 * Math.exp(0.3 * chance.nextGaussian())));
+      double median = running ? 420_000 : 3.1 * MILLI;
+      fsync.recordValue((long) (median * Math.exp(0.55 * random.nextGaussian())));
+      write.recordValue((long) (22_000 * Math.exp(0.3 * random.nextGaussian())));
     }
     for (Stall stall : stalls) {
       fsync.recordValue(stall.nanos());
     }
     return new DiskProbeReport(
         state,
-        well ? "" : "a sample has been under way for 2.34s: sampling every 10s until it ends",
+        running ? "" : "a sample has been under way for 2.34s: sampling every 10s until it ends",
         "/var/lib/etcd-probe",
-        well ? SECOND : 10 * SECOND,
+        running ? SECOND : 10 * SECOND,
         259_000,
         0,
-        well ? 0 : 31,
+        running ? 0 : 31,
         595_700_000,
         706_000_000,
         WatchReports.NOW.minusMillis(440),
-        underWayNanos,
+        inFlightNanos,
         new DiskProbeReport.Latency(LatencyProfile.of(write, 0), LatencyProfile.of(fsync, 0)),
         stalls);
   }
@@ -275,9 +263,7 @@ public final class SidecarReports {
     return new Stall(at, nanos, Phase.WAL_FSYNC, origin);
   }
 
-  /**
-   * Returns a report with unknown status, as when the cluster can no longer be observed.
-   */
+  /** Returns a report with unknown status, as when the cluster can no longer be observed. */
   public static WatchReport lost() {
     return WatchReport.unknown(WatchReports.NOW);
   }

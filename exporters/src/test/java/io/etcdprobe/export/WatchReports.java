@@ -23,9 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Provides watch reports for tests.
- */
+/** Provides watch reports for tests. */
 public final class WatchReports {
 
   public static final Instant NOW = Instant.parse("2026-01-02T03:04:05.678Z");
@@ -35,25 +33,22 @@ public final class WatchReports {
 
   private WatchReports() {}
 
-  /**
-   * Returns a report on three healthy members.
-   */
+  /** Returns a report on three healthy members. */
   public static WatchReport healthy() {
     return report(
         "m1", List.of(member("m1", "leader"), member("m2", "follower"), member("m3")), List.of());
   }
 
   /**
-   * Returns a report in which one member's disk stalls, another member does not respond, and a database is near its quota.
+   * Returns a report in which one member's disk stalls, another member does not respond, and a
+   * database is near its quota.
    */
   public static WatchReport troubled() {
     return report(
-        "m2", List.of(stalling(), down(), member("m1")), List.of(stalls(), gone(), quota()));
+        "m2", List.of(stalling(), down(), member("m1")), List.of(stalls(), memberDown(), quota()));
   }
 
-  /**
-   * Returns a report in which only two of four members are monitored.
-   */
+  /** Returns a report in which only two of four members are monitored. */
   public static WatchReport partly() {
     WatchReport watched =
         report("m1", List.of(member("m1", "leader"), member("m2", "follower")), List.of());
@@ -79,9 +74,7 @@ public final class WatchReports {
         .build();
   }
 
-  /**
-   * Returns a report with no known leader and no data about the members.
-   */
+  /** Returns a report with no known leader and no data about the members. */
   public static WatchReport blind() {
     MemberReport unknown =
         new MemberReport(
@@ -102,9 +95,7 @@ public final class WatchReports {
     return RecordBuilder.from(WatchReport.unknown(NOW)).with("members", List.of(unknown)).build();
   }
 
-  /**
-   * Returns a report with malicious names and texts, and with NaN and infinite values.
-   */
+  /** Returns a report with malicious names and texts, and with NaN and infinite values. */
   public static WatchReport hostile() {
     List<MemberReport> members = new ArrayList<>();
     List<UnwatchedMember> unwatched = new ArrayList<>();
@@ -192,7 +183,8 @@ public final class WatchReports {
   }
 
   /**
-   * Returns a protection state that is suspended because a leadership transfer 30s ago did not help.
+   * Returns a protection state that is suspended because a leadership transfer 30s ago did not
+   * help.
    *
    * @param names the recovering members. The leadership moved from the first of them to m1.
    */
@@ -209,9 +201,7 @@ public final class WatchReports {
             event(ProtectionEvent.Kind.DID_NOT_HELP, member, 790 * MILLI)));
   }
 
-  /**
-   * Returns an event from 30s ago about a leadership transfer from the given member to m1.
-   */
+  /** Returns an event from 30s ago about a leadership transfer from the given member to m1. */
   public static ProtectionEvent event(
       ProtectionEvent.Kind kind, String member, @Nullable Long writeAfterNanos) {
     return new ProtectionEvent(
@@ -226,16 +216,12 @@ public final class WatchReports {
         writeAfterNanos);
   }
 
-  /**
-   * Returns a healthy follower with the given name.
-   */
+  /** Returns a healthy follower with the given name. */
   public static MemberReport member(String name) {
     return member(name, "follower");
   }
 
-  /**
-   * Returns a healthy member with the given name and role.
-   */
+  /** Returns a healthy member with the given name and role. */
   public static MemberReport member(String name, String role) {
     return new MemberReport(
         name,
@@ -259,7 +245,8 @@ public final class WatchReports {
   }
 
   /**
-   * Returns a report on two members whose election timing is unknown. The first member's disk latency is also unknown.
+   * Returns a report on two members whose election timing is unknown. The first member's disk
+   * latency is also unknown.
    */
   public static WatchReport unseen() {
     return report("m1", List.of(unseen("m1", false), unseen("m2", true)), List.of());
@@ -312,9 +299,7 @@ public final class WatchReports {
         null);
   }
 
-  /**
-   * Returns a critical finding that the leader's disk stalls.
-   */
+  /** Returns a critical finding that the leader's disk stalls. */
   public static Finding stalls() {
     return new Finding(
         "m2",
@@ -328,10 +313,8 @@ public final class WatchReports {
         "On m2, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5`");
   }
 
-  /**
-   * Returns a critical finding that m3 is down.
-   */
-  public static Finding gone() {
+  /** Returns a critical finding that m3 is down. */
+  public static Finding memberDown() {
     return new Finding(
         "m3",
         Cause.MEMBER_DOWN,
@@ -354,9 +337,7 @@ public final class WatchReports {
         "compact and defragment, or raise --quota-backend-bytes");
   }
 
-  /**
-   * Returns a report on a three-member cluster with one leader change, dated {@code NOW}.
-   */
+  /** Returns a report on a three-member cluster with one leader change, dated {@code NOW}. */
   public static WatchReport report(
       String leader, List<MemberReport> members, List<Finding> findings) {
     return report(NOW, leader, 1, members, findings);

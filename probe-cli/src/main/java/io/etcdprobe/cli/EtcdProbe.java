@@ -22,9 +22,7 @@ import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/**
- * The root command, which always requires a subcommand.
- */
+/** The root command, which always requires a subcommand. */
 @Command(
     name = "etcd-probe",
     description = {"Find out whether a disk, CPU or network problem will take etcd down."},
@@ -37,9 +35,7 @@ import picocli.CommandLine.Command;
     })
 final class EtcdProbe {
 
-  /**
-   * All subcommands, in the order in which the help lists them.
-   */
+  /** All subcommands, in the order in which the help lists them. */
   private static final List<Class<?>> COMMANDS =
       List.of(
           CheckCommand.class,
@@ -57,9 +53,7 @@ final class EtcdProbe {
           CompletionCommand.class,
           ManualCommand.class);
 
-  /**
-   * Commands that describe all other commands, so their parser must include every command.
-   */
+  /** Commands that describe all other commands, so their parser must include every command. */
   private static final Set<String> REFERENCES = Set.of("completion", "manual");
 
   private EtcdProbe() {}
@@ -70,7 +64,8 @@ final class EtcdProbe {
   }
 
   /**
-   * Returns a parser for arguments that start with this word. If the word names a command, the parser omits the other commands, because reading their annotations is slow.
+   * Returns a parser for arguments that start with this word. If the word names a command, the
+   * parser omits the other commands, because reading their annotations is slow.
    */
   static CommandLine parser(String firstWord) {
     List<Class<?>> named =

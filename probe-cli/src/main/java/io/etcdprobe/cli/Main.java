@@ -23,7 +23,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * The entry point. It converts every failure into a one-line message and an exit status. Only this class or a signal terminates the process.
+ * The entry point. It converts every failure into a one-line message and an exit status. Only this
+ * class or a signal terminates the process.
  */
 public final class Main {
 
@@ -31,8 +32,8 @@ public final class Main {
 
   /** Runs the command and exits with its status. */
   public static void main(String[] arguments) {
-    boolean stays = stays(arguments);
-    if (stays) {
+    boolean isSidecar = isSidecar(arguments);
+    if (isSidecar) {
       StopSignals.handleStart();
     }
     leaveNoMemoryInCoreDumps();
@@ -46,7 +47,7 @@ public final class Main {
       // On an uncaught error the JVM would exit with 1, which etcd-probe uses for WARNING.
       OutputAudience outputAudience = OutputAudience.of(List.of(arguments));
       outputAudience.fail("cannot run on this machine: " + broken, System.out, System.err);
-      status = stays ? ExitStatus.TRY_AGAIN : outputAudience.status(ExitStatus.UNKNOWN);
+      status = isSidecar ? ExitStatus.TRY_AGAIN : outputAudience.status(ExitStatus.UNKNOWN);
     }
     System.out.flush();
     System.err.flush();
@@ -55,12 +56,15 @@ public final class Main {
     Runtime.getRuntime().halt(status);
   }
 
-  private static boolean stays(String[] arguments) {
+  private static boolean isSidecar(String[] arguments) {
     return arguments.length > 0 && arguments[0].equals("sidecar");
   }
 
   /**
-   * Excludes process memory from core dumps, because it contains passwords and keys. The launcher's core size limit is not enough, because container images do not set it and the kernel ignores it when dumps are piped to a program (core(5)). The filter cannot be set earlier, because the JVM adds mappings to it at startup.
+   * Excludes process memory from core dumps, because it contains passwords and keys. The launcher's
+   * core size limit is not enough, because container images do not set it and the kernel ignores it
+   * when dumps are piped to a program (core(5)). The filter cannot be set earlier, because the JVM
+   * adds mappings to it at startup.
    */
   private static void leaveNoMemoryInCoreDumps() {
     try (OutputStream filter = new FileOutputStream("/proc/self/coredump_filter")) {
@@ -131,14 +135,12 @@ public final class Main {
         })
         .setExecutionExceptionHandler((failed, failing, parsed) -> {
           audience.fail(reason(failed, err), out, err);
-          return known(failed) || !stays(arguments) ? ExitStatus.UNKNOWN : ExitStatus.TRY_AGAIN;
+          return known(failed) || !isSidecar(arguments) ? ExitStatus.UNKNOWN : ExitStatus.TRY_AGAIN;
         });
     return audience.status(root.execute(arguments));
   }
 
-  /**
-   * Returns whether this is an expected error with a message for the user, rather than a bug.
-   */
+  /** Returns whether this is an expected error with a message for the user, rather than a bug. */
   private static boolean known(Exception failed) {
     return failed instanceof ProbeException || failed instanceof UsageException;
   }

@@ -19,7 +19,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Trains the ahead-of-time caches of the distribution. It runs every command once, in one process per cache, so that the cache contains every class that is loaded and linked at startup. Only the build runs this class.
+ * Trains the ahead-of-time caches of the distribution. It runs every command once, in one process
+ * per cache, so that the cache contains every class that is loaded and linked at startup. Only the
+ * build runs this class.
  */
 public final class Training {
 
@@ -118,8 +120,8 @@ public final class Training {
 
   private static void scrape(String address) {
     for (String page : HttpListener.paths()) {
-      try (InputStream answer = URI.create("http://" + address + page).toURL().openStream()) {
-        answer.transferTo(OutputStream.nullOutputStream());
+      try (InputStream response = URI.create("http://" + address + page).toURL().openStream()) {
+        response.transferTo(OutputStream.nullOutputStream());
       } catch (IOException unanswered) {
         System.err.println(page + ": " + unanswered);
       }

@@ -1,5 +1,7 @@
 /**
- * Contains the CLI entry point, the list of subcommands, and the class that trains the startup caches during the build. Each subcommand has its own package and delegates its logic to other modules.
+ * Contains the CLI entry point, the list of subcommands, and the class that trains the startup
+ * caches during the build. Each subcommand has its own package and delegates its logic to other
+ * modules.
  */
 @NullMarked
 package io.etcdprobe.cli;

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks the option aliases that the command line accepts, and the hints that it prints for invalid input.
+ * Checks the option aliases that the command line accepts, and the hints that it prints for invalid
+ * input.
  */
 class CommandLineTest {
 

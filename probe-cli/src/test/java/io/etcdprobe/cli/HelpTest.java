@@ -29,9 +29,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Checks the help and the option names of every command. */
 class HelpTest {
 
-  /**
-   * The value label that every command must use for each shared option.
-   */
+  /** The value label that every command must use for each shared option. */
   private static final Map<String, String> LABELS =
       Map.of(
           "--duration", "TIME",
@@ -50,7 +48,8 @@ class HelpTest {
       Map.of("0", "OK", "1", "WARNING", "2", "CRITICAL", "3", "UNKNOWN", "75", "temporary");
 
   /**
-   * Returns all commands except ioping, which copies the options and help of the original ioping tool.
+   * Returns all commands except ioping, which copies the options and help of the original ioping
+   * tool.
    */
   static Stream<String> commands() {
     return SPECS.keySet().stream().sorted().filter(name -> !name.endsWith("ioping"));

@@ -75,9 +75,7 @@ class LayersTest {
     PREFLIGHT("core.preflight", "watch.preflight", "export.text.preflight", "cli.preflight"),
     CANSTOP("core.canstop", "export.text.canstop", "cli.canstop"),
     ATTRIBUTION("core.attribution", "fsync.host.usage", "export.text.top", "cli.top"),
-    /**
-     * Shared packages that every feature may use. This is not a feature itself.
-     */
+    /** Shared packages that every feature may use. This is not a feature itself. */
     SHARED(
         "core.common",
         "core.finding",

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A temporary block device for tests, backed by a file through a loop device.
- */
+/** A temporary block device for tests, backed by a file through a loop device. */
 public final class LoopDisk implements AutoCloseable {
 
   private final Path image;
@@ -22,9 +20,7 @@ public final class LoopDisk implements AutoCloseable {
     this.device = device;
   }
 
-  /**
-   * Creates a loop device, or returns null if this machine does not allow it.
-   */
+  /** Creates a loop device, or returns null if this machine does not allow it. */
   public static @Nullable LoopDisk create(Path scratch, long bytes)
       throws IOException, InterruptedException {
     Require.root();

@@ -16,9 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 
-/**
- * Runs etcd-probe as a separate process, as a user's shell does.
- */
+/** Runs etcd-probe as a separate process, as a user's shell does. */
 public final class ProbeProcess {
 
   private static final RoutedStream OUT = new RoutedStream(System.out);
@@ -35,12 +33,11 @@ public final class ProbeProcess {
                 ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
   }
 
-  /**
-   * The exit status, standard output and standard error of a command.
-   */
+  /** The exit status, standard output and standard error of a command. */
   public record Result(int status, String out, String err) {
     /**
-     * Returns standard output with each run of whitespace replaced by one space, because line breaks depend on the terminal width.
+     * Returns standard output with each run of whitespace replaced by one space, because line
+     * breaks depend on the terminal width.
      */
     public String text() {
       return out.replaceAll("\\s+", " ");
@@ -61,23 +58,23 @@ public final class ProbeProcess {
     this.err = err;
   }
 
-  /**
-   * Runs the command and waits until it exits.
-   */
+  /** Runs the command and waits until it exits. */
   public static Result run(Path scratch, String... arguments)
       throws IOException, InterruptedException {
     return start(scratch, List.of(), arguments).await();
   }
 
   /**
-   * Runs the command in the test's own process, which avoids starting a JVM. Use it for commands that exit on their own and need no signals or environment variables. This method is thread-safe.
+   * Runs the command in the test's own process, which avoids starting a JVM. Use it for commands
+   * that exit on their own and need no signals or environment variables. This method is
+   * thread-safe.
    */
   public static Result inside(String... arguments) {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
+    ByteArrayOutputStream stderr = new ByteArrayOutputStream();
     int status;
     OUT.target.set(printed);
-    ERR.target.set(said);
+    ERR.target.set(stderr);
     try {
       status = Main.run(arguments, System.out, System.err);
     } finally {
@@ -85,11 +82,13 @@ public final class ProbeProcess {
       ERR.target.remove();
     }
     return new Result(
-        status, printed.toString(StandardCharsets.UTF_8), said.toString(StandardCharsets.UTF_8));
+        status, printed.toString(StandardCharsets.UTF_8), stderr.toString(StandardCharsets.UTF_8));
   }
 
   /**
-   * Repeats a check of a healthy cluster with {@link #inside} until it exits with 0, and returns that result. Retries are needed because real members on a busy machine have delays that the check correctly reports.
+   * Repeats a check of a healthy cluster with {@link #inside} until it exits with 0, and returns
+   * that result. Retries are needed because real members on a busy machine have delays that the
+   * check correctly reports.
    */
   public static Result onceHealthy(String... arguments) {
     return Waits.await("the cluster is reported OK")
@@ -131,22 +130,18 @@ public final class ProbeProcess {
     return new Result(process.exitValue(), Files.readString(out), Files.readString(err));
   }
 
-  /**
-   * Waits until a condition is true. Fails after one minute, or if the process exits first.
-   */
+  /** Waits until a condition is true. Fails after one minute, or if the process exits first. */
   public void until(String what, Callable<Boolean> condition) {
     try {
       Waits.await(what).failFast(() -> !process.isAlive() && !condition.call()).until(condition);
     } catch (ConditionTimeoutException | TerminalFailureException never) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
-      throw new AssertionError("never came: " + what + "; it said: " + printed() + said(), never);
+      throw new AssertionError("never came: " + what + "; it said: " + printed() + stderr(), never);
     }
   }
 
-  /**
-   * Sends SIGINT repeatedly until the process exits, as an impatient user does.
-   */
+  /** Sends SIGINT repeatedly until the process exits, as an impatient user does. */
   public void interruptUntilExit() {
     Waits.await("it exits")
         .atMost(Duration.ofSeconds(30))
@@ -156,17 +151,13 @@ public final class ProbeProcess {
         });
   }
 
-  /**
-   * Sends a signal to the Java process, even if it runs under a wrapper such as strace.
-   */
+  /** Sends a signal to the Java process, even if it runs under a wrapper such as strace. */
   public void signal(String name) throws IOException, InterruptedException {
     ProcessHandle java = process.descendants().findFirst().orElse(process.toHandle());
     new ProcessBuilder("kill", "-" + name, Long.toString(java.pid())).start().waitFor();
   }
 
-  /**
-   * Returns the standard output written so far.
-   */
+  /** Returns the standard output written so far. */
   public String printed() {
     try {
       return Files.readString(out);
@@ -175,10 +166,8 @@ public final class ProbeProcess {
     }
   }
 
-  /**
-   * Returns the standard error written so far.
-   */
-  public String said() {
+  /** Returns the standard error written so far. */
+  public String stderr() {
     try {
       return Files.readString(err);
     } catch (IOException unreadable) {
@@ -190,9 +179,7 @@ public final class ProbeProcess {
     return process.isAlive();
   }
 
-  /**
-   * An output stream that writes to a per-thread target. Child threads inherit the target.
-   */
+  /** An output stream that writes to a per-thread target. Child threads inherit the target. */
   private static final class RoutedStream extends OutputStream {
 
     private final ThreadLocal<OutputStream> target;

@@ -18,14 +18,17 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Builds a class data sharing (CDS) archive for the processes that tests start, which roughly halves their startup CPU time. The first test process of a build creates the archive while the others wait. The JVM archives only classes from jars, so the build's class directories are first copied into a jar.
+ * Builds a class data sharing (CDS) archive for the processes that tests start, which roughly
+ * halves their startup CPU time. The first test process of a build creates the archive while the
+ * others wait. The JVM archives only classes from jars, so the build's class directories are first
+ * copied into a jar.
  */
 final class StartArchive {
 
   private static final Path HOME = Path.of("target/start").toAbsolutePath();
   private static final Path JAR = HOME.resolve("classes.jar");
   private static final Path ARCHIVE = HOME.resolve("classes.jsa");
-  private static final int PATIENCE_SECONDS = 60;
+  private static final int TIMEOUT_SECONDS = 60;
 
   private static final List<String> FLAGS =
       List.of(
@@ -39,20 +42,18 @@ final class StartArchive {
 
   private StartArchive() {}
 
-  /**
-   * Returns the java command with its JVM options and class path.
-   */
+  /** Returns the java command with its JVM options and class path. */
   static List<String> java() {
     return OPTIONS;
   }
 
   private static List<String> prepare() {
-    List<Path> folders = new ArrayList<>();
+    List<Path> directories = new ArrayList<>();
     List<Path> jars = new ArrayList<>(List.of(JAR));
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       Path path = Path.of(entry).toAbsolutePath().normalize();
       if (Files.isDirectory(path)) {
-        folders.add(path);
+        directories.add(path);
       } else if (Files.isRegularFile(path)) {
         jars.add(path);
       }
@@ -60,15 +61,15 @@ final class StartArchive {
     String classPath = String.join(File.pathSeparator, jars.stream().map(Path::toString).toList());
     try {
       Files.createDirectories(HOME);
-      try (FileChannel turn =
+      try (FileChannel lockFile =
           FileChannel.open(
               HOME.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-        turn.lock();
-        String state = state(folders, jars.subList(1, jars.size()));
+        lockFile.lock();
+        String state = state(directories, jars.subList(1, jars.size()));
         Path made = HOME.resolve("made-of");
         if (!Files.exists(made) || !Files.readString(made).equals(state)) {
           Files.deleteIfExists(made);
-          make(classPath, folders);
+          make(classPath, directories);
           Files.writeString(made, state);
         }
       }
@@ -92,18 +93,22 @@ final class StartArchive {
     return command;
   }
 
-  /**
-   * Returns a fingerprint that changes whenever a class or a jar changes.
-   */
-  private static String state(List<Path> folders, List<Path> jars) throws IOException {
+  /** Returns a fingerprint that changes whenever a class or a jar changes. */
+  private static String state(List<Path> directories, List<Path> jars) throws IOException {
     StringBuilder state = new StringBuilder();
-    for (Path folder : folders) {
+    for (Path directory : directories) {
       long newest = 0;
-      List<Path> files = files(folder);
+      List<Path> files = files(directory);
       for (Path file : files) {
         newest = Math.max(newest, Files.getLastModifiedTime(file).toMillis());
       }
-      state.append(folder).append(' ').append(files.size()).append(' ').append(newest).append('\n');
+      state
+          .append(directory)
+          .append(' ')
+          .append(files.size())
+          .append(' ')
+          .append(newest)
+          .append('\n');
     }
     for (Path jar : jars) {
       state.append(jar).append(' ').append(Files.getLastModifiedTime(jar)).append('\n');
@@ -111,17 +116,17 @@ final class StartArchive {
     return state.toString();
   }
 
-  private static List<Path> files(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
+  private static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
       return files.filter(Files::isRegularFile).sorted().toList();
     }
   }
 
-  private static void make(String classPath, List<Path> folders)
+  private static void make(String classPath, List<Path> directories)
       throws IOException, InterruptedException {
     Files.deleteIfExists(ARCHIVE);
     Path packed = HOME.resolve("packed");
-    pack(folders, packed);
+    pack(directories, packed);
     Files.move(packed, JAR, StandardCopyOption.REPLACE_EXISTING);
     Path probed = Files.createDirectories(HOME.resolve("probed"));
     List<String> command = command("-XX:ArchiveClassesAtExit=" + ARCHIVE, "-cp", classPath);
@@ -131,22 +136,23 @@ final class StartArchive {
             .redirectErrorStream(true)
             .redirectOutput(HOME.resolve("log").toFile())
             .start();
-    if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+    if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
       process.destroyForcibly().waitFor();
       Files.deleteIfExists(ARCHIVE);
     }
   }
 
   /**
-   * Copies the directories into one jar. If two files have the same name, the first one wins, as on a class path.
+   * Copies the directories into one jar. If two files have the same name, the first one wins, as on
+   * a class path.
    */
-  private static void pack(List<Path> folders, Path jar) throws IOException {
+  private static void pack(List<Path> directories, Path jar) throws IOException {
     Set<String> names = new HashSet<>();
     try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
       out.setLevel(0);
-      for (Path folder : folders) {
-        for (Path file : files(folder)) {
-          String name = folder.relativize(file).toString();
+      for (Path directory : directories) {
+        for (Path file : files(directory)) {
+          String name = directory.relativize(file).toString();
           if (names.add(name)) {
             out.putNextEntry(new ZipEntry(name));
             Files.copy(file, out);
@@ -156,21 +162,19 @@ final class StartArchive {
     }
   }
 
-  /**
-   * A main class that runs typical commands, so that their classes are added to the archive.
-   */
+  /** A main class that runs typical commands, so that their classes are added to the archive. */
   static final class Commands {
 
     private Commands() {}
 
     public static void main(String[] arguments) {
-      String nobody = "--endpoints=127.0.0.1:1";
+      String closedEndpoint = "--endpoints=127.0.0.1:1";
       for (List<String> words :
           List.of(
               List.of("disk", "--count=50", "--rate=max", "--warmup=0s", arguments[0]),
               List.of("ioping", "-c", "2", "-i", "0", arguments[0]),
-              List.of("check", "--duration=1s", "--timeout=200ms", nobody),
-              List.of("sidecar", "--check-config", nobody))) {
+              List.of("check", "--duration=1s", "--timeout=200ms", closedEndpoint),
+              List.of("sidecar", "--check-config", closedEndpoint))) {
         Main.run(words.toArray(String[]::new), System.out, System.err);
       }
       System.exit(0);

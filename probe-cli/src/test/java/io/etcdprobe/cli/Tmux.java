@@ -14,15 +14,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Runs etcd-probe in a real 80x24 terminal. After etcd-probe exits, the terminal shows "restored" if its settings are unchanged, followed by "exit status N".
+ * Runs etcd-probe in a real 80x24 terminal. After etcd-probe exits, the terminal shows "restored"
+ * if its settings are unchanged, followed by "exit status N".
  */
 public final class Tmux implements AutoCloseable {
 
   private final Path socket;
 
-  /**
-   * Starts a dedicated tmux server and runs the command in it.
-   */
+  /** Starts a dedicated tmux server and runs the command in it. */
   public Tmux(Path scratch, String... arguments) throws IOException {
     Require.programs("tmux");
     socket = scratch.resolve("tmux");
@@ -58,9 +57,7 @@ public final class Tmux implements AutoCloseable {
     return await(what).until(() -> run("capture-pane", "-p"), condition);
   }
 
-  /**
-   * Presses a key, given by its name in tmux's send-keys command.
-   */
+  /** Presses a key, given by its name in tmux's send-keys command. */
   public void press(String key) throws IOException {
     run("send-keys", key);
   }

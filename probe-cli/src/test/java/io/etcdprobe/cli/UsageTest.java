@@ -23,7 +23,7 @@ public class UsageTest {
 
   @TempDir Path directory;
 
-  private record Said(int status, String out, String err) {}
+  private record Output(int status, String out, String err) {}
 
   @ParameterizedTest
   @CsvSource(
@@ -91,18 +91,16 @@ public class UsageTest {
     System.arraycopy(parts, 0, arguments, 1, parts.length);
     arguments[arguments.length - 1] = directory.toString();
 
-    Said said = run(arguments);
+    Output output = run(arguments);
 
-    assertThat(said.status).isEqualTo(3);
-    assertThat(said.out).isEmpty();
-    assertThat(said.err.lines()).hasSize(1);
-    assertThat(said.err).startsWith("etcd-probe: ").contains(reason);
+    assertThat(output.status).isEqualTo(3);
+    assertThat(output.out).isEmpty();
+    assertThat(output.err.lines()).hasSize(1);
+    assertThat(output.err).startsWith("etcd-probe: ").contains(reason);
     assertThat(directory).isEmptyDirectory();
   }
 
-  /**
-   * Monitoring systems read either only standard output, or both streams merged.
-   */
+  /** Monitoring systems read either only standard output, or both streams merged. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -124,32 +122,31 @@ public class UsageTest {
         "3|check --sidecar=127.0.0.1:1 --cacert=/no/ca --format=nagios|UNKNOWN: the CA file"
             + " /no/ca does not exist"
       })
-  void reportsUsageErrorsInTheMonitoringFormat(
-      int status, String command, String reason) {
-    Said said = run(command.split(" ", -1));
+  void reportsUsageErrorsInTheMonitoringFormat(int status, String command, String reason) {
+    Output output = run(command.split(" ", -1));
 
-    assertThat(said.status).isEqualTo(status);
-    assertThat(said.out.lines()).hasSize(1);
-    assertThat(said.out).startsWith("UNKNOWN: ").contains(reason);
-    assertThat(said.err).isEmpty();
+    assertThat(output.status).isEqualTo(status);
+    assertThat(output.out.lines()).hasSize(1);
+    assertThat(output.out).startsWith("UNKNOWN: ").contains(reason);
+    assertThat(output.err).isEmpty();
   }
 
   @Test
   void rejectsSecondDirectory() {
-    Said said = run("disk", directory.toString(), directory.toString());
+    Output output = run("disk", directory.toString(), directory.toString());
 
-    assertThat(said.status).isEqualTo(3);
-    assertThat(said.err.lines()).hasSize(1);
+    assertThat(output.status).isEqualTo(3);
+    assertThat(output.err.lines()).hasSize(1);
   }
 
   @Test
   void doesNotExpandAtFileArguments() throws Exception {
     Path secret = Files.writeString(directory.resolve("secret"), "hunter2");
 
-    Said said = run("disk", "@" + secret);
+    Output output = run("disk", "@" + secret);
 
-    assertThat(said.status).isEqualTo(3);
-    assertThat(said.err).contains("@" + secret).doesNotContain("hunter2");
+    assertThat(output.status).isEqualTo(3);
+    assertThat(output.err).contains("@" + secret).doesNotContain("hunter2");
   }
 
   @ParameterizedTest
@@ -172,19 +169,19 @@ public class UsageTest {
         "disk --like http://me:hunter2@host /tmp"
       })
   void hidesPasswordOfRejectedUrl(String command) {
-    Said said = run(command.split(" "));
+    Output output = run(command.split(" "));
 
-    assertThat(said.status).isEqualTo(3);
-    assertThat(said.out + said.err).isNotBlank().doesNotContain("hunter2");
+    assertThat(output.status).isEqualTo(3);
+    assertThat(output.out + output.err).isNotBlank().doesNotContain("hunter2");
   }
 
   @Test
   void removesControlCharactersFromErrorMessages() {
-    Said said = run("disk", directory + "/a\u001b[2Jb\nc\u0007");
+    Output output = run("disk", directory + "/a\u001b[2Jb\nc\u0007");
 
-    assertThat(said.status).isEqualTo(3);
-    assertThat(said.err.lines()).hasSize(1);
-    assertThat(said.err).contains("a?[2Jb c?").doesNotContain("\u001b", "\u0007");
+    assertThat(output.status).isEqualTo(3);
+    assertThat(output.err.lines()).hasSize(1);
+    assertThat(output.err).contains("a?[2Jb c?").doesNotContain("\u001b", "\u0007");
   }
 
   @Test
@@ -199,9 +196,9 @@ public class UsageTest {
 
     assertThat(fileOptions()).contains("--output", "--hdr");
     for (String option : fileOptions()) {
-      Said said = run("disk", "--count=1", option, mine.toString(), target.toString());
-      assertThat(said.status).isEqualTo(3);
-      assertThat(said.err).contains(option + ": " + mine + " already exists");
+      Output output = run("disk", "--count=1", option, mine.toString(), target.toString());
+      assertThat(output.status).isEqualTo(3);
+      assertThat(output.err).contains(option + ": " + mine + " already exists");
     }
     assertThat(mine).hasContent("precious");
     assertThat(run("disk", "--output", directory + "/no/file", target.toString()).err)
@@ -215,15 +212,13 @@ public class UsageTest {
         .forEach(option -> arguments.add(option + "=" + directory.resolve("new" + option)));
     arguments.add(directory + "/missing");
 
-    Said said = run(arguments.toArray(String[]::new));
+    Output output = run(arguments.toArray(String[]::new));
 
-    assertThat(said.status).isEqualTo(3);
+    assertThat(output.status).isEqualTo(3);
     assertThat(directory).isEmptyDirectory();
   }
 
-  /**
-   * Returns the options of {@code disk} that name an output file.
-   */
+  /** Returns the options of {@code disk} that name an output file. */
   public static List<String> fileOptions() {
     return new CommandLine(new DiskCommand())
         .getCommandSpec().options().stream()
@@ -232,7 +227,7 @@ public class UsageTest {
             .toList();
   }
 
-  private static Said run(String... arguments) {
+  private static Output run(String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     int status =
@@ -240,7 +235,7 @@ public class UsageTest {
             arguments,
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8));
-    return new Said(
+    return new Output(
         status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }
 }

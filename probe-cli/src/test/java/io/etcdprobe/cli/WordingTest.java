@@ -17,9 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the string literals and templates of the shipped modules use the usual terms. */
 class WordingTest {
-  /**
-   * Maps each pattern to avoid to its preferred wording.
-   */
+  /** Maps each pattern to avoid to its preferred wording. */
   private static final Map<Pattern, String> AVOIDED =
       Map.of(
           word("processors?"), "CPU",
@@ -33,7 +31,8 @@ class WordingTest {
               "no space before the unit");
 
   /**
-   * Matches string literals. It also matches comments and character literals, so that a quote inside them is not read as the start of a string.
+   * Matches string literals. It also matches comments and character literals, so that a quote
+   * inside them is not read as the start of a string.
    */
   private static final Pattern TOKEN =
       Pattern.compile(

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Marks an integration test method that may run in parallel with other methods of its class, four at a time. It must have its own cluster and directories, and tolerate delays. Test classes never run in parallel.
+ * Marks an integration test method that may run in parallel with other methods of its class, four
+ * at a time. It must have its own cluster and directories, and tolerate delays. Test classes never
+ * run in parallel.
  *
  * <p>A method of the same class that measures time needs {@code @ResourceLock(Concurrent.MACHINE)}.
  */
@@ -20,8 +22,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Target(ElementType.METHOD)
 public @interface Concurrent {
 
-  /**
-   * The resource lock that a test takes to exclude all concurrent methods.
-   */
+  /** The resource lock that a test takes to exclude all concurrent methods. */
   String MACHINE = "machine";
 }

@@ -15,15 +15,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An etcd build that tests run against. The builds are the one on the PATH and those in the colon-separated directories in {@value #FOLDERS}. A missing build is listed too, so that its tests are skipped with a reason, or fail in CI.
+ * An etcd build that tests run against. The builds are the one on the PATH and those in the
+ * colon-separated directories in {@value #DIRECTORIES_VARIABLE}. A missing build is listed too, so
+ * that its tests are skipped with a reason, or fail in CI.
  */
 public final class EtcdBuild {
 
-  private static final String FOLDERS = "ETCD_PROBE_ETCD_DIRS";
+  private static final String DIRECTORIES_VARIABLE = "ETCD_PROBE_ETCD_DIRS";
 
-  /**
-   * The cached version of each binary, which does not change while tests run.
-   */
+  /** The cached version of each binary, which does not change while tests run. */
   private static final Map<Path, String> VERSIONS = new ConcurrentHashMap<>();
 
   private final String name;
@@ -34,31 +34,27 @@ public final class EtcdBuild {
     this.program = program;
   }
 
-  /**
-   * Returns all builds, starting with the one on the PATH.
-   */
+  /** Returns all builds, starting with the one on the PATH. */
   public static List<EtcdBuild> all() {
     List<EtcdBuild> builds = new ArrayList<>();
     builds.add(onPath());
-    String folders = System.getenv().getOrDefault(FOLDERS, "");
-    if (folders.isEmpty()) {
-      builds.add(new EtcdBuild("etcd 3.5 (" + FOLDERS + " is not set)", null));
+    String directories = System.getenv().getOrDefault(DIRECTORIES_VARIABLE, "");
+    if (directories.isEmpty()) {
+      builds.add(new EtcdBuild("etcd 3.5 (" + DIRECTORIES_VARIABLE + " is not set)", null));
     } else {
-      for (String folder : folders.split(":", -1)) {
+      for (String directory : directories.split(":", -1)) {
         builds.add(
-            in(Stream.of("etcd", "bin/etcd", "usr/bin/etcd").map(Path.of(folder)::resolve))
-                .orElseGet(() -> new EtcdBuild("etcd (none in " + folder + ")", null)));
+            in(Stream.of("etcd", "bin/etcd", "usr/bin/etcd").map(Path.of(directory)::resolve))
+                .orElseGet(() -> new EtcdBuild("etcd (none in " + directory + ")", null)));
       }
     }
     return List.copyOf(builds);
   }
 
-  /**
-   * Returns the build on the PATH.
-   */
+  /** Returns the build on the PATH. */
   public static EtcdBuild onPath() {
     return in(Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-            .map(folder -> Path.of(folder, "etcd")))
+            .map(directory -> Path.of(directory, "etcd")))
         .orElseGet(() -> new EtcdBuild("etcd (none on the path)", null));
   }
 
@@ -85,23 +81,22 @@ public final class EtcdBuild {
 
   private static String version(Path program) {
     try {
-      Process asked = new ProcessBuilder(program.toString(), "--version").start();
-      String said = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return said.lines().findFirst().orElse("").replace("etcd Version:", "").strip();
+      Process process = new ProcessBuilder(program.toString(), "--version").start();
+      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return output.lines().findFirst().orElse("").replace("etcd Version:", "").strip();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }
 
-  /**
-   * Returns whether the etcd binary exists.
-   */
+  /** Returns whether the etcd binary exists. */
   public boolean exists() {
     return program != null;
   }
 
   /**
-   * Requires that the build exists (see {@link Require}). That class is loaded only if the build is missing, because the benchmarks run without JUnit.
+   * Requires that the build exists (see {@link Require}). That class is loaded only if the build is
+   * missing, because the benchmarks run without JUnit.
    */
   public void require() {
     if (program == null) {
@@ -109,9 +104,7 @@ public final class EtcdBuild {
     }
   }
 
-  /**
-   * Returns the path of the etcd binary.
-   */
+  /** Returns the path of the etcd binary. */
   public Path etcd() {
     if (program == null) {
       throw new IllegalStateException(name);
@@ -119,16 +112,12 @@ public final class EtcdBuild {
     return program;
   }
 
-  /**
-   * Returns the path of the same build's etcdctl.
-   */
+  /** Returns the path of the same build's etcdctl. */
   public Path ctl() {
     return etcd().resolveSibling("etcdctl");
   }
 
-  /**
-   * Returns the version, or why the build is missing. The text appears in test names.
-   */
+  /** Returns the version, or why the build is missing. The text appears in test names. */
   @Override
   public String toString() {
     return name;

@@ -9,18 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A real etcd cluster on the loopback interface, with members m1, m2 and so on.
- */
+/** A real etcd cluster on the loopback interface, with members m1, m2 and so on. */
 public final class EtcdCluster implements AutoCloseable {
 
   private static final Map<String, EtcdCluster> SHARED = new HashMap<>();
 
   private final List<EtcdMember> members;
 
-  /**
-   * Starts a cluster with the etcd build on the PATH.
-   */
+  /** Starts a cluster with the etcd build on the PATH. */
   public EtcdCluster(Path directory, int size, String... flags)
       throws IOException, InterruptedException {
     this(EtcdBuild.onPath(), directory, size, flags);
@@ -50,7 +46,8 @@ public final class EtcdCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the three-member cluster that all read-only tests of this process share. Its data is in memory, and it stops when the process exits.
+   * Returns the three-member cluster that all read-only tests of this process share. Its data is in
+   * memory, and it stops when the process exits.
    *
    * @param build the build to run; the test is skipped if it is missing
    */
@@ -81,9 +78,7 @@ public final class EtcdCluster implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the client URLs in the format of {@code --endpoints}.
-   */
+  /** Returns the client URLs in the format of {@code --endpoints}. */
   public String endpoints() {
     return members.stream().map(EtcdMember::url).collect(joining(","));
   }
@@ -117,9 +112,7 @@ public final class EtcdCluster implements AutoCloseable {
     throw new IOException("no member leads");
   }
 
-  /**
-   * Restores each member from its own snapshot, and waits until all members serve.
-   */
+  /** Restores each member from its own snapshot, and waits until all members serve. */
   public void restore(Path... snapshots) throws IOException, InterruptedException {
     members.forEach(EtcdMember::close);
     for (int i = 0; i < members.size(); i++) {
@@ -139,9 +132,7 @@ public final class EtcdCluster implements AutoCloseable {
     }
   }
 
-  /**
-   * Kills all members and deletes their data, but keeps their logs.
-   */
+  /** Kills all members and deletes their data, but keeps their logs. */
   @Override
   public void close() {
     members.forEach(EtcdMember::close);

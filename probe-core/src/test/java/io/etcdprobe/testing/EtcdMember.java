@@ -18,13 +18,15 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * A real etcd member on free loopback ports. It runs as a process, which is killed by its process ID.
+ * A real etcd member on free loopback ports. It runs as a process, which is killed by its process
+ * ID.
  *
- * <p>The process is created immediately, but runs etcd only when {@link #begin} is called. So a benchmark can trace etcd from its very first call.
+ * <p>The process is created immediately, but runs etcd only when {@link #begin} is called. So a
+ * benchmark can trace etcd from its very first call.
  */
 public final class EtcdMember implements AutoCloseable {
 
-  private static final int ASKED_MILLIS = 2000;
+  private static final int TIMEOUT_MILLIS = 2000;
 
   private final EtcdBuild build;
   private final String name;
@@ -45,7 +47,8 @@ public final class EtcdMember implements AutoCloseable {
   }
 
   /**
-   * Prepares the members m1, m2 and so on of a new cluster. Each member gets a data directory with its name inside the given directory, and a log file next to it.
+   * Prepares the members m1, m2 and so on of a new cluster. Each member gets a data directory with
+   * its name inside the given directory, and a log file next to it.
    *
    * @param scheme the scheme of the client URLs, http or https
    * @param flags the flags for all members; {@code {port}} stands for the member's client port
@@ -79,7 +82,8 @@ public final class EtcdMember implements AutoCloseable {
   }
 
   /**
-   * Returns the command line of a member. A flag that is appended overrides an earlier flag with the same name.
+   * Returns the command line of a member. A flag that is appended overrides an earlier flag with
+   * the same name.
    *
    * @param client the URL for clients
    * @param peer the URL for the other members
@@ -120,9 +124,7 @@ public final class EtcdMember implements AutoCloseable {
     return added;
   }
 
-  /**
-   * Prepares a single-member cluster that logs only errors. See {@link #start}.
-   */
+  /** Prepares a single-member cluster that logs only errors. See {@link #start}. */
   public static EtcdMember prepare(EtcdBuild build, Path directory) throws IOException {
     return prepare(build, directory, "http", 1, "--log-level=error").getFirst();
   }
@@ -135,9 +137,7 @@ public final class EtcdMember implements AutoCloseable {
     return launch(build, directory, "http", 1, flags).getFirst();
   }
 
-  /**
-   * Starts a single-member cluster with an https client URL, without waiting until it serves.
-   */
+  /** Starts a single-member cluster with an https client URL, without waiting until it serves. */
   public static EtcdMember launchTls(EtcdBuild build, Path directory, String... flags)
       throws IOException {
     return launch(build, directory, "https", 1, flags).getFirst();
@@ -174,17 +174,13 @@ public final class EtcdMember implements AutoCloseable {
         .start();
   }
 
-  /**
-   * Starts etcd without waiting until it serves.
-   */
+  /** Starts etcd without waiting until it serves. */
   public void begin() throws IOException {
     process.getOutputStream().write('\n');
     process.getOutputStream().close();
   }
 
-  /**
-   * Starts etcd and waits until it reports that it is healthy.
-   */
+  /** Starts etcd and waits until it reports that it is healthy. */
   public void start() throws IOException, InterruptedException {
     begin();
     awaitHealthy();
@@ -198,9 +194,7 @@ public final class EtcdMember implements AutoCloseable {
     }
   }
 
-  /**
-   * Waits until the member at this URL reports that it is healthy.
-   */
+  /** Waits until the member at this URL reports that it is healthy. */
   public static void awaitHealthy(String url) throws IOException, InterruptedException {
     try {
       await("it is healthy").until(() -> healthy(url));
@@ -211,11 +205,11 @@ public final class EtcdMember implements AutoCloseable {
 
   private static boolean healthy(String url) {
     try {
-      HttpURLConnection asked =
+      HttpURLConnection connection =
           (HttpURLConnection) URI.create(url + "/health").toURL().openConnection();
-      asked.setConnectTimeout(ASKED_MILLIS);
-      asked.setReadTimeout(ASKED_MILLIS);
-      try (InputStream answer = asked.getInputStream()) {
+      connection.setConnectTimeout(TIMEOUT_MILLIS);
+      connection.setReadTimeout(TIMEOUT_MILLIS);
+      try (InputStream answer = connection.getInputStream()) {
         return new String(answer.readAllBytes(), StandardCharsets.UTF_8).contains("true");
       }
     } catch (IOException notYet) {
@@ -235,9 +229,7 @@ public final class EtcdMember implements AutoCloseable {
     return process.isAlive();
   }
 
-  /**
-   * Returns the client URL.
-   */
+  /** Returns the client URL. */
   public URI endpoint() {
     return endpoint;
   }
@@ -246,9 +238,7 @@ public final class EtcdMember implements AutoCloseable {
     return endpoint.toString();
   }
 
-  /**
-   * Returns the value of one of the member's flags, such as {@code --initial-cluster}.
-   */
+  /** Returns the value of one of the member's flags, such as {@code --initial-cluster}. */
   public String flag(String name) {
     return command.reversed().stream()
         .filter(flag -> flag.startsWith(name + "="))
@@ -257,9 +247,7 @@ public final class EtcdMember implements AutoCloseable {
         .substring(name.length() + 1);
   }
 
-  /**
-   * Returns the member ID in lower-case hexadecimal.
-   */
+  /** Returns the member ID in lower-case hexadecimal. */
   public String id() throws IOException, InterruptedException {
     return ctl("endpoint", "status").split(", ", -1)[1];
   }
@@ -268,16 +256,12 @@ public final class EtcdMember implements AutoCloseable {
     return directory.resolve(name + ".log");
   }
 
-  /**
-   * Returns the member's data directory.
-   */
+  /** Returns the member's data directory. */
   public Path data() {
     return directory.resolve(name);
   }
 
-  /**
-   * Kills the member to simulate a crash.
-   */
+  /** Kills the member to simulate a crash. */
   public void kill() {
     process.destroyForcibly();
     process.onExit().join();
@@ -305,9 +289,7 @@ public final class EtcdMember implements AutoCloseable {
     restart();
   }
 
-  /**
-   * Pauses the member with SIGSTOP. Its sockets stay open.
-   */
+  /** Pauses the member with SIGSTOP. Its sockets stay open. */
   public void halt() throws IOException, InterruptedException {
     signal("STOP");
     // The threads stop one by one, and the last one may still respond.
@@ -325,9 +307,7 @@ public final class EtcdMember implements AutoCloseable {
     }
   }
 
-  /**
-   * Resumes a paused member.
-   */
+  /** Resumes a paused member. */
   public void resume() throws IOException, InterruptedException {
     signal("CONT");
   }
@@ -336,9 +316,7 @@ public final class EtcdMember implements AutoCloseable {
     Programs.run(new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())));
   }
 
-  /**
-   * Runs etcdctl against this member and returns its output.
-   */
+  /** Runs etcdctl against this member and returns its output. */
   public String ctl(String... arguments) throws IOException, InterruptedException {
     List<String> ctl = new ArrayList<>(List.of(build.ctl().toString(), "--endpoints=" + endpoint));
     ctl.addAll(List.of(arguments));
@@ -347,9 +325,7 @@ public final class EtcdMember implements AutoCloseable {
     return Programs.run(builder);
   }
 
-  /**
-   * Puts one key through the HTTP gateway.
-   */
+  /** Puts one key through the HTTP gateway. */
   public void put(String key, byte[] value) throws IOException {
     Base64.Encoder encoder = Base64.getEncoder();
     String body =
@@ -360,25 +336,22 @@ public final class EtcdMember implements AutoCloseable {
     post("/v3/kv/put", body);
   }
 
-  /**
-   * Raises the NOSPACE or CORRUPT alarm for the whole cluster.
-   */
+  /** Raises the NOSPACE or CORRUPT alarm for the whole cluster. */
   public void raiseAlarm(String type) throws IOException {
     post("/v3/maintenance/alarm", "{\"action\":\"ACTIVATE\",\"alarm\":\"" + type + "\"}");
   }
 
   private void post(String path, String body) throws IOException {
-    HttpURLConnection asked = (HttpURLConnection) URI.create(url() + path).toURL().openConnection();
-    asked.setDoOutput(true);
-    asked.getOutputStream().write(body.getBytes(StandardCharsets.US_ASCII));
-    try (InputStream answer = asked.getInputStream()) {
+    HttpURLConnection connection =
+        (HttpURLConnection) URI.create(url() + path).toURL().openConnection();
+    connection.setDoOutput(true);
+    connection.getOutputStream().write(body.getBytes(StandardCharsets.US_ASCII));
+    try (InputStream answer = connection.getInputStream()) {
       answer.readAllBytes();
     }
   }
 
-  /**
-   * Kills the process and deletes its data, but keeps its log.
-   */
+  /** Kills the process and deletes its data, but keeps its log. */
   @Override
   public void close() {
     kill();

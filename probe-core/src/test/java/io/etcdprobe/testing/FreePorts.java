@@ -15,12 +15,15 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Allocates ports for servers that start later, perhaps more than once. The ports are below the kernel's ephemeral range, because otherwise an outgoing connection could take a port while its server is down. For the same reason, no port is given to two processes, or twice to the same process.
+ * Allocates ports for servers that start later, perhaps more than once. The ports are below the
+ * kernel's ephemeral range, because otherwise an outgoing connection could take a port while its
+ * server is down. For the same reason, no port is given to two processes, or twice to the same
+ * process.
  */
 public final class FreePorts {
 
   private static final Path EPHEMERAL = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
-  private static final int LEAST = 10_000;
+  private static final int MIN_PORT = 10_000;
   private static final int ATTEMPTS = 1000;
 
   /**
@@ -43,21 +46,19 @@ public final class FreePorts {
     }
   }
 
-  /**
-   * Returns a port that is currently free.
-   */
+  /** Returns a port that is currently free. */
   public static int one() {
     try {
       // Files.readString would read only one character of this file (see
       // findings/sysctl-in-java.sh).
       String range = Files.readAllLines(EPHEMERAL).getFirst();
       int end = Integer.parseInt(range.strip().split("\\s+", -1)[0]);
-      if (end <= LEAST) {
+      if (end <= MIN_PORT) {
         return bindable(0);
       }
       for (int i = 0; i < ATTEMPTS; i++) {
         try {
-          int port = ThreadLocalRandom.current().nextInt(LEAST, end);
+          int port = ThreadLocalRandom.current().nextInt(MIN_PORT, end);
           if (RESERVED.tryLock(port, 1, false) != null) {
             return bindable(port);
           }
@@ -65,15 +66,13 @@ public final class FreePorts {
           // The port is in use, so try another one.
         }
       }
-      throw new IOException("no free port from " + LEAST + " to " + end);
+      throw new IOException("no free port from " + MIN_PORT + " to " + end);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }
 
-  /**
-   * Returns distinct ports that are currently free.
-   */
+  /** Returns distinct ports that are currently free. */
   public static List<Integer> some(int count) {
     Set<Integer> ports = new LinkedHashSet<>();
     while (ports.size() < count) {

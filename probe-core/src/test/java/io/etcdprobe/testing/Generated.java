@@ -7,15 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Checks repository files that are generated from the code. If the code has changed, the test rewrites the file and fails once. Review the diff and commit it.
+ * Checks repository files that are generated from the code. If the code has changed, the test
+ * rewrites the file and fails once. Review the diff and commit it.
  */
 public final class Generated {
 
   private Generated() {}
 
-  /**
-   * Asserts that a file has this text, and rewrites the file if it does not.
-   */
+  /** Asserts that a file has this text, and rewrites the file if it does not. */
   public static void assertFile(Path file, String text) throws IOException {
     boolean same = Files.exists(file) && Files.readString(file).equals(text);
     if (!same) {

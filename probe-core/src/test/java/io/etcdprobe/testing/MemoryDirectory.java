@@ -8,7 +8,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
- * Creates test directories in memory, for tests that are not about the disk. An fdatasync there is fast even when the machine's disk is busy. Falls back to the disk if /dev/shm is not writable.
+ * Creates test directories in memory, for tests that are not about the disk. An fdatasync there is
+ * fast even when the machine's disk is busy. Falls back to the disk if /dev/shm is not writable.
  */
 public final class MemoryDirectory implements TempDirFactory {
 

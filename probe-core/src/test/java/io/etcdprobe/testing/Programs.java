@@ -5,9 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs helper programs for tests.
- */
+/** Runs helper programs for tests. */
 public final class Programs {
 
   private Programs() {}
@@ -15,7 +13,8 @@ public final class Programs {
   /**
    * Runs a program, waits up to 30s for it to exit, and returns its output.
    *
-   * @throws IOException if the program times out, or if it fails, in which case the message has its output
+   * @throws IOException if the program times out, or if it fails, in which case the message has its
+   *     output
    */
   public static String run(ProcessBuilder builder) throws IOException, InterruptedException {
     Path output = Files.createTempFile("etcd-probe-test", ".log");

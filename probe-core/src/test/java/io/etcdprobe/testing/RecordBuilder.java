@@ -15,7 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a record from only the components that a test cares about, so that adding a component does not affect other tests.
+ * Builds a record from only the components that a test cares about, so that adding a component does
+ * not affect other tests.
  */
 public final class RecordBuilder<T extends Record> {
 
@@ -29,9 +30,7 @@ public final class RecordBuilder<T extends Record> {
           ElectionTiming.DEFAULT,
           MemberTiming.ASSUMED);
 
-  /**
-   * Cached because the JDK creates new accessors on each call, and their first use is slow.
-   */
+  /** Cached because the JDK creates new accessors on each call, and their first use is slow. */
   private static final Map<Class<?>, RecordComponent[]> COMPONENTS = new ConcurrentHashMap<>();
 
   private final Class<T> type;
@@ -41,9 +40,7 @@ public final class RecordBuilder<T extends Record> {
     this.type = type;
   }
 
-  /**
-   * Starts with all components null. Components that cannot be null are 0, false or empty.
-   */
+  /** Starts with all components null. Components that cannot be null are 0, false or empty. */
   public static <T extends Record> RecordBuilder<T> of(Class<T> type) {
     RecordBuilder<T> builder = new RecordBuilder<>(type);
     for (RecordComponent component : components(type)) {
@@ -52,9 +49,7 @@ public final class RecordBuilder<T extends Record> {
     return builder;
   }
 
-  /**
-   * Starts with the components of an existing record.
-   */
+  /** Starts with the components of an existing record. */
   @SuppressWarnings("unchecked") // the class of a T is a Class<T>
   public static <T extends Record> RecordBuilder<T> from(T record) {
     RecordBuilder<T> builder = new RecordBuilder<>((Class<T>) record.getClass());
@@ -69,9 +64,7 @@ public final class RecordBuilder<T extends Record> {
     return builder;
   }
 
-  /**
-   * Sets a record component by name.
-   */
+  /** Sets a record component by name. */
   public RecordBuilder<T> with(String component, @Nullable Object value) {
     if (!values.containsKey(component)) {
       throw new AssertionError(type + " has no " + component);

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Skips a test, with the reason, when a tool or a privilege is missing. When {@value #STRICT} is set, as in CI, the test fails instead.
+ * Skips a test, with the reason, when a tool or a privilege is missing. When {@value #STRICT} is
+ * set, as in CI, the test fails instead.
  *
  * <p>Use JUnit's assumptions for requirements that cannot be installed, such as a kernel feature.
  */
@@ -18,9 +19,7 @@ public final class Require {
 
   private Require() {}
 
-  /**
-   * Requires that each of these programs is on the PATH.
-   */
+  /** Requires that each of these programs is on the PATH. */
   public static void programs(String... programs) {
     for (String program : programs) {
       that(onPath(program), program + " on the path (see build/install-test-tools)");
@@ -48,9 +47,7 @@ public final class Require {
     }
   }
 
-  /**
-   * Returns whether a program is on the PATH.
-   */
+  /** Returns whether a program is on the PATH. */
   public static boolean onPath(String program) {
     return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
         .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));

@@ -13,7 +13,9 @@ public final class Waits {
   private Waits() {}
 
   /**
-   * Starts a wait of at most one minute. It polls immediately, and then at growing intervals of up to 100ms. It polls in the caller's thread and installs no handler for uncaught exceptions, because tests count threads and run concurrently.
+   * Starts a wait of at most one minute. It polls immediately, and then at growing intervals of up
+   * to 100ms. It polls in the caller's thread and installs no handler for uncaught exceptions,
+   * because tests count threads and run concurrently.
    *
    * @param what names the condition in the failure message
    */

@@ -1,6 +1,4 @@
-/**
- * Test utilities shared by all modules, the lab and the benchmarks.
- */
+/** Test utilities shared by all modules, the lab and the benchmarks. */
 @NullMarked
 package io.etcdprobe.testing;
 

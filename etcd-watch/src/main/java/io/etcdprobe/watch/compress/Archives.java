@@ -35,7 +35,8 @@ public final class Archives {
   /**
    * Reads a tar archive and leaves the stream open. Does not expand sparse files.
    *
-   * @throws IOException if the archive is truncated or damaged. Files before the damage have already been passed to the consumer.
+   * @throws IOException if the archive is truncated or damaged. Files before the damage have
+   *     already been passed to the consumer.
    */
   public static void readTar(BufferedInputStream in, BiConsumer<String, InputStream> files)
       throws IOException {
@@ -52,7 +53,8 @@ public final class Archives {
   }
 
   /**
-   * Returns whether the entry is a regular file. Unlike {@link TarArchiveEntry#isFile}, this excludes links and devices.
+   * Returns whether the entry is a regular file. Unlike {@link TarArchiveEntry#isFile}, this
+   * excludes links and devices.
    */
   private static boolean isRegularFile(TarArchiveEntry entry) {
     byte type = entry.getLinkFlag();
@@ -61,9 +63,11 @@ public final class Archives {
   }
 
   /**
-   * Reads a zip archive and leaves the stream open. Uses the JDK's reader, because Commons Compress does not verify checksums.
+   * Reads a zip archive and leaves the stream open. Uses the JDK's reader, because Commons Compress
+   * does not verify checksums.
    *
-   * @throws IOException if the archive is truncated, damaged or exceeds the compression ratio limit. Earlier files have already been passed to the consumer.
+   * @throws IOException if the archive is truncated, damaged or exceeds the compression ratio
+   *     limit. Earlier files have already been passed to the consumer.
    */
   public static void readZip(InputStream in, BiConsumer<String, InputStream> files)
       throws IOException {
@@ -183,9 +187,7 @@ public final class Archives {
 
     private static final int SIGNATURE = 0x504b0506;
 
-    /**
-     * The entry count that signals that the real count is in the zip64 record.
-     */
+    /** The entry count that signals that the real count is in the zip64 record. */
     private static final int ALL_BITS = 0xffff;
 
     private int lastFour;

@@ -12,9 +12,7 @@ abstract class BlockInput extends InputStream {
 
   final BufferedInputStream in;
 
-  /**
-   * Whether a truncated block was replaced.
-   */
+  /** Whether a truncated block was replaced. */
   boolean truncated;
 
   private InputStream block = new ByteArrayInputStream(new byte[0]);
@@ -24,12 +22,14 @@ abstract class BlockInput extends InputStream {
   }
 
   /**
-   * Returns the next bytes for the decoder. An empty array means that the rest of the input is passed through unchanged.
+   * Returns the next bytes for the decoder. An empty array means that the rest of the input is
+   * passed through unchanged.
    */
   abstract byte[] next() throws IOException;
 
   /**
-   * Wraps the decoder of this stream, so that a failure after a replaced block is reported as truncation.
+   * Wraps the decoder of this stream, so that a failure after a replaced block is reported as
+   * truncation.
    */
   final InputStream reportingTruncation(InputStream decoder) {
     return new ProxyInputStream(decoder) {

@@ -6,7 +6,9 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers the output that a decoder produced before it failed, and then throws the failure on every later read. {@link #available} is always 0, so that a buffer around this stream does not read ahead, hit the failure and lose its buffered data.
+ * Delivers the output that a decoder produced before it failed, and then throws the failure on
+ * every later read. {@link #available} is always 0, so that a buffer around this stream does not
+ * read ahead, hit the failure and lose its buffered data.
  */
 final class DecoderInput extends InputStream {
 

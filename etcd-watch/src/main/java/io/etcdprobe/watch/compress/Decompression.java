@@ -23,16 +23,15 @@ public final class Decompression {
   public static final int BUFFER_BYTES = 1 << 16;
 
   /**
-   * The memory needed to decode a file from {@code xz -9}, in KiB (xz(1)). The heap has room for only one such decoder.
+   * The memory needed to decode a file from {@code xz -9}, in KiB (xz(1)). The heap has room for
+   * only one such decoder.
    */
   public static final int XZ_BEST_KIB = 65 << 10;
 
   /** The memory that a file from {@code xz -6}, the default, needs, in KiB. */
   public static final int XZ_DEFAULT_KIB = 9 << 10;
 
-  /**
-   * The maximum allowed compression ratio. A log that repeats one line reaches about 100.
-   */
+  /** The maximum allowed compression ratio. A log that repeats one line reaches about 100. */
   private static final long MAX_RATIO = 300;
 
   /** The ratio is not limited below this output size. */
@@ -63,9 +62,7 @@ public final class Decompression {
     };
   }
 
-  /**
-   * Wraps a decoder so that reading fails when the compression ratio exceeds the limit.
-   */
+  /** Wraps a decoder so that reading fails when the compression ratio exceeds the limit. */
   static InputStream limited(InputStream decoder, BoundedInputStream compressed) {
     return new ProxyInputStream(decoder) {
       private long bytes;

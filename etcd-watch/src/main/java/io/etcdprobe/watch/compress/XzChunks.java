@@ -8,7 +8,10 @@ import java.util.Arrays;
 import org.tukaani.xz.XZInputStream;
 
 /**
- * Makes the last chunk of a truncated xz file readable. XZ for Java decodes only complete LZMA2 chunks, and one chunk holds up to 2 MiB of output, which is more than most traces. This class lowers the size in the header of a truncated chunk to the number of bytes present. The decoder then fails only when it runs out of input.
+ * Makes the last chunk of a truncated xz file readable. XZ for Java decodes only complete LZMA2
+ * chunks, and one chunk holds up to 2 MiB of output, which is more than most traces. This class
+ * lowers the size in the header of a truncated chunk to the number of bytes present. The decoder
+ * then fails only when it runs out of input.
  *
  * <p>See "The .xz File Format", sections 2.1.1 and 3. All validation is left to the decoder.
  */
@@ -16,9 +19,7 @@ final class XzChunks extends BlockInput {
 
   private static final int STREAM_HEADER_BYTES = 12;
 
-  /**
-   * The size of the checksum after each block, or -1 until the stream header has been read.
-   */
+  /** The size of the checksum after each block, or -1 until the stream header has been read. */
   private int checkBytes = -1;
 
   private boolean inBlock;

@@ -11,7 +11,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Sends and receives raw bulk data. The data is a sequence of blocks, each preceded by its length as an int. A length of 0 marks the end and is followed by the CRC32C of all blocks as a long.
+ * Sends and receives raw bulk data. The data is a sequence of blocks, each preceded by its length
+ * as an int. A length of 0 marks the end and is followed by the CRC32C of all blocks as a long.
  */
 final class BulkData {
 
@@ -49,7 +50,7 @@ final class BulkData {
    *
    * @throws IOException if the connection closes before the end marker
    */
-  static Message.BulkReceived take(InputStream raw, NanoClock clock) throws IOException {
+  static Message.BulkReceived receive(InputStream raw, NanoClock clock) throws IOException {
     DataInputStream in = new DataInputStream(new BufferedInputStream(raw, BLOCK_BYTES));
     byte[] block = new byte[BLOCK_BYTES];
     CRC32C crc = new CRC32C();

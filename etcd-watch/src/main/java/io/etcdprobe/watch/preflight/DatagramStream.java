@@ -17,13 +17,12 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a stream of UDP datagrams to one address and records the responses, on the prober's side. One thread sends and another receives.
+ * Sends a stream of UDP datagrams to one address and records the responses, on the prober's side.
+ * One thread sends and another receives.
  */
 final class DatagramStream implements AutoCloseable {
 
-  /**
-   * The size of a Raft heartbeat message, including its headers.
-   */
+  /** The size of a Raft heartbeat message, including its headers. */
   private static final int SIZE_BYTES = 100;
 
   private final DatagramChannel channel;
@@ -50,14 +49,14 @@ final class DatagramStream implements AutoCloseable {
    */
   DatagramStream(
       InetSocketAddress address,
-      AuthenticatedConnection conversation,
+      AuthenticatedConnection connection,
       long session,
       int datagrams,
       NanoClock clock,
       InstantSource time)
       throws IOException {
-    sending = new DatagramCodec(conversation, session);
-    receiving = new DatagramCodec(conversation, session);
+    sending = new DatagramCodec(connection, session);
+    receiving = new DatagramCodec(connection, session);
     this.clock = clock;
     sent = new long[datagrams];
     got = new long[datagrams];
@@ -93,7 +92,7 @@ final class DatagramStream implements AutoCloseable {
   }
 
   private void receive() {
-    ByteBuffer buffer = ByteBuffer.allocateDirect(DatagramCodec.LONGEST_BYTES);
+    ByteBuffer buffer = ByteBuffer.allocateDirect(DatagramCodec.MAX_BYTES);
     while (channel.isOpen()) {
       try {
         buffer.clear();
@@ -109,11 +108,11 @@ final class DatagramStream implements AutoCloseable {
     }
   }
 
-  private synchronized void note(@Nullable Datagram answer, long tick) {
-    if (answer == null || answer.kind() != Kind.ANSWER) {
+  private synchronized void note(@Nullable Datagram response, long tick) {
+    if (response == null || response.kind() != Kind.ANSWER) {
       return;
     }
-    int k = answer.number();
+    int k = response.number();
     if (k < 0 || k >= got.length) {
       return;
     }
@@ -121,8 +120,8 @@ final class DatagramStream implements AutoCloseable {
       duplicates++;
       return;
     }
-    cookie = answer.cookie();
-    corrupted += answer.intact() ? 0 : 1;
+    cookie = response.cookie();
+    corrupted += response.intact() ? 0 : 1;
     reordered += k < highest ? 1 : 0;
     highest = Math.max(highest, k);
     got[k] = tick - startTick;

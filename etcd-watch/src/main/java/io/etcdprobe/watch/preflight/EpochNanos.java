@@ -3,7 +3,8 @@ package io.etcdprobe.watch.preflight;
 import java.time.Instant;
 
 /**
- * Converts a wall-clock time to nanoseconds since 1970. The value fits in a long until the year 2262.
+ * Converts a wall-clock time to nanoseconds since 1970. The value fits in a long until the year
+ * 2262.
  */
 final class EpochNanos {
 

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stealTicks CPU time that the hypervisor gave to other guests, in clock ticks (/proc/stat)
  * @param allTicks total CPU time, in clock ticks
- * @param pressureMicros time during which at least one task waited for a CPU, in microseconds (/proc/pressure/cpu)
+ * @param pressureMicros time during which at least one task waited for a CPU, in microseconds
+ *     (/proc/pressure/cpu)
  * @param atNanos the time of the reading on the monotonic clock
  * @param softnetDropped packets dropped before they reached a socket (/proc/net/softnet_stat)
  * @param softnetSqueezed the number of times that packet processing was deferred
@@ -32,7 +33,7 @@ record HostCounters(
     long retransmits,
     long interfaceDropped) {
 
-  private static final int LONGEST_BYTES = 1 << 20;
+  private static final int MAX_FILE_BYTES = 1 << 20;
   private static final int STEAL_FIELD = 8;
   private static final int LAST_FIELD = 8;
   private static final int RECEIVE_DROPPED = 3;
@@ -64,7 +65,8 @@ record HostCounters(
   }
 
   /**
-   * Parses the total, in microseconds, from a line like {@code some avg10=0.00 avg60=0.00 avg300=0.00 total=12345}.
+   * Parses the total, in microseconds, from a line like {@code some avg10=0.00 avg60=0.00
+   * avg300=0.00 total=12345}.
    */
   private static long pressure(List<String> cpu) {
     for (String line : cpu) {
@@ -86,7 +88,8 @@ record HostCounters(
   }
 
   /**
-   * Parses {@code RetransSegs} from /proc/net/snmp. The file has a line of names followed by a line of values, and both start with {@code Tcp:}.
+   * Parses {@code RetransSegs} from /proc/net/snmp. The file has a line of names followed by a line
+   * of values, and both start with {@code Tcp:}.
    */
   private static long retransmits(List<String> snmp) {
     String[] names = {};
@@ -119,9 +122,9 @@ record HostCounters(
   /**
    * Returns the host's load since an earlier reading.
    *
-   * @param standstill the wake-up delays of this process since that reading, or null if unknown
+   * @param pauseMeter the wake-up delays of this process since that reading, or null if unknown
    */
-  HostLoad since(HostCounters before, Path proc, @Nullable PauseMeter standstill) {
+  HostLoad since(HostCounters before, Path proc, @Nullable PauseMeter pauseMeter) {
     long ticks = allTicks - before.allTicks;
     return new HostLoad(
         ticks <= 0 || stealTicks < 0 ? -1 : (double) (stealTicks - before.stealTicks) / ticks,
@@ -136,8 +139,8 @@ record HostCounters(
         single(proc.resolve("sys/net/netfilter/nf_conntrack_max")),
         change(before.retransmits, retransmits),
         change(before.interfaceDropped, interfaceDropped),
-        standstill == null ? 0 : standstill.longestNanos(),
-        standstill == null ? 0 : standstill.lateP99Nanos());
+        pauseMeter == null ? 0 : pauseMeter.longestNanos(),
+        pauseMeter == null ? 0 : pauseMeter.lateP99Nanos());
   }
 
   private static long change(long before, long after) {
@@ -151,7 +154,7 @@ record HostCounters(
 
   private static List<String> lines(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(LONGEST_BYTES), StandardCharsets.US_ASCII).lines().toList();
+      return new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.US_ASCII).lines().toList();
     } catch (IOException missing) {
       return List.of();
     }

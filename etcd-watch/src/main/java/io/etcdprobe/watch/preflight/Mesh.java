@@ -22,16 +22,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes each member probe every other member of its mesh, one pair at a time. Use this class from a single thread.
+ * Makes each member probe every other member of its mesh, one pair at a time. Use this class from a
+ * single thread.
  */
 public final class Mesh {
 
-  private static final int CALL_MILLIS = 5_000;
+  private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
   /**
-   * The read timeout for a listener's messages. A listener reports progress every second while it probes.
+   * The read timeout for a listener's messages. A listener reports progress every second while it
+   * probes.
    */
-  private static final int SILENCE_MILLIS = 60_000;
+  private static final int READ_TIMEOUT_MILLIS = 60_000;
 
   /**
    * The members to probe and the probe settings.
@@ -55,17 +57,13 @@ public final class Mesh {
       Duration bulk,
       String version) {
 
-    /**
-     * Returns the number of ordered pairs to probe.
-     */
+    /** Returns the number of ordered pairs to probe. */
     public int pairs() {
       return meshes.stream().mapToInt(mesh -> mesh.size() * (mesh.size() - 1)).sum();
     }
   }
 
-  /**
-   * Receives progress reports and results.
-   */
+  /** Receives progress reports and results. */
   public interface Observer {
 
     /**
@@ -82,9 +80,7 @@ public final class Mesh {
      */
     void recorded(PreflightMember from, PreflightMember to, List<PathRecord> paths);
 
-    /**
-     * Returns whether the run should stop before the next pair.
-     */
+    /** Returns whether the run should stop before the next pair. */
     boolean stopped();
   }
 
@@ -92,9 +88,7 @@ public final class Mesh {
   private final NanoClock clock;
   private final InstantSource time;
 
-  /**
-   * The cached results of {@link #absence} for members whose listener could not be reached.
-   */
+  /** The cached results of {@link #absence} for members whose listener could not be reached. */
   private final Map<PreflightMember, String> absences = new HashMap<>();
 
   private volatile @Nullable AuthenticatedConnection current;
@@ -112,7 +106,8 @@ public final class Mesh {
   }
 
   /**
-   * Probes all ordered pairs. An unreachable member does not fail the run. Instead, the reason is recorded for each pair that includes the member.
+   * Probes all ordered pairs. An unreachable member does not fail the run. Instead, the reason is
+   * recorded for each pair that includes the member.
    */
   public void run(Observer observer) throws InterruptedException {
     for (List<PreflightMember> mesh : options.meshes()) {
@@ -124,7 +119,7 @@ public final class Mesh {
     for (PreflightMember from : members) {
       for (PreflightMember to : members) {
         if (!from.equals(to) && !observer.stopped()) {
-          List<PathRecord> paths = present(from, to, observer);
+          List<PathRecord> paths = probeIfListening(from, to, observer);
           if (!observer.stopped()) {
             observer.recorded(from, to, paths);
           }
@@ -134,10 +129,12 @@ public final class Mesh {
   }
 
   /**
-   * Probes a pair if its listeners are present. If the source has no listener, the path is not probed. If the target has none and no port was reached, the result is replaced with that reason.
+   * Probes a pair if its listeners are present. If the source has no listener, the path is not
+   * probed. If the target has none and no port was reached, the result is replaced with that
+   * reason.
    */
-  private List<PathRecord> present(PreflightMember from, PreflightMember to, Observer observer)
-      throws InterruptedException {
+  private List<PathRecord> probeIfListening(
+      PreflightMember from, PreflightMember to, Observer observer) throws InterruptedException {
     callAll(from, to, observer);
     String absent = absences.getOrDefault(from, "");
     if (!absent.isEmpty()) {
@@ -152,7 +149,9 @@ public final class Mesh {
   }
 
   /**
-   * Connects to all members that have been reachable so far, not only to the current pair. This keeps their listeners alive, because a listener exits after some time without a connection and may wait a long time for its turn.
+   * Connects to all members that have been reachable so far, not only to the current pair. This
+   * keeps their listeners alive, because a listener exits after some time without a connection and
+   * may wait a long time for its turn.
    */
   private void callAll(PreflightMember from, PreflightMember to, Observer observer)
       throws InterruptedException {
@@ -172,7 +171,8 @@ public final class Mesh {
   /**
    * Checks whether a member runs a listener with this token.
    *
-   * @return null if it does, an empty string if the host does not respond, or a message for the user if the host responds but has no such listener
+   * @return null if it does, an empty string if the host does not respond, or a message for the
+   *     user if the host responds but has no such listener
    */
   private @Nullable String absence(PreflightMember member) throws InterruptedException {
     try {
@@ -188,23 +188,21 @@ public final class Mesh {
     }
   }
 
-  /**
-   * Stops the probe that is in progress. May be called from any thread.
-   */
+  /** Stops the probe that is in progress. May be called from any thread. */
   public void stop() {
-    AuthenticatedConnection conversation = current;
-    if (conversation != null) {
-      conversation.close();
+    AuthenticatedConnection connection = current;
+    if (connection != null) {
+      connection.close();
     }
   }
 
   private List<PathRecord> pair(PreflightMember from, PreflightMember to, Observer observer)
       throws InterruptedException {
     observer.doing(from, to, "calling " + from.hosts().getFirst());
-    try (AuthenticatedConnection conversation = call(from)) {
-      current = conversation;
-      sameVersion(conversation);
-      conversation.send(
+    try (AuthenticatedConnection connection = call(from)) {
+      current = connection;
+      requireSameVersion(connection);
+      connection.send(
           new Message.Probe(
               to.hosts(),
               options.ports(),
@@ -213,7 +211,7 @@ public final class Mesh {
               options.heartbeat().toNanos(),
               options.bulk().toNanos()));
       while (!observer.stopped()) {
-        switch (conversation.receive(SILENCE_MILLIS)) {
+        switch (connection.receive(READ_TIMEOUT_MILLIS)) {
           case Message.Step doing -> observer.doing(from, to, doing.text());
           case Message.Records recorded -> {
             return recorded.paths();
@@ -231,12 +229,15 @@ public final class Mesh {
   }
 
   /**
-   * Checks that the listener runs the same version. Messages contain no field names, so only the same version can decode them.
+   * Checks that the listener runs the same version. Messages contain no field names, so only the
+   * same version can decode them.
    */
-  private void sameVersion(AuthenticatedConnection conversation)
+  private void requireSameVersion(AuthenticatedConnection connection)
       throws IOException, PreflightException {
     String theirs =
-        conversation.request(new Message.Identify(), Message.Identity.class, CALL_MILLIS).version();
+        connection
+            .request(new Message.Identify(), Message.Identity.class, CONNECT_TIMEOUT_MILLIS)
+            .version();
     if (!theirs.equals(options.version())) {
       throw new PreflightException(
           "its listener is version "
@@ -260,7 +261,7 @@ public final class Mesh {
     for (int port : options.ports()) {
       try {
         return AuthenticatedConnection.call(
-            new InetSocketAddress(address, port), options.token(), CALL_MILLIS);
+            new InetSocketAddress(address, port), options.token(), CONNECT_TIMEOUT_MILLIS);
       } catch (PreflightException closed) {
         absent &= closed instanceof NoListenerException;
         failures.add(host + " port " + port + ": " + closed.getMessage());

@@ -16,11 +16,12 @@ import java.util.function.IntUnaryOperator;
 import java.util.zip.CRC32C;
 
 /**
- * Sends messages over one TCP connection on a fixed schedule, without waiting for responses, and records when each response arrives. One thread sends and another receives.
+ * Sends messages over one TCP connection on a fixed schedule, without waiting for responses, and
+ * records when each response arrives. One thread sends and another receives.
  */
 final class MessageStream implements AutoCloseable {
 
-  private final AuthenticatedConnection conversation;
+  private final AuthenticatedConnection connection;
   private final NanoClock clock;
   private final long startTick;
   private final long intervalNanos;
@@ -36,20 +37,21 @@ final class MessageStream implements AutoCloseable {
   /**
    * Starts the sender and receiver threads.
    *
-   * @param conversation a connection whose remote side is ready to echo messages
+   * @param connection a connection whose remote side is ready to echo messages
    * @param messages the number of messages to send
    * @param intervalNanos the time between two messages
    * @param sizes returns the content length in bytes for a sequence number
-   * @param startTick the start of the stream on the monotonic clock. The first message is due one interval later.
+   * @param startTick the start of the stream on the monotonic clock. The first message is due one
+   *     interval later.
    */
   MessageStream(
-      AuthenticatedConnection conversation,
+      AuthenticatedConnection connection,
       int messages,
       long intervalNanos,
       IntUnaryOperator sizes,
       NanoClock clock,
       long startTick) {
-    this.conversation = conversation;
+    this.connection = connection;
     this.clock = clock;
     this.startTick = startTick;
     this.intervalNanos = intervalNanos;
@@ -65,7 +67,7 @@ final class MessageStream implements AutoCloseable {
   }
 
   private void send() {
-    byte[] bytes = new byte[MessageEcho.HEAD_BYTES + MessageEcho.LONGEST_BYTES];
+    byte[] bytes = new byte[MessageEcho.HEADER_BYTES + MessageEcho.MAX_CONTENT_BYTES];
     for (int i = 0; i < bytes.length; i++) {
       bytes[i] = (byte) (i * 131 + (i >>> 8) * 17);
     }
@@ -74,14 +76,14 @@ final class MessageStream implements AutoCloseable {
       for (int k = 0; k < answered.length && !closing; k++) {
         int size = sizes.applyAsInt(k);
         crc.reset();
-        crc.update(bytes, MessageEcho.HEAD_BYTES, size);
+        crc.update(bytes, MessageEcho.HEADER_BYTES, size);
         ByteBuffer.wrap(bytes).putInt(size).putLong(k).putInt((int) crc.getValue());
         long wait = startTick + due(k) - clock.nanoTime();
         while (wait > 0 && !closing) {
           LockSupport.parkNanos(wait);
           wait = startTick + due(k) - clock.nanoTime();
         }
-        conversation.out().write(bytes, 0, MessageEcho.HEAD_BYTES + size);
+        connection.out().write(bytes, 0, MessageEcho.HEADER_BYTES + size);
       }
     } catch (IOException broken) {
       failed(broken);
@@ -89,14 +91,14 @@ final class MessageStream implements AutoCloseable {
   }
 
   private void receive() {
-    byte[] answer = new byte[MessageEcho.ANSWER_BYTES];
+    byte[] response = new byte[MessageEcho.RESPONSE_BYTES];
     try {
-      conversation.socket().setSoTimeout(0);
-      DataInputStream in = new DataInputStream(new BufferedInputStream(conversation.in()));
+      connection.socket().setSoTimeout(0);
+      DataInputStream in = new DataInputStream(new BufferedInputStream(connection.in()));
       while (open.get() > 0) {
-        in.readFully(answer);
+        in.readFully(response);
         long tick = clock.nanoTime() - startTick;
-        ByteBuffer bytes = ByteBuffer.wrap(answer);
+        ByteBuffer bytes = ByteBuffer.wrap(response);
         long number = bytes.getLong();
         if (number < 0 || number >= answered.length || answered[(int) number] != 0) {
           corrupted.incrementAndGet();
@@ -117,16 +119,12 @@ final class MessageStream implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns whether all responses have arrived or the connection has failed.
-   */
+  /** Returns whether all responses have arrived or the connection has failed. */
   boolean done() {
     return open.get() == 0 || !failure.isEmpty();
   }
 
-  /**
-   * Stops the stream and returns its trace.
-   */
+  /** Stops the stream and returns its trace. */
   StreamTrace end() throws InterruptedException {
     long end = clock.nanoTime() - startTick;
     close();
@@ -143,6 +141,6 @@ final class MessageStream implements AutoCloseable {
   public void close() {
     closing = true;
     LockSupport.unpark(sender);
-    conversation.close();
+    connection.close();
   }
 }

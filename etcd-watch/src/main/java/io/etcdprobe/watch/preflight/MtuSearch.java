@@ -18,7 +18,8 @@ import java.nio.channels.Selector;
 import java.util.function.Supplier;
 
 /**
- * Finds the path MTU in each direction by sending datagrams that must not be fragmented. It tries the interface MTU first, and then does a binary search over smaller sizes.
+ * Finds the path MTU in each direction by sending datagrams that must not be fragmented. It tries
+ * the interface MTU first, and then does a binary search over smaller sizes.
  */
 final class MtuSearch implements AutoCloseable {
 
@@ -26,7 +27,8 @@ final class MtuSearch implements AutoCloseable {
   private static final int IPV6_HEADERS = 48;
 
   /**
-   * The smallest packet size to try, in bytes. Every host must accept this size (RFC 791), and few paths have a lower MTU.
+   * The smallest packet size to try, in bytes. Every host must accept this size (RFC 791), and few
+   * paths have a lower MTU.
    */
   private static final int SMALLEST = 576;
 
@@ -42,20 +44,17 @@ final class MtuSearch implements AutoCloseable {
   private final DatagramCodec codec;
   private final NanoClock clock;
   private final int headers;
-  private final ByteBuffer buffer = ByteBuffer.allocateDirect(DatagramCodec.LONGEST_BYTES);
-  private final int nearMtu;
+  private final ByteBuffer buffer = ByteBuffer.allocateDirect(DatagramCodec.MAX_BYTES);
+  private final int localMtu;
   private int number;
   private long cookie;
   private long waitNanos = LONGEST_WAIT_NANOS;
   private boolean refused;
 
   MtuSearch(
-      InetSocketAddress address,
-      AuthenticatedConnection conversation,
-      long session,
-      NanoClock clock)
+      InetSocketAddress address, AuthenticatedConnection connection, long session, NanoClock clock)
       throws IOException {
-    codec = new DatagramCodec(conversation, session);
+    codec = new DatagramCodec(connection, session);
     this.clock = clock;
     headers = address.getAddress() instanceof Inet6Address ? IPV6_HEADERS : IPV4_HEADERS;
     channel = UdpPort.open(address);
@@ -68,41 +67,37 @@ final class MtuSearch implements AutoCloseable {
       close();
       throw unreachable;
     }
-    nearMtu = SessionHandler.mtu(((InetSocketAddress) channel.getLocalAddress()).getAddress());
+    localMtu = SessionHandler.mtu(((InetSocketAddress) channel.getLocalAddress()).getAddress());
   }
 
-  /**
-   * Tests whether a datagram of a given payload size gets through.
-   */
-  private interface Try {
+  /** Tests whether a datagram of a given payload size gets through. */
+  private interface SizeTest {
     boolean passes(int payload) throws IOException;
   }
 
-  /**
-   * Returns the path MTU from this host to the remote host.
-   */
+  /** Returns the path MTU from this host to the remote host. */
   PathMtu up() throws IOException {
-    return search(nearMtu, this::fits);
+    return search(localMtu, this::fits);
   }
 
   /**
    * Returns the path MTU from the remote host to this host. Call it after {@link #up}.
    *
-   * @param farMtu the MTU of the remote host's interface
+   * @param remoteMtu the MTU of the remote host's interface
    */
-  PathMtu down(int farMtu) throws IOException {
-    return search(farMtu, this::sampled);
+  PathMtu down(int remoteMtu) throws IOException {
+    return search(remoteMtu, this::sampled);
   }
 
-  private PathMtu search(int interfaceMtu, Try one) throws IOException {
-    int whole = Math.min(interfaceMtu, DatagramCodec.LONGEST_BYTES + headers);
+  private PathMtu search(int interfaceMtu, SizeTest one) throws IOException {
+    int whole = Math.min(interfaceMtu, DatagramCodec.MAX_BYTES + headers);
     int high = whole;
     int low = SMALLEST;
     refused = false;
     if (!one.passes(low - headers)) {
       return PathMtu.unknown(interfaceMtu);
     }
-    if (high <= low || again(one, high - headers)) {
+    if (high <= low || passesTwice(one, high - headers)) {
       return new PathMtu(interfaceMtu, interfaceMtu, PathMtu.Kind.WHOLE);
     }
     boolean reported = refused;
@@ -128,10 +123,8 @@ final class MtuSearch implements AutoCloseable {
     return new PathMtu(interfaceMtu, low, reported ? PathMtu.Kind.REPORTED : PathMtu.Kind.SILENT);
   }
 
-  /**
-   * Retries a size that failed and returns whether any retry gets through.
-   */
-  private static boolean anyPasses(Try one, int payload) throws IOException {
+  /** Retries a size that failed and returns whether any retry gets through. */
+  private static boolean anyPasses(SizeTest one, int payload) throws IOException {
     boolean passes = false;
     for (int i = 0; i < TRIES_AGAIN && !passes; i++) {
       passes = one.passes(payload);
@@ -140,9 +133,10 @@ final class MtuSearch implements AutoCloseable {
   }
 
   /**
-   * Returns whether a size gets through twice in a row. On some paths the first packet gets through and the next is rejected, because a router has reported the MTU in between.
+   * Returns whether a size gets through twice in a row. On some paths the first packet gets through
+   * and the next is rejected, because a router has reported the MTU in between.
    */
-  private static boolean again(Try one, int payload) throws IOException {
+  private static boolean passesTwice(SizeTest one, int payload) throws IOException {
     boolean passes = true;
     for (int i = 0; i < 2 && passes; i++) {
       passes = one.passes(payload);
@@ -180,9 +174,7 @@ final class MtuSearch implements AutoCloseable {
     return false;
   }
 
-  /**
-   * Waits for the response to the latest datagram and returns whether it confirms the size.
-   */
+  /** Waits for the response to the latest datagram and returns whether it confirms the size. */
   private boolean answered(Kind wanted, int payload, long start) throws IOException {
     while (true) {
       long left = waitNanos - (clock.nanoTime() - start);
@@ -206,20 +198,20 @@ final class MtuSearch implements AutoCloseable {
         continue;
       }
       buffer.flip();
-      Datagram answer = codec.read(buffer);
-      if (answer == null || answer.number() != number) {
+      Datagram response = codec.read(buffer);
+      if (response == null || response.number() != number) {
         continue;
       }
-      cookie = answer.cookie();
-      if (answer.kind() == Kind.REFUSED) {
+      cookie = response.cookie();
+      if (response.kind() == Kind.REFUSED) {
         refused = true;
         return false;
       }
-      if (answer.kind() == wanted) {
+      if (response.kind() == wanted) {
         waitNanos =
             Math.clamp(
                 (clock.nanoTime() - start) * ROUND_TRIPS, SHORTEST_WAIT_NANOS, LONGEST_WAIT_NANOS);
-        return wanted == Kind.FITS ? answer.value() == payload : answer.size() == payload;
+        return wanted == Kind.FITS ? response.value() == payload : response.size() == payload;
       }
     }
   }

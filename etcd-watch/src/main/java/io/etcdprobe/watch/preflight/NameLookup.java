@@ -24,15 +24,15 @@ record NameLookup(@Nullable InetAddress address, Lookup lookup) {
   /**
    * Resolves a host name or address. Each lookup times out after 6s.
    *
-   * @param backwards whether to also do a reverse lookup of the address
+   * @param withReverseLookup whether to also do a reverse lookup of the address
    */
-  static NameLookup of(String host, NanoClock clock, boolean backwards)
+  static NameLookup of(String host, NanoClock clock, boolean withReverseLookup)
       throws InterruptedException {
     boolean literal = literal(host);
     long start = clock.nanoTime();
     InetAddress address;
     try {
-      address = within(() -> InetAddress.getByName(host));
+      address = withTimeout(() -> InetAddress.getByName(host));
     } catch (ExecutionException failed) {
       String why =
           failed.getCause() instanceof UnknownHostException
@@ -49,14 +49,14 @@ record NameLookup(@Nullable InetAddress address, Lookup lookup) {
               "DNS timed out for " + host + " after " + TIMEOUT_SECONDS + "s"));
     }
     long forward = literal ? -1 : clock.nanoTime() - start;
-    if (!backwards) {
+    if (!withReverseLookup) {
       return new NameLookup(address, new Lookup(literal ? "" : host, forward, -1, ""));
     }
     long began = clock.nanoTime();
     long reverse;
     try {
       InetAddress bare = InetAddress.getByAddress(address.getAddress());
-      within(bare::getCanonicalHostName);
+      withTimeout(bare::getCanonicalHostName);
       reverse = clock.nanoTime() - began;
     } catch (UnknownHostException | ExecutionException none) {
       reverse = clock.nanoTime() - began;
@@ -66,16 +66,14 @@ record NameLookup(@Nullable InetAddress address, Lookup lookup) {
     return new NameLookup(address, new Lookup(literal ? "" : host, forward, reverse, ""));
   }
 
-  /**
-   * Returns whether the host is a literal IP address.
-   */
+  /** Returns whether the host is a literal IP address. */
   private static boolean literal(String host) {
     return host.contains(":") || host.matches("[0-9.]+");
   }
 
-  private static <T> T within(Callable<T> question)
+  private static <T> T withTimeout(Callable<T> query)
       throws InterruptedException, ExecutionException, TimeoutException {
-    FutureTask<T> task = new FutureTask<>(question);
+    FutureTask<T> task = new FutureTask<>(query);
     Thread.ofPlatform().daemon().name("preflight-name").start(task);
     return task.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }

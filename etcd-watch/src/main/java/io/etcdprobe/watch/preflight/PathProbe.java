@@ -25,37 +25,31 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes one address of another member. Call {@link #reach}, {@link #widths}, {@link #begin}, {@link #end} and {@link #bulk} in this order. If a step fails, the remaining steps are skipped, and the result of {@link #record} contains the reason.
+ * Probes one address of another member. Call {@link #reach}, {@link #probeSizeLimits}, {@link
+ * #begin}, {@link #end} and {@link #bulk} in this order. If a step fails, the remaining steps are
+ * skipped, and the result of {@link #record} contains the reason.
  */
 final class PathProbe implements AutoCloseable {
 
-  private static final int ANSWER_MILLIS = 20_000;
+  private static final int RESPONSE_TIMEOUT_MILLIS = 20_000;
 
-  /**
-   * etcd's default maximum request size, 1.5 MiB (embed/config.go, DefaultMaxRequestBytes).
-   */
+  /** etcd's default maximum request size, 1.5 MiB (embed/config.go, DefaultMaxRequestBytes). */
   private static final long REQUEST_BYTES = 3 << 19;
 
-  /**
-   * etcd's read timeout for peer connections (rafthttp/transport.go, ConnReadTimeout).
-   */
-  private static final Duration REQUEST_WITHIN = Duration.ofSeconds(5);
+  /** etcd's read timeout for peer connections (rafthttp/transport.go, ConnReadTimeout). */
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
-  /**
-   * The time allowed for an MTU search. It is long enough for a slow network path.
-   */
+  /** The time allowed for an MTU search. It is long enough for a slow network path. */
   private static final long SEARCH_NANOS = Duration.ofMinutes(3).toNanos();
 
-  /**
-   * The number of simulated Raft append messages per heartbeat.
-   */
+  /** The number of simulated Raft append messages per heartbeat. */
   private static final int APPENDS = 2;
 
-  private static final int HEARTBEAT_BYTES = 100 - MessageEcho.HEAD_BYTES;
-  private static final double MOST_DOUBLINGS = 14;
+  private static final int HEARTBEAT_BYTES = 100 - MessageEcho.HEADER_BYTES;
+  private static final double MAX_SIZE_EXPONENT = 14;
 
   private final String host;
-  private final ProbeConnections calls;
+  private final ProbeConnections connections;
   private final Message.Probe plan;
   private final NanoClock clock;
   private final InstantSource time;
@@ -78,12 +72,12 @@ final class PathProbe implements AutoCloseable {
   private UdpTrace udp = UdpTrace.NONE;
   private StreamTrace beats = StreamTrace.NONE;
   private StreamTrace appended = StreamTrace.NONE;
-  private HostLoad far = HostLoad.UNKNOWN;
+  private HostLoad remoteLoad = HostLoad.UNKNOWN;
   private String notesLost = "";
 
   PathProbe(String host, Token token, Message.Probe plan, NanoClock clock, InstantSource time) {
     this.host = host;
-    this.calls = new ProbeConnections(token);
+    this.connections = new ProbeConnections(token);
     this.plan = plan;
     this.clock = clock;
     this.time = time;
@@ -91,9 +85,7 @@ final class PathProbe implements AutoCloseable {
     startEpochMillis = time.millis();
   }
 
-  /**
-   * Returns the target's host name or address, as it was given.
-   */
+  /** Returns the target's host name or address, as it was given. */
   String host() {
     return host;
   }
@@ -111,7 +103,7 @@ final class PathProbe implements AutoCloseable {
       InetSocketAddress tried = new InetSocketAddress(found, port);
       long start = clock.nanoTime();
       try {
-        AuthenticatedConnection called = calls.call(tried);
+        AuthenticatedConnection called = connections.connect(tried);
         ports.add(new PortCheck(port, clock.nanoTime() - start, ""));
         if (control == null) {
           control = called;
@@ -128,40 +120,42 @@ final class PathProbe implements AutoCloseable {
     }
   }
 
-  /**
-   * Finds the path MTU and transfers a request of etcd's maximum size, in each direction.
-   */
-  void widths() {
-    attempt((conversation, to) -> {
+  /** Finds the path MTU and transfers a request of etcd's maximum size, in each direction. */
+  void probeSizeLimits() {
+    attempt((connection, to) -> {
       Message.SessionOpened watching =
-          conversation.request(
-              new Message.OpenSession(0, SEARCH_NANOS), Message.SessionOpened.class, ANSWER_MILLIS);
+          connection.request(
+              new Message.OpenSession(0, SEARCH_NANOS),
+              Message.SessionOpened.class,
+              RESPONSE_TIMEOUT_MILLIS);
       try (MtuSearch search =
-          calls.keep(new MtuSearch(to, conversation, watching.session(), clock))) {
+          connections.keep(new MtuSearch(to, connection, watching.session(), clock))) {
         mtuUp = search.up();
         mtuDown = search.down(watching.mtu());
       }
-      conversation.request(new Message.EndSession(), Message.SessionRecord.class, ANSWER_MILLIS);
-      requestUp = up(to, REQUEST_BYTES, Long.MAX_VALUE, REQUEST_WITHIN);
-      requestDown = down(to, REQUEST_BYTES, Long.MAX_VALUE, REQUEST_WITHIN);
+      connection.request(
+          new Message.EndSession(), Message.SessionRecord.class, RESPONSE_TIMEOUT_MILLIS);
+      requestUp = up(to, REQUEST_BYTES, Long.MAX_VALUE, REQUEST_TIMEOUT);
+      requestDown = down(to, REQUEST_BYTES, Long.MAX_VALUE, REQUEST_TIMEOUT);
     });
   }
 
   /**
-   * Opens all streams. The TCP streams start sending immediately, while the caller sends the datagrams.
+   * Opens all streams. The TCP streams start sending immediately, while the caller sends the
+   * datagrams.
    *
    * @param count the number of datagrams that will be sent
    */
   void begin(int count) {
-    attempt((conversation, to) -> {
+    attempt((connection, to) -> {
       AuthenticatedConnection first = echo(to);
       AuthenticatedConnection second = echo(to);
       Message.SessionOpened watching =
-          conversation.request(
+          connection.request(
               new Message.OpenSession(count, plan.durationNanos()),
               Message.SessionOpened.class,
-              ANSWER_MILLIS);
-      datagrams = new DatagramStream(to, conversation, watching.session(), count, clock, time);
+              RESPONSE_TIMEOUT_MILLIS);
+      datagrams = new DatagramStream(to, connection, watching.session(), count, clock, time);
       long start = clock.nanoTime();
       int messages = (int) (plan.durationNanos() / plan.heartbeatNanos());
       heartbeats =
@@ -179,17 +173,18 @@ final class PathProbe implements AutoCloseable {
   }
 
   /**
-   * Returns the size of append message {@code k}, from 1 byte to 16 KiB. The sizes are evenly distributed on a log scale and are the same in every run.
+   * Returns the size of append message {@code k}, from 1 byte to 16 KiB. The sizes are evenly
+   * distributed on a log scale and are the same in every run.
    */
   private static int appendBytes(int k) {
-    return (int) Math.pow(2, new SplittableRandom(k).nextDouble() * MOST_DOUBLINGS);
+    return (int) Math.pow(2, new SplittableRandom(k).nextDouble() * MAX_SIZE_EXPONENT);
   }
 
   private AuthenticatedConnection echo(InetSocketAddress to)
       throws IOException, PreflightException {
-    AuthenticatedConnection called = calls.call(to);
+    AuthenticatedConnection called = connections.connect(to);
     try {
-      called.request(new Message.Echo(), Message.Ready.class, ANSWER_MILLIS);
+      called.request(new Message.Echo(), Message.Ready.class, RESPONSE_TIMEOUT_MILLIS);
       return called;
     } catch (IOException | PreflightException failed) {
       called.close();
@@ -197,23 +192,17 @@ final class PathProbe implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the datagram stream, or null if it could not be opened.
-   */
+  /** Returns the datagram stream, or null if it could not be opened. */
   @Nullable DatagramStream datagrams() {
     return datagrams;
   }
 
-  /**
-   * Returns whether each TCP stream has received all its responses or has failed.
-   */
+  /** Returns whether each TCP stream has received all its responses or has failed. */
   boolean answered() {
     return (heartbeats == null || heartbeats.done()) && (appends == null || appends.done());
   }
 
-  /**
-   * Stops all streams and collects their records.
-   */
+  /** Stops all streams and collects their records. */
   void end() throws InterruptedException, IOException {
     if (heartbeats != null) {
       beats = heartbeats.end();
@@ -225,12 +214,12 @@ final class PathProbe implements AutoCloseable {
     if (stream == null) {
       return;
     }
-    attempt((conversation, to) -> {
+    attempt((connection, to) -> {
       Message.SessionRecord seen =
-          conversation.request(
-              new Message.EndSession(), Message.SessionRecord.class, ANSWER_MILLIS);
+          connection.request(
+              new Message.EndSession(), Message.SessionRecord.class, RESPONSE_TIMEOUT_MILLIS);
       udp = stream.trace(seen, plan.datagramNanos());
-      far = seen.host();
+      remoteLoad = seen.host();
     });
     if (beats.due().size() > 0) {
       // The local records are still useful even if the remote records are lost.
@@ -247,7 +236,7 @@ final class PathProbe implements AutoCloseable {
       bulkDown = Transfer.SKIPPED;
       return;
     }
-    attempt((conversation, to) -> {
+    attempt((connection, to) -> {
       Duration within = Duration.ofNanos(plan.bulkNanos()).plusSeconds(10);
       // Skip a direction in which the large request got stuck, because bulk data would get stuck
       // too.
@@ -261,11 +250,12 @@ final class PathProbe implements AutoCloseable {
   }
 
   private Transfer up(InetSocketAddress to, long bytes, long nanos, Duration within) {
-    try (AuthenticatedConnection called = calls.call(to);
+    try (AuthenticatedConnection called = connections.connect(to);
         WaitLimit _ = new WaitLimit(within, called::close)) {
-      called.request(new Message.ReceiveBulk(), Message.Ready.class, ANSWER_MILLIS);
+      called.request(new Message.ReceiveBulk(), Message.Ready.class, RESPONSE_TIMEOUT_MILLIS);
       BulkData.send(called.out(), bytes, nanos, clock);
-      Message.BulkReceived taken = called.expect(Message.BulkReceived.class, ANSWER_MILLIS);
+      Message.BulkReceived taken =
+          called.expect(Message.BulkReceived.class, RESPONSE_TIMEOUT_MILLIS);
       return new Transfer(taken.bytes(), taken.nanos(), true, taken.intact());
     } catch (IOException | PreflightException stuck) {
       return Transfer.NONE;
@@ -273,11 +263,11 @@ final class PathProbe implements AutoCloseable {
   }
 
   private Transfer down(InetSocketAddress to, long bytes, long nanos, Duration within) {
-    try (AuthenticatedConnection called = calls.call(to);
+    try (AuthenticatedConnection called = connections.connect(to);
         WaitLimit _ = new WaitLimit(within, called::close)) {
       called.socket().setSoTimeout(0);
       called.send(new Message.SendBulk(bytes, nanos));
-      Message.BulkReceived taken = BulkData.take(called.in(), clock);
+      Message.BulkReceived taken = BulkData.receive(called.in(), clock);
       return new Transfer(taken.bytes(), taken.nanos(), true, taken.intact());
     } catch (IOException | PreflightException stuck) {
       return Transfer.NONE;
@@ -285,18 +275,18 @@ final class PathProbe implements AutoCloseable {
   }
 
   private interface Step {
-    void take(AuthenticatedConnection conversation, InetSocketAddress to)
+    void take(AuthenticatedConnection connection, InetSocketAddress to)
         throws IOException, PreflightException;
   }
 
   private void attempt(Step step) {
-    AuthenticatedConnection conversation = control;
+    AuthenticatedConnection connection = control;
     InetSocketAddress to = address;
-    if (conversation == null || to == null || !failure.isEmpty()) {
+    if (connection == null || to == null || !failure.isEmpty()) {
       return;
     }
     try {
-      step.take(conversation, to);
+      step.take(connection, to);
     } catch (IOException | PreflightException failed) {
       failure = "the probe of " + host + " was aborted: " + ConnectionFailureText.of(failed);
     }
@@ -305,9 +295,9 @@ final class PathProbe implements AutoCloseable {
   /**
    * Returns everything that was measured on this path.
    *
-   * @param near this host's load during the probe
+   * @param localLoad this host's load during the probe
    */
-  PathRecord record(HostLoad near) {
+  PathRecord record(HostLoad localLoad) {
     return new PathRecord(
         address == null ? host : address.getAddress().getHostAddress(),
         startEpochMillis,
@@ -319,16 +309,14 @@ final class PathProbe implements AutoCloseable {
         beats,
         appended,
         new PathRecord.Capacity(mtuUp, mtuDown, requestUp, requestDown, bulkUp, bulkDown),
-        near,
-        far,
+        localLoad,
+        remoteLoad,
         notesLost);
   }
 
-  /**
-   * Cancels the probe. May be called from any thread.
-   */
-  void breakOff() {
-    calls.close();
+  /** Cancels the probe. May be called from any thread. */
+  void cancel() {
+    connections.close();
   }
 
   @Override
@@ -342,6 +330,6 @@ final class PathProbe implements AutoCloseable {
     if (datagrams != null) {
       datagrams.close();
     }
-    calls.close();
+    connections.close();
   }
 }

@@ -4,7 +4,8 @@ import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.core.common.timing.NanoClock;
 
 /**
- * Measures pauses of this process while a path is probed. It records the wake-up delays of a thread that sleeps for 20ms at a time.
+ * Measures pauses of this process while a path is probed. It records the wake-up delays of a thread
+ * that sleeps for 20ms at a time.
  */
 final class PauseMeter implements AutoCloseable {
 
@@ -34,16 +35,12 @@ final class PauseMeter implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the longest pause so far, in nanoseconds.
-   */
+  /** Returns the longest pause so far, in nanoseconds. */
   long longestNanos() {
     return longest;
   }
 
-  /**
-   * Returns the 99th percentile of the wake-up delays so far, in nanoseconds.
-   */
+  /** Returns the 99th percentile of the wake-up delays so far, in nanoseconds. */
   long lateP99Nanos() {
     late.takeInterval();
     return late.total().getValueAtPercentile(99);

@@ -30,37 +30,40 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Listens on etcd's ports on a future member. It responds to probers that have the token, and probes other members on request.
+ * Listens on etcd's ports on a future member. It responds to probers that have the token, and
+ * probes other members on request.
  *
- * <p>Clients without the token get no response and are only counted. Connections, sessions, rates and sizes are limited. This class is thread-safe.
+ * <p>Clients without the token get no response and are only counted. Connections, sessions, rates
+ * and sizes are limited. This class is thread-safe.
  */
 public final class PreflightListener implements AutoCloseable {
 
   private static final int BACKLOG = 128;
-  private static final int MOST_UNPROVED = 64;
-  private static final int MOST_CONVERSATIONS = 256;
+  private static final int MAX_UNAUTHENTICATED = 64;
+  private static final int MAX_CONNECTIONS = 256;
   private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
-  private static final long PROVE_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long AUTH_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
 
   /**
    * The settings of a listener.
    *
-   * @param addresses the addresses to listen on. A wildcard address means all addresses of the host.
+   * @param addresses the addresses to listen on. A wildcard address means all addresses of the
+   *     host.
    * @param token the secret that all members share
    * @param version the version of this program, which is sent to clients
    */
   public record Options(List<InetSocketAddress> addresses, Token token, String version) {}
 
   private final Token token;
-  private final Message.Identity present;
+  private final Message.Identity identity;
   private final Consumer<String> log;
   private final NanoClock clock;
   private final Nonces nonces = new Nonces();
   private final Sessions sessions;
   private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
-  private final LinkedHashSet<Socket> unproved = new LinkedHashSet<>();
-  private final Semaphore conversations = new Semaphore(MOST_CONVERSATIONS);
-  private final LongAdder strangers = new LongAdder();
+  private final LinkedHashSet<Socket> unauthenticated = new LinkedHashSet<>();
+  private final Semaphore connectionPermits = new Semaphore(MAX_CONNECTIONS);
+  private final LongAdder rejectedConnections = new LongAdder();
   private final LongAdder strayDatagrams = new LongAdder();
   private final List<ServerSocket> servers = new ArrayList<>();
   private final List<UdpPort> udpPorts = new ArrayList<>();
@@ -70,7 +73,7 @@ public final class PreflightListener implements AutoCloseable {
   private PreflightListener(
       Options options, Consumer<String> log, NanoClock clock, InstantSource time) {
     this.token = options.token();
-    this.present = new Message.Identity(options.version(), ownName());
+    this.identity = new Message.Identity(options.version(), ownName());
     this.log = log;
     this.clock = clock;
     this.sessions = new Sessions(token, log, clock, time);
@@ -81,7 +84,8 @@ public final class PreflightListener implements AutoCloseable {
    * Binds all addresses for TCP and UDP and starts serving.
    *
    * @param log receives one line for each authenticated client and for each probe
-   * @throws PreflightException with a message for the user if an address cannot be bound. In that case, all addresses are released.
+   * @throws PreflightException with a message for the user if an address cannot be bound. In that
+   *     case, all addresses are released.
    */
   public static PreflightListener open(
       Options options, Consumer<String> log, NanoClock clock, InstantSource time)
@@ -89,7 +93,7 @@ public final class PreflightListener implements AutoCloseable {
     PreflightListener listener = new PreflightListener(options, log, clock, time);
     for (InetSocketAddress address : options.addresses()) {
       try {
-        listener.take(address);
+        listener.bind(address);
       } catch (BindException refused) {
         listener.close();
         throw new PreflightException(
@@ -109,7 +113,7 @@ public final class PreflightListener implements AutoCloseable {
     return listener;
   }
 
-  private void take(InetSocketAddress address) throws IOException {
+  private void bind(InetSocketAddress address) throws IOException {
     ServerSocket server = new ServerSocket();
     servers.add(server);
     server.setReuseAddress(true);
@@ -143,7 +147,8 @@ public final class PreflightListener implements AutoCloseable {
   }
 
   /**
-   * Expands a wildcard address to the host's addresses, except link-local ones. Any other address is returned unchanged.
+   * Expands a wildcard address to the host's addresses, except link-local ones. Any other address
+   * is returned unchanged.
    */
   private static List<InetAddress> addresses(InetAddress address) throws IOException {
     if (!address.isAnyLocalAddress()) {
@@ -159,7 +164,7 @@ public final class PreflightListener implements AutoCloseable {
   private void accept(ServerSocket server) {
     while (!server.isClosed()) {
       try {
-        welcome(server.accept());
+        startServing(server.accept());
       } catch (IOException | OutOfMemoryError failed) {
         // The server was closed, this connection was lost, or there are too many open files.
         LockSupport.parkNanos(PAUSE_NANOS);
@@ -168,11 +173,12 @@ public final class PreflightListener implements AutoCloseable {
   }
 
   /**
-   * Serves a client on a platform thread. With a virtual thread, each message would wake two or three threads instead of one.
+   * Serves a client on a platform thread. With a virtual thread, each message would wake two or
+   * three threads instead of one.
    */
-  private void welcome(Socket socket) {
+  private void startServing(Socket socket) {
     connections.add(socket);
-    waits(socket);
+    addUnauthenticated(socket);
     try {
       Thread.ofPlatform().daemon().name("preflight-caller").start(() -> serve(socket));
     } catch (OutOfMemoryError noThread) {
@@ -182,70 +188,72 @@ public final class PreflightListener implements AutoCloseable {
   }
 
   private void leave(Socket socket) {
-    waitsNoLonger(socket);
+    removeUnauthenticated(socket);
     close(socket);
     connections.remove(socket);
   }
 
   /**
-   * Tracks a connection that has not authenticated yet. If there are too many, the oldest is closed, because clients that have the token authenticate immediately.
+   * Tracks a connection that has not authenticated yet. If there are too many, the oldest is
+   * closed, because clients that have the token authenticate immediately.
    */
-  private void waits(Socket socket) {
-    synchronized (unproved) {
-      unproved.add(socket);
-      if (unproved.size() > MOST_UNPROVED) {
-        close(unproved.removeFirst());
+  private void addUnauthenticated(Socket socket) {
+    synchronized (unauthenticated) {
+      unauthenticated.add(socket);
+      if (unauthenticated.size() > MAX_UNAUTHENTICATED) {
+        close(unauthenticated.removeFirst());
       }
     }
   }
 
-  private void waitsNoLonger(Socket socket) {
-    synchronized (unproved) {
-      unproved.remove(socket);
+  private void removeUnauthenticated(Socket socket) {
+    synchronized (unauthenticated) {
+      unauthenticated.remove(socket);
     }
   }
 
   private void serve(Socket socket) {
     boolean waiting = true;
     try {
-      AuthenticatedConnection conversation =
-          AuthenticatedConnection.take(socket, token, nonces, clock, PROVE_NANOS);
-      waitsNoLonger(socket);
+      AuthenticatedConnection connection =
+          AuthenticatedConnection.accept(socket, token, nonces, clock, AUTH_TIMEOUT_NANOS);
+      removeUnauthenticated(socket);
       waiting = false;
       lastCall = clock.nanoTime();
-      serve(conversation);
+      serve(connection);
     } catch (PreflightException | IOException stranger) {
-      strangers.add(waiting ? 1 : 0);
+      rejectedConnections.add(waiting ? 1 : 0);
     } finally {
       leave(socket);
     }
   }
 
-  private void serve(AuthenticatedConnection conversation) throws IOException, PreflightException {
-    if (!conversations.tryAcquire()) {
-      conversation.send(new Message.Refused("has too many connections"));
+  private void serve(AuthenticatedConnection connection) throws IOException, PreflightException {
+    if (!connectionPermits.tryAcquire()) {
+      connection.send(new Message.Refused("has too many connections"));
       return;
     }
-    try (SessionHandler handler = new SessionHandler(conversation, sessions, clock, present)) {
+    try (SessionHandler handler = new SessionHandler(connection, sessions, clock, identity)) {
       handler.serve();
     } catch (IOException hungUp) {
       // The client closed the connection, which is the normal way to finish.
     } finally {
       lastCall = clock.nanoTime();
-      conversations.release();
+      connectionPermits.release();
     }
   }
 
   /**
-   * Waits until no authenticated client has been connected for the given time, or until the listener is closed.
+   * Waits until no authenticated client has been connected for the given time, or until the
+   * listener is closed.
    */
-  public void await(Duration lasting) throws InterruptedException {
-    long left = lasting.toNanos();
+  public void await(Duration idleTimeout) throws InterruptedException {
+    long left = idleTimeout.toNanos();
     boolean ended = false;
     while (!ended && left > 0) {
       ended = closed.await(left, TimeUnit.NANOSECONDS);
-      left = lasting.toNanos() - (clock.nanoTime() - lastCall);
-      if (conversations.availablePermits() < MOST_CONVERSATIONS) {
+      left = idleTimeout.toNanos() - (clock.nanoTime() - lastCall);
+      if (connectionPermits.availablePermits() < MAX_CONNECTIONS) {
         left = Math.max(left, PAUSE_NANOS);
       }
     }
@@ -253,22 +261,19 @@ public final class PreflightListener implements AutoCloseable {
   }
 
   /**
-   * Returns the number of connections that were rejected because they lacked the token, were cut off, were too slow, or were replayed.
+   * Returns the number of connections that were rejected because they lacked the token, were cut
+   * off, were too slow, or were replayed.
    */
-  public long strangers() {
-    return strangers.sum();
+  public long rejectedConnections() {
+    return rejectedConnections.sum();
   }
 
-  /**
-   * Returns the number of received datagrams that belong to no session.
-   */
+  /** Returns the number of received datagrams that belong to no session. */
   public long strayDatagrams() {
     return strayDatagrams.sum();
   }
 
-  /**
-   * Returns the bound ports, in the order of the addresses.
-   */
+  /** Returns the bound ports, in the order of the addresses. */
   public List<Integer> ports() {
     return servers.stream().map(ServerSocket::getLocalPort).toList();
   }

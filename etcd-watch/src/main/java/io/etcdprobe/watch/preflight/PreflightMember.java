@@ -10,21 +10,22 @@ import java.util.List;
  * A host that will become an etcd member.
  *
  * @param name the member's name in the report
- * @param hosts the member's host names or addresses. All are probed, and the first one is also used for the control connection.
+ * @param hosts the member's host names or addresses. All are probed, and the first one is also used
+ *     for the control connection.
  */
 public record PreflightMember(String name, List<String> hosts) {
 
-  private static final int MOST_HOSTS = 4;
+  private static final int MAX_HOSTS = 4;
+
+  /** The prefix that turns each address of a DNS name into a separate member. */
+  private static final String DNS_PREFIX = "dns+";
 
   /**
-   * The prefix that turns each address of a DNS name into a separate member.
-   */
-  private static final String ALL_OF = "dns+";
-
-  /**
-   * Parses a member list of the form {@code NAME=HOST/HOST,...}. The name and all hosts after the first are optional. An IPv6 address may be enclosed in brackets.
+   * Parses a member list of the form {@code NAME=HOST/HOST,...}. The name and all hosts after the
+   * first are optional. An IPv6 address may be enclosed in brackets.
    *
-   * <p>{@code dns+HOST} creates one member for each address of the host, named after the address. With {@code NAME=dns+HOST}, these members are named {@code NAME-ADDRESS}.
+   * <p>{@code dns+HOST} creates one member for each address of the host, named after the address.
+   * With {@code NAME=dns+HOST}, these members are named {@code NAME-ADDRESS}.
    *
    * @param names used only to resolve hosts that have the {@code dns+} prefix
    * @throws PreflightException with a message for the user if the list is invalid
@@ -51,11 +52,11 @@ public record PreflightMember(String name, List<String> hosts) {
       throws PreflightException {
     int equals = text.indexOf('=');
     String host = text.substring(equals + 1);
-    if (!host.startsWith(ALL_OF)) {
+    if (!host.startsWith(DNS_PREFIX)) {
       return List.of(one(text));
     }
     String prefix = equals < 0 ? "" : text.substring(0, equals) + "-";
-    String name = host.substring(ALL_OF.length());
+    String name = host.substring(DNS_PREFIX.length());
     if (name.isEmpty() || prefix.equals("-") || name.contains("/") || name.contains(":")) {
       throw new PreflightException("'" + text + "' is not a name. Example: dns+etcd-peers");
     }
@@ -78,7 +79,7 @@ public record PreflightMember(String name, List<String> hosts) {
       hosts.add(bare(host));
     }
     String name = equals < 0 ? hosts.getFirst() : text.substring(0, equals);
-    if (name.isEmpty() || hosts.contains("") || hosts.size() > MOST_HOSTS) {
+    if (name.isEmpty() || hosts.contains("") || hosts.size() > MAX_HOSTS) {
       throw new PreflightException(
           "'" + text + "' is not a valid member. Examples: 10.0.0.1 or a=10.0.0.1/10.244.0.5");
     }

@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds the connections of one probe. Any thread may close them all at once, and no new connection can be opened after that.
+ * Holds the connections of one probe. Any thread may close them all at once, and no new connection
+ * can be opened after that.
  */
 final class ProbeConnections implements AutoCloseable {
 
@@ -27,25 +28,26 @@ final class ProbeConnections implements AutoCloseable {
    *
    * @throws PreflightException with the reason if the connection fails
    */
-  AuthenticatedConnection call(InetSocketAddress to) throws PreflightException {
-    goOn();
+  AuthenticatedConnection connect(InetSocketAddress to) throws PreflightException {
+    ensureOpen();
     return keep(AuthenticatedConnection.call(to, token, TIMEOUT_MILLIS));
   }
 
   /**
    * Adds a resource that is closed together with the connections.
    *
-   * @throws PreflightException if the connections are already closed. The resource is then closed too.
+   * @throws PreflightException if the connections are already closed. The resource is then closed
+   *     too.
    */
-  <T extends AutoCloseable> T keep(T more) throws PreflightException {
+  <T extends AutoCloseable> T keep(T resource) throws PreflightException {
     synchronized (this) {
-      opened.add(more);
+      opened.add(resource);
     }
-    goOn();
-    return more;
+    ensureOpen();
+    return resource;
   }
 
-  private synchronized void goOn() throws PreflightException {
+  private synchronized void ensureOpen() throws PreflightException {
     if (ended) {
       close();
       throw new PreflightException("the probe was ended");

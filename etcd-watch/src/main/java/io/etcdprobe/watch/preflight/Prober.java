@@ -14,13 +14,12 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Probes all addresses of another member on one schedule. The datagrams to the addresses are interleaved, so that a change during the probe affects all addresses equally.
+ * Probes all addresses of another member on one schedule. The datagrams to the addresses are
+ * interleaved, so that a change during the probe affects all addresses equally.
  */
 final class Prober {
 
-  /**
-   * The maximum time to wait for responses after the last message is sent.
-   */
+  /** The maximum time to wait for responses after the last message is sent. */
   private static final long TAIL_NANOS = Duration.ofSeconds(2).toNanos();
 
   private static final long SHORTEST_TAIL_NANOS = Duration.ofMillis(500).toNanos();
@@ -49,21 +48,21 @@ final class Prober {
       throws IOException, InterruptedException {
     List<PathProbe> paths =
         plan.hosts().stream().map(host -> new PathProbe(host, token, plan, clock, time)).toList();
-    progress.onDisconnect(() -> paths.forEach(PathProbe::breakOff));
+    progress.onDisconnect(() -> paths.forEach(PathProbe::cancel));
     try {
       for (PathProbe path : paths) {
         String host = path.host();
         progress.doing("reaching " + host);
         path.reach();
         progress.doing("finding the path MTU to " + host);
-        path.widths();
+        path.probeSizeLimits();
       }
-      HostLoad near = stream(paths, plan, progress);
+      HostLoad localLoad = stream(paths, plan, progress);
       for (PathProbe path : paths) {
         progress.doing("sending bulk data");
         path.bulk();
       }
-      return paths.stream().map(path -> path.record(near)).toList();
+      return paths.stream().map(path -> path.record(localLoad)).toList();
     } finally {
       for (PathProbe path : paths) {
         path.close();
@@ -76,7 +75,7 @@ final class Prober {
       throws IOException, InterruptedException {
     int count = (int) (plan.durationNanos() / plan.datagramNanos());
     HostCounters before = HostCounters.read(PROC, clock);
-    try (PauseMeter standstill = new PauseMeter(clock)) {
+    try (PauseMeter pauseMeter = new PauseMeter(clock)) {
       for (PathProbe path : paths) {
         path.begin(count);
       }
@@ -89,13 +88,13 @@ final class Prober {
       }
       if (!streams.isEmpty()) {
         send(streams, count, plan, progress);
-        tail(paths, progress);
+        awaitLateResponses(paths, progress);
       }
-      HostLoad near = HostCounters.read(PROC, clock).since(before, PROC, standstill);
+      HostLoad localLoad = HostCounters.read(PROC, clock).since(before, PROC, pauseMeter);
       for (PathProbe path : paths) {
         path.end();
       }
-      return near;
+      return localLoad;
     }
   }
 
@@ -127,10 +126,8 @@ final class Prober {
     }
   }
 
-  /**
-   * Waits for responses that are still in flight.
-   */
-  private void tail(List<PathProbe> paths, SessionHandler.Progress progress)
+  /** Waits for responses that are still in flight. */
+  private void awaitLateResponses(List<PathProbe> paths, SessionHandler.Progress progress)
       throws IOException, InterruptedException {
     progress.doing("waiting for late responses");
     long start = clock.nanoTime();

@@ -7,22 +7,23 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends the current step to the client once per second, which also serves as a keepalive. It uses its own thread, because the prober must not wait for the client.
+ * Sends the current step to the client once per second, which also serves as a keepalive. It uses
+ * its own thread, because the prober must not wait for the client.
  */
 final class ProgressReporter implements SessionHandler.Progress, AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  private final AuthenticatedConnection conversation;
+  private final AuthenticatedConnection connection;
   private final Thread thread;
   private volatile String text = "beginning";
   private final Object lock = new Object();
   private Runnable end = () -> {};
-  private boolean gone;
+  private boolean disconnected;
   private volatile boolean ended;
 
-  ProgressReporter(AuthenticatedConnection conversation) {
-    this.conversation = conversation;
+  ProgressReporter(AuthenticatedConnection connection) {
+    this.connection = connection;
     thread = Thread.ofVirtual().name("preflight-progress").start(this::run);
   }
 
@@ -32,12 +33,12 @@ final class ProgressReporter implements SessionHandler.Progress, AutoCloseable {
       // connection.
       LockSupport.parkNanos(INTERVAL.toNanos());
       while (!ended) {
-        conversation.send(new Message.Step(text));
+        connection.send(new Message.Step(text));
         LockSupport.parkNanos(INTERVAL.toNanos());
       }
     } catch (IOException hungUp) {
       synchronized (lock) {
-        gone = true;
+        disconnected = true;
         end.run();
       }
     }
@@ -47,7 +48,7 @@ final class ProgressReporter implements SessionHandler.Progress, AutoCloseable {
   public void onDisconnect(Runnable what) {
     synchronized (lock) {
       end = what;
-      if (gone) {
+      if (disconnected) {
         end.run();
       }
     }
@@ -57,7 +58,7 @@ final class ProgressReporter implements SessionHandler.Progress, AutoCloseable {
   public void doing(String what) throws IOException {
     text = what;
     synchronized (lock) {
-      if (gone) {
+      if (disconnected) {
         throw new IOException("the caller hung up");
       }
     }

@@ -12,128 +12,117 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves the requests of one authenticated client. Only one thread may use an instance.
- */
+/** Serves the requests of one authenticated client. Only one thread may use an instance. */
 final class SessionHandler implements AutoCloseable {
 
-  /**
-   * Sends the current step to the client, and fails if the client has disconnected.
-   */
+  /** Sends the current step to the client, and fails if the client has disconnected. */
   interface Progress {
     void doing(String text) throws IOException;
 
-    /**
-     * Registers a task that runs when the client disconnects. The task must not block.
-     */
+    /** Registers a task that runs when the client disconnects. The task must not block. */
     void onDisconnect(Runnable end);
   }
 
   /**
    * The read timeout for the client's next request. It is extended while datagrams are being sent.
    */
-  private static final int SILENCE_MILLIS = 60_000;
+  private static final int READ_TIMEOUT_MILLIS = 60_000;
 
   private static final long MILLI_NANOS = 1_000_000;
 
-  private static final int MOST_DATAGRAMS = 400_000;
-  private static final Duration LONGEST_WATCH = Duration.ofHours(1);
-  private static final Duration LONGEST_BULK = Duration.ofSeconds(60);
-  private static final long MOST_BULK_BYTES = 1L << 40;
+  private static final int MAX_DATAGRAMS = 400_000;
+  private static final Duration MAX_SESSION_DURATION = Duration.ofHours(1);
+  private static final Duration MAX_BULK_DURATION = Duration.ofSeconds(60);
+  private static final long MAX_BULK_BYTES = 1L << 40;
   private static final int ETHERNET_MTU = 1500;
   private static final Path PROC = Path.of("/proc");
 
-  private final AuthenticatedConnection conversation;
+  private final AuthenticatedConnection connection;
   private final Sessions sessions;
   private final NanoClock clock;
-  private final Message.Identity present;
+  private final Message.Identity identity;
   private @Nullable UdpSession session;
-  private @Nullable PauseMeter standstill;
+  private @Nullable PauseMeter pauseMeter;
   private HostCounters before;
-  private int silenceMillis = SILENCE_MILLIS;
+  private int readTimeoutMillis = READ_TIMEOUT_MILLIS;
 
   SessionHandler(
-      AuthenticatedConnection conversation,
+      AuthenticatedConnection connection,
       Sessions sessions,
       NanoClock clock,
-      Message.Identity present) {
-    this.conversation = conversation;
+      Message.Identity identity) {
+    this.connection = connection;
     this.sessions = sessions;
     this.clock = clock;
-    this.present = present;
+    this.identity = identity;
     before = HostCounters.read(PROC, clock);
   }
 
-  /**
-   * Responds to requests until the client disconnects.
-   */
+  /** Responds to requests until the client disconnects. */
   void serve() throws IOException, PreflightException {
-    boolean goesOn = true;
-    while (goesOn) {
-      goesOn = answer(conversation.receive(silenceMillis));
+    boolean keepServing = true;
+    while (keepServing) {
+      keepServing = respond(connection.receive(readTimeoutMillis));
     }
   }
 
-  private boolean answer(Message question) throws IOException {
-    switch (question) {
-      case Message.Identify ignored -> conversation.send(present);
-      case Message.OpenSession watch -> conversation.send(watch(watch));
-      case Message.EndSession ignored -> conversation.send(seen());
-      case Message.Probe probe -> conversation.send(probe(probe));
+  private boolean respond(Message request) throws IOException {
+    switch (request) {
+      case Message.Identify ignored -> connection.send(identity);
+      case Message.OpenSession watch -> connection.send(watch(watch));
+      case Message.EndSession ignored -> connection.send(seen());
+      case Message.Probe probe -> connection.send(probe(probe));
       case Message.Echo ignored -> {
-        conversation.send(new Message.Ready());
-        MessageEcho.serve(conversation);
+        connection.send(new Message.Ready());
+        MessageEcho.serve(connection);
         return false;
       }
       case Message.ReceiveBulk ignored -> {
-        conversation.send(new Message.Ready());
-        try (WaitLimit _ = new WaitLimit(LONGEST_BULK, conversation::close)) {
-          conversation.send(BulkData.take(conversation.in(), clock));
+        connection.send(new Message.Ready());
+        try (WaitLimit _ = new WaitLimit(MAX_BULK_DURATION, connection::close)) {
+          connection.send(BulkData.receive(connection.in(), clock));
         }
         return false;
       }
       case Message.SendBulk give -> {
-        try (WaitLimit _ = new WaitLimit(LONGEST_BULK, conversation::close)) {
+        try (WaitLimit _ = new WaitLimit(MAX_BULK_DURATION, connection::close)) {
           BulkData.send(
-              conversation.out(), Math.min(give.bytes(), MOST_BULK_BYTES), give.nanos(), clock);
+              connection.out(), Math.min(give.bytes(), MAX_BULK_BYTES), give.nanos(), clock);
         }
         return false;
       }
       default -> {
-        conversation.send(
-            new Message.Refused("cannot answer " + question.getClass().getSimpleName()));
+        connection.send(new Message.Refused("cannot answer " + request.getClass().getSimpleName()));
         return false;
       }
     }
     return true;
   }
 
-  /**
-   * Runs a probe and sends the current step to the client every second.
-   */
+  /** Runs a probe and sends the current step to the client every second. */
   private Message probe(Message.Probe probe) {
-    try (ProgressReporter progress = new ProgressReporter(conversation)) {
-      return sessions.probe(conversation, probe, progress);
+    try (ProgressReporter progress = new ProgressReporter(connection)) {
+      return sessions.probe(connection, probe, progress);
     }
   }
 
   private Message watch(Message.OpenSession watch) throws IOException {
     endSession();
     if (watch.datagrams() < 0
-        || watch.datagrams() > MOST_DATAGRAMS
+        || watch.datagrams() > MAX_DATAGRAMS
         || watch.nanos() < 0
-        || watch.nanos() > LONGEST_WATCH.toNanos()) {
-      return new Message.Refused("takes at most " + MOST_DATAGRAMS + " datagrams in an hour");
+        || watch.nanos() > MAX_SESSION_DURATION.toNanos()) {
+      return new Message.Refused("takes at most " + MAX_DATAGRAMS + " datagrams in an hour");
     }
-    UdpSession opened = sessions.open(conversation, watch.datagrams());
+    UdpSession opened = sessions.open(connection, watch.datagrams());
     if (opened == null) {
       return new Message.Refused("has too many sessions");
     }
     session = opened;
-    silenceMillis = SILENCE_MILLIS + (int) (watch.nanos() / MILLI_NANOS);
-    standstill = new PauseMeter(clock);
+    readTimeoutMillis = READ_TIMEOUT_MILLIS + (int) (watch.nanos() / MILLI_NANOS);
+    pauseMeter = new PauseMeter(clock);
     before = HostCounters.read(PROC, clock);
-    return new Message.SessionOpened(opened.number(), mtu(conversation.socket().getLocalAddress()));
+    return new Message.SessionOpened(opened.number(), mtu(connection.socket().getLocalAddress()));
   }
 
   private Message seen() {
@@ -147,11 +136,12 @@ final class SessionHandler implements AutoCloseable {
   }
 
   private HostLoad load() {
-    return HostCounters.read(PROC, clock).since(before, PROC, standstill);
+    return HostCounters.read(PROC, clock).since(before, PROC, pauseMeter);
   }
 
   /**
-   * Returns the MTU of the local interface that has the given address, or 1500 (Ethernet) if there is no such interface.
+   * Returns the MTU of the local interface that has the given address, or 1500 (Ethernet) if there
+   * is no such interface.
    */
   static int mtu(InetAddress address) throws IOException {
     NetworkInterface found = NetworkInterface.getByInetAddress(address);
@@ -163,20 +153,20 @@ final class SessionHandler implements AutoCloseable {
   }
 
   private void endSession() {
-    silenceMillis = SILENCE_MILLIS;
+    readTimeoutMillis = READ_TIMEOUT_MILLIS;
     if (session != null) {
       sessions.end(session);
       session = null;
     }
-    if (standstill != null) {
-      standstill.close();
-      standstill = null;
+    if (pauseMeter != null) {
+      pauseMeter.close();
+      pauseMeter = null;
     }
   }
 
   @Override
   public void close() {
     endSession();
-    conversation.close();
+    connection.close();
   }
 }

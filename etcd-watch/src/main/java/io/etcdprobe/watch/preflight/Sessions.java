@@ -16,16 +16,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the UDP sessions of a listener and allows only one probe at a time. This class is thread-safe.
+ * Manages the UDP sessions of a listener and allows only one probe at a time. This class is
+ * thread-safe.
  */
 final class Sessions {
 
-  private static final int MOST_SESSIONS = 64;
+  private static final int MAX_SESSIONS = 64;
 
-  /**
-   * The maximum number of datagrams across all open sessions. Each needs 16 bytes of memory.
-   */
-  private static final int MOST_DATAGRAMS = 1_000_000;
+  /** The maximum number of datagrams across all open sessions. Each needs 16 bytes of memory. */
+  private static final int MAX_DATAGRAMS = 1_000_000;
 
   private static final int HAND_OVER_SECONDS = 20;
 
@@ -35,8 +34,8 @@ final class Sessions {
   private final InstantSource time;
   private final SecureRandom random = new SecureRandom();
   private final Map<Long, UdpSession> open = new ConcurrentHashMap<>();
-  private final Semaphore openSessions = new Semaphore(MOST_SESSIONS);
-  private final Semaphore openDatagrams = new Semaphore(MOST_DATAGRAMS);
+  private final Semaphore openSessions = new Semaphore(MAX_SESSIONS);
+  private final Semaphore openDatagrams = new Semaphore(MAX_DATAGRAMS);
   private final Semaphore probing = new Semaphore(1);
 
   Sessions(Token token, Consumer<String> log, NanoClock clock, InstantSource time) {
@@ -46,21 +45,17 @@ final class Sessions {
     this.time = time;
   }
 
-  private static String caller(AuthenticatedConnection conversation) {
-    return conversation.socket().getInetAddress().getHostAddress();
+  private static String caller(AuthenticatedConnection connection) {
+    return connection.socket().getInetAddress().getHostAddress();
   }
 
-  /**
-   * Returns the open session with the given number, or null if there is none.
-   */
+  /** Returns the open session with the given number, or null if there is none. */
   @Nullable UdpSession find(long number) {
     return open.get(number);
   }
 
-  /**
-   * Opens a session. Returns null if the limit on sessions or datagrams is reached.
-   */
-  @Nullable UdpSession open(AuthenticatedConnection conversation, int datagrams) {
+  /** Opens a session. Returns null if the limit on sessions or datagrams is reached. */
+  @Nullable UdpSession open(AuthenticatedConnection connection, int datagrams) {
     if (!openSessions.tryAcquire()) {
       return null;
     }
@@ -69,10 +64,10 @@ final class Sessions {
       return null;
     }
     UdpSession session =
-        new UdpSession(random.nextLong(), random.nextLong(), conversation, datagrams, clock, time);
+        new UdpSession(random.nextLong(), random.nextLong(), connection, datagrams, clock, time);
     open.put(session.number(), session);
     if (datagrams > 0) {
-      log.accept(caller(conversation) + " probes the path to here");
+      log.accept(caller(connection) + " probes the path to here");
     }
     return session;
   }
@@ -85,11 +80,12 @@ final class Sessions {
   }
 
   /**
-   * Runs a probe for a client. Only one probe runs at a time, so the request is refused if another probe does not finish within 20s.
+   * Runs a probe for a client. Only one probe runs at a time, so the request is refused if another
+   * probe does not finish within 20s.
    */
   Message probe(
-      AuthenticatedConnection conversation, Message.Probe what, SessionHandler.Progress progress) {
-    String refusal = refusal(what);
+      AuthenticatedConnection connection, Message.Probe request, SessionHandler.Progress progress) {
+    String refusal = refusal(request);
     if (refusal != null) {
       return new Message.Refused(refusal);
     }
@@ -102,8 +98,8 @@ final class Sessions {
       return new Message.Refused("is ending");
     }
     try {
-      log.accept(caller(conversation) + " asks to probe " + String.join(" and ", what.hosts()));
-      return new Message.Records(new Prober(token, clock, time).probe(what, progress));
+      log.accept(caller(connection) + " asks to probe " + String.join(" and ", request.hosts()));
+      return new Message.Records(new Prober(token, clock, time).probe(request, progress));
     } catch (IOException | InterruptedException ended) {
       return new Message.Refused("the probe was aborted");
     } finally {
@@ -112,21 +108,22 @@ final class Sessions {
   }
 
   /**
-   * Returns the reason to refuse a probe that is invalid or would put too much load on the network, or null if the probe is allowed.
+   * Returns the reason to refuse a probe that is invalid or would put too much load on the network,
+   * or null if the probe is allowed.
    */
-  private static @Nullable String refusal(Message.Probe what) {
-    if (what.hosts().isEmpty() || what.hosts().size() > 4 || what.ports().size() > 8) {
+  private static @Nullable String refusal(Message.Probe request) {
+    if (request.hosts().isEmpty() || request.hosts().size() > 4 || request.ports().size() > 8) {
       return "probes 1 to 4 addresses and at most 8 ports";
     }
-    if (what.datagramNanos() < 1_000_000
-        || what.heartbeatNanos() < 1_000_000
-        || what.durationNanos() < what.datagramNanos()
-        || what.durationNanos() / what.datagramNanos() > 360_000
-        || what.durationNanos() > Duration.ofHours(1).toNanos()
-        || what.bulkNanos() > Duration.ofSeconds(30).toNanos()) {
+    if (request.datagramNanos() < 1_000_000
+        || request.heartbeatNanos() < 1_000_000
+        || request.durationNanos() < request.datagramNanos()
+        || request.durationNanos() / request.datagramNanos() > 360_000
+        || request.durationNanos() > Duration.ofHours(1).toNanos()
+        || request.bulkNanos() > Duration.ofSeconds(30).toNanos()) {
       return "probes for at most 1h, 30s of bulk data, and 1000 datagrams a second";
     }
-    for (int port : what.ports()) {
+    for (int port : request.ports()) {
       if (port < 1 || port > 65_535) {
         return "cannot probe port " + port + ", which does not exist";
       }

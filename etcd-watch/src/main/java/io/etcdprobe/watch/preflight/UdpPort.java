@@ -15,26 +15,27 @@ import java.util.concurrent.atomic.LongAdder;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * Receives datagrams on one address and passes them to their sessions. The address is never the wildcard, because a response must be sent from the address that received the request.
+ * Receives datagrams on one address and passes them to their sessions. The address is never the
+ * wildcard, because a response must be sent from the address that received the request.
  */
 final class UdpPort implements AutoCloseable {
 
   private final DatagramChannel channel;
   private final Sessions sessions;
   private final NanoClock clock;
-  private final LongAdder strangers;
+  private final LongAdder strayDatagrams;
 
   /**
    * Binds the address and starts the receiver thread.
    *
-   * @param strangers counts datagrams that belong to no session
+   * @param strayDatagrams counts datagrams that belong to no session
    * @throws IOException if the address cannot be bound
    */
-  UdpPort(InetSocketAddress address, Sessions sessions, NanoClock clock, LongAdder strangers)
+  UdpPort(InetSocketAddress address, Sessions sessions, NanoClock clock, LongAdder strayDatagrams)
       throws IOException {
     this.sessions = sessions;
     this.clock = clock;
-    this.strangers = strangers;
+    this.strayDatagrams = strayDatagrams;
     channel = open(address);
     try {
       channel.bind(address);
@@ -47,16 +48,16 @@ final class UdpPort implements AutoCloseable {
 
   /** Opens a channel whose datagrams are not fragmented. */
   static DatagramChannel open(InetSocketAddress address) throws IOException {
-    boolean six = address.getAddress() instanceof Inet6Address;
+    boolean ipv6 = address.getAddress() instanceof Inet6Address;
     DatagramChannel channel =
-        DatagramChannel.open(six ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET);
+        DatagramChannel.open(ipv6 ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET);
     channel.setOption(ExtendedSocketOptions.IP_DONTFRAGMENT, true);
     channel.setOption(StandardSocketOptions.SO_RCVBUF, 1 << 20);
     return channel;
   }
 
   private void run() {
-    ByteBuffer buffer = ByteBuffer.allocateDirect(DatagramCodec.LONGEST_BYTES);
+    ByteBuffer buffer = ByteBuffer.allocateDirect(DatagramCodec.MAX_BYTES);
     while (channel.isOpen()) {
       try {
         buffer.clear();
@@ -65,8 +66,8 @@ final class UdpPort implements AutoCloseable {
         buffer.flip();
         Long number = DatagramCodec.session(buffer);
         UdpSession session = number == null ? null : sessions.find(number);
-        if (session == null || !session.take(buffer, from, tick, channel)) {
-          strangers.increment();
+        if (session == null || !session.receive(buffer, from, tick, channel)) {
+          strayDatagrams.increment();
         }
       } catch (ClosedChannelException closed) {
         return;

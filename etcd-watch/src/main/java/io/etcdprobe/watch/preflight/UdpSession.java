@@ -16,7 +16,8 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the datagrams of one prober and responds to them. A response is never larger than its request until the sender has proved its address by returning a cookie that was sent there.
+ * Receives the datagrams of one prober and responds to them. A response is never larger than its
+ * request until the sender has proved its address by returning a cookie that was sent there.
  */
 final class UdpSession {
 
@@ -46,13 +47,13 @@ final class UdpSession {
   UdpSession(
       long number,
       long secret,
-      AuthenticatedConnection conversation,
+      AuthenticatedConnection connection,
       int datagrams,
       NanoClock clock,
       InstantSource time) {
     this.number = number;
     this.secret = secret;
-    this.codec = new DatagramCodec(conversation, number);
+    this.codec = new DatagramCodec(connection, number);
     this.clock = clock;
     taken = new long[datagrams];
     answered = new long[datagrams];
@@ -65,9 +66,7 @@ final class UdpSession {
     return number;
   }
 
-  /**
-   * Returns the number of datagrams in the stream.
-   */
+  /** Returns the number of datagrams in the stream. */
   int datagrams() {
     return taken.length;
   }
@@ -78,7 +77,7 @@ final class UdpSession {
    * @param tick the arrival time on the monotonic clock
    * @return whether the datagram belongs to this session
    */
-  synchronized boolean take(
+  synchronized boolean receive(
       ByteBuffer bytes, SocketAddress from, long tick, DatagramChannel channel) throws IOException {
     Datagram datagram = codec.read(bytes);
     if (datagram == null) {
@@ -123,9 +122,9 @@ final class UdpSession {
     reordered += k < highest ? 1 : 0;
     highest = Math.max(highest, k);
     taken[k] = tick - startTick;
-    ByteBuffer answer = codec.write(Kind.ANSWER, k, 0, cookie, datagram.size());
+    ByteBuffer response = codec.write(Kind.ANSWER, k, 0, cookie, datagram.size());
     answered[k] = clock.nanoTime() - startTick;
-    channel.send(answer, from);
+    channel.send(response, from);
   }
 
   private void want(Datagram datagram, SocketAddress from, DatagramChannel channel)
@@ -133,7 +132,7 @@ final class UdpSession {
     int size = datagram.value();
     if (datagram.cookie() != cookie
         || size < DatagramCodec.HEADER_BYTES
-        || size > DatagramCodec.LONGEST_BYTES) {
+        || size > DatagramCodec.MAX_BYTES) {
       return;
     }
     lastSize = datagram.number();
@@ -146,9 +145,7 @@ final class UdpSession {
     }
   }
 
-  /**
-   * Returns the records of the session so far, together with the given host load.
-   */
+  /** Returns the records of the session so far, together with the given host load. */
   synchronized Message.SessionRecord seen(HostLoad host) {
     return new Message.SessionRecord(
         startEpochNanos,
@@ -161,7 +158,8 @@ final class UdpSession {
   }
 
   /**
-   * Hashes a value so that it affects all bits of the result (SplitMix64; Steele, Lea and Flood, 2014).
+   * Hashes a value so that it affects all bits of the result (SplitMix64; Steele, Lea and Flood,
+   * 2014).
    */
   private static long mixed(long value) {
     long z = value + 0x9e3779b97f4a7c15L;

@@ -2,20 +2,18 @@ package io.etcdprobe.watch.preflight;
 
 import java.time.Duration;
 
-/**
- * Runs a task after a timeout, unless this object is closed first.
- */
+/** Runs a task after a timeout, unless this object is closed first. */
 final class WaitLimit implements AutoCloseable {
 
   private final Thread thread;
 
-  WaitLimit(Duration within, Runnable blow) {
+  WaitLimit(Duration timeout, Runnable onTimeout) {
     thread =
         Thread.ofVirtual()
             .start(() -> {
               try {
-                Thread.sleep(within);
-                blow.run();
+                Thread.sleep(timeout);
+                onTimeout.run();
               } catch (InterruptedException inTime) {
                 // close() was called before the timeout, so the task does not run.
               }

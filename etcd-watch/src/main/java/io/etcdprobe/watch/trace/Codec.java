@@ -13,7 +13,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a value as JSON that contains only the differences from the previous value, and reads it back. Numbers are written as deltas. The format is described in {@code docs/development/traces.md}.
+ * Writes a value as JSON that contains only the differences from the previous value, and reads it
+ * back. Numbers are written as deltas. The format is described in {@code
+ * docs/development/traces.md}.
  */
 interface Codec {
 
@@ -26,7 +28,8 @@ interface Codec {
   Object read(JsonParser in, @Nullable Object previous) throws IOException;
 
   /**
-   * Returns the default for a field that the trace lacks, such as a field that was added after the trace was recorded.
+   * Returns the default for a field that the trace lacks, such as a field that was added after the
+   * trace was recorded.
    */
   default @Nullable Object missing() {
     return null;
@@ -70,9 +73,7 @@ interface Codec {
     throw new IllegalArgumentException("a trace cannot hold a " + type);
   }
 
-  /**
-   * Throws a parse error unless the parser is at the given token.
-   */
+  /** Throws a parse error unless the parser is at the given token. */
   static void expect(JsonParser in, JsonToken token) throws IOException {
     if (!in.hasToken(token)) {
       throw new JsonParseException(in, "expected " + token + ", found " + in.currentToken());

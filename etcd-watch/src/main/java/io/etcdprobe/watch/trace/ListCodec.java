@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a list in one of two forms.
  *
- * <p>A list that has shifted like a sliding window is written as an array. The array holds the number of elements dropped from the front, followed by the new elements, each relative to the element before it. Any other list is written as an object with its size and the changed elements by index.
+ * <p>A list that has shifted like a sliding window is written as an array. The array holds the
+ * number of elements dropped from the front, followed by the new elements, each relative to the
+ * element before it. Any other list is written as an object with its size and the changed elements
+ * by index.
  */
 record ListCodec(Codec element) implements Codec {
 
@@ -50,9 +53,7 @@ record ListCodec(Codec element) implements Codec {
     out.writeEndObject();
   }
 
-  /**
-   * Returns the length of the longest suffix of {@code before} that is a prefix of {@code now}.
-   */
+  /** Returns the length of the longest suffix of {@code before} that is a prefix of {@code now}. */
   private static int overlap(List<?> before, List<?> now) {
     for (int kept = Math.min(before.size(), now.size()); kept > 0; kept--) {
       if (before.subList(before.size() - kept, before.size()).equals(now.subList(0, kept))) {

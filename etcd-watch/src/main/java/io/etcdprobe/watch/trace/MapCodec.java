@@ -12,7 +12,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a map as an object that contains only the changed entries. A removed entry is written as null.
+ * Writes a map as an object that contains only the changed entries. A removed entry is written as
+ * null.
  */
 record MapCodec(Codec element) implements Codec {
 

@@ -9,7 +9,9 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the result of a request as an array of three values: the microseconds since the previous request started, the latency in microseconds, and the response. For a failed request, the response is null and the error follows it.
+ * Writes the result of a request as an array of three values: the microseconds since the previous
+ * request started, the latency in microseconds, and the response. For a failed request, the
+ * response is null and the error follows it.
  */
 record ReadResultCodec(Codec response) implements Codec {
 

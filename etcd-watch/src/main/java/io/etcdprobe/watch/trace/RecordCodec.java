@@ -16,9 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes a record as an object that contains only the changed components.
- */
+/** Writes a record as an object that contains only the changed components. */
 final class RecordCodec implements Codec {
 
   private record Component(String key, Method accessor, Codec codec) {
@@ -100,9 +98,7 @@ final class RecordCodec implements Codec {
     }
   }
 
-  /**
-   * Thrown when a trace has a field or enum constant that this version does not know.
-   */
+  /** Thrown when a trace has a field or enum constant that this version does not know. */
   static final class UnknownNameException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -11,7 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the rules over a trace, using the times recorded in the trace. This class is not thread-safe.
+ * Runs the rules over a trace, using the times recorded in the trace. This class is not
+ * thread-safe.
  */
 public final class Replay implements AutoCloseable {
 
@@ -19,7 +20,8 @@ public final class Replay implements AutoCloseable {
    * One replayed evaluation of a trace.
    *
    * @param elapsedNanos the time since the first evaluation, in nanoseconds
-   * @param report the report for this evaluation. It has no key names, host processes or {@code can-stop} checks, because a trace does not record them.
+   * @param report the report for this evaluation. It has no key names, host processes or {@code
+   *     can-stop} checks, because a trace does not record them.
    */
   public record Step(long elapsedNanos, Evaluation evaluation, WatchReport report) {}
 
@@ -30,15 +32,14 @@ public final class Replay implements AutoCloseable {
   /**
    * Opens a trace.
    *
-   * @throws IOException with a message for the user if the file is unreadable, is not a trace, or has a newer format
+   * @throws IOException with a message for the user if the file is unreadable, is not a trace, or
+   *     has a newer format
    */
   public Replay(Path file) throws IOException {
     this(TraceReader.open(file));
   }
 
-  /**
-   * Replays an open trace. Closing the replay also closes the trace.
-   */
+  /** Replays an open trace. Closing the replay also closes the trace. */
   public Replay(TraceReader trace) {
     this.trace = trace;
   }

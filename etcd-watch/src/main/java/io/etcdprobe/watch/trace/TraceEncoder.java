@@ -8,18 +8,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Encodes readings as the lines of one trace file.
- */
+/** Encodes readings as the lines of one trace file. */
 final class TraceEncoder {
 
-  /**
-   * The start of a trace's first line. The format version follows it.
-   */
+  /** The start of a trace's first line. The format version follows it. */
   static final String MAGIC = "etcd-probe trace ";
 
   /**
-   * The format version. Increase it when existing trace text would change its meaning, but not when you only add fields.
+   * The format version. Increase it when existing trace text would change its meaning, but not when
+   * you only add fields.
    */
   static final int VERSION = 1;
 
@@ -29,7 +26,8 @@ final class TraceEncoder {
   private @Nullable WatchReadings previous;
 
   /**
-   * Returns the next line in UTF-8, including the line feed. The first call puts the header before the line.
+   * Returns the next line in UTF-8, including the line feed. The first call puts the header before
+   * the line.
    */
   byte[] encode(WatchReadings readings) throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();

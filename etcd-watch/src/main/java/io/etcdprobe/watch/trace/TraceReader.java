@@ -29,15 +29,14 @@ public final class TraceReader implements AutoCloseable {
   /**
    * Opens a trace file.
    *
-   * @throws IOException with a message for the user if the file is unreadable, is not a trace, or has a newer format
+   * @throws IOException with a message for the user if the file is unreadable, is not a trace, or
+   *     has a newer format
    */
   public static TraceReader open(Path file) throws IOException {
     return open(file.toString(), () -> Files.newInputStream(file));
   }
 
-  /**
-   * Supplies the bytes of a trace.
-   */
+  /** Supplies the bytes of a trace. */
   @FunctionalInterface
   public interface Source {
 
@@ -114,7 +113,8 @@ public final class TraceReader implements AutoCloseable {
   }
 
   /**
-   * Returns the exception to throw when the last line was parsed but its values cannot be evaluated.
+   * Returns the exception to throw when the last line was parsed but its values cannot be
+   * evaluated.
    */
   IOException impossibleValue(RuntimeException cause) {
     return unusable("has an impossible value", evaluations - 1, cause);

@@ -22,19 +22,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Records readings in a trace file. A dedicated thread does the writing, so a hanging disk never delays the watch. After a write error, tracing stops and the watch continues.
+ * Records readings in a trace file. A dedicated thread does the writing, so a hanging disk never
+ * delays the watch. After a write error, tracing stops and the watch continues.
  *
- * <p>A file that reaches the size limit, or the trace of an earlier run, is renamed to FILE.1. Each file can be replayed on its own. A file that is not a trace is never replaced.
+ * <p>A file that reaches the size limit, or the trace of an earlier run, is renamed to FILE.1. Each
+ * file can be replayed on its own. A file that is not a trace is never replaced.
  */
 public final class TraceWriter implements AutoCloseable {
 
-  /**
-   * The file size at which the trace is rotated.
-   */
+  /** The file size at which the trace is rotated. */
   private static final long FILE_BYTES = 32_000_000;
 
   /**
-   * The maximum number of evaluations waiting to be written. Any more are dropped, which loses little, because each evaluation holds the readings of the last minute.
+   * The maximum number of evaluations waiting to be written. Any more are dropped, which loses
+   * little, because each evaluation holds the readings of the last minute.
    */
   private static final int QUEUED = 120;
 
@@ -104,7 +105,8 @@ public final class TraceWriter implements AutoCloseable {
   }
 
   /**
-   * Appends a line. If the write fails, the partial line is removed so that the trace can still be replayed.
+   * Appends a line. If the write fails, the partial line is removed so that the trace can still be
+   * replayed.
    */
   private void append(ByteBuffer line) throws IOException {
     long complete = channel.position();
@@ -143,9 +145,7 @@ public final class TraceWriter implements AutoCloseable {
     }
   }
 
-  /**
-   * Locks a file until the channel is closed, so that no other etcd-probe process replaces it.
-   */
+  /** Locks a file until the channel is closed, so that no other etcd-probe process replaces it. */
   private static FileChannel locked(FileChannel channel) throws IOException {
     if (channel.tryLock() == null) {
       throw new IOException("another etcd-probe is writing it. Choose another name");
@@ -192,9 +192,7 @@ public final class TraceWriter implements AutoCloseable {
     }
   }
 
-  /**
-   * Stops the writer and waits up to 500ms for the queued evaluations to be written.
-   */
+  /** Stops the writer and waits up to 500ms for the queued evaluations to be written. */
   @Override
   public void close() {
     thread.shutdown();

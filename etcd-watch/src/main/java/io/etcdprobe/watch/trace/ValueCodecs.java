@@ -21,13 +21,12 @@ import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Provides the codecs for numbers, text and the few reading types that are not records.
- */
+/** Provides the codecs for numbers, text and the few reading types that are not records. */
 final class ValueCodecs {
 
   /**
-   * An etcd histogram in its stored form. It maps each bucket's upper bound to the number of events in that bucket.
+   * An etcd histogram in its stored form. It maps each bucket's upper bound to the number of events
+   * in that bucket.
    */
   record BucketCounts(Map<String, Long> buckets, double sum) {
 
@@ -49,9 +48,7 @@ final class ValueCodecs {
 
   private ValueCodecs() {}
 
-  /**
-   * Returns the codec for a class. See {@link Codec#of} for the parameters.
-   */
+  /** Returns the codec for a class. See {@link Codec#of} for the parameters. */
   static Codec of(Class<?> type, boolean nanos) {
     Codec whole = new Whole(1, null);
     if (type == long.class || type == Long.class) {
@@ -93,9 +90,7 @@ final class ValueCodecs {
     throw new IllegalArgumentException("a trace cannot hold a " + type);
   }
 
-  /**
-   * Returns the sample counts, keyed by latency in nanoseconds.
-   */
+  /** Returns the sample counts, keyed by latency in nanoseconds. */
   private static Map<String, Long> counts(LatencyProfile profile) {
     Map<String, Long> counts = new HashMap<>();
     profile
@@ -133,9 +128,7 @@ final class ValueCodecs {
     }
   }
 
-  /**
-   * Converts a value to another type and stores it with that type's codec.
-   */
+  /** Converts a value to another type and stores it with that type's codec. */
   private record Converted<T, S>(
       Class<T> type,
       Function<T, S> store,
@@ -183,7 +176,8 @@ final class ValueCodecs {
   }
 
   /**
-   * Writes a double as the difference from the previous value, to six decimal places. Infinity and NaN are written as strings.
+   * Writes a double as the difference from the previous value, to six decimal places. Infinity and
+   * NaN are written as strings.
    */
   private record Decimal(@Nullable Object missing) implements Codec {
 

@@ -28,7 +28,8 @@ public final class TestData {
   }
 
   /**
-   * Compresses the content according to the last extension of a type such as {@code tar.gz}. Other extensions leave the content uncompressed.
+   * Compresses the content according to the last extension of a type such as {@code tar.gz}. Other
+   * extensions leave the content uncompressed.
    */
   public static byte[] compress(String type, byte[] content) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();

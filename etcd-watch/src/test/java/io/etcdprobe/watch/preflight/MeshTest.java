@@ -15,9 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests a mesh of two listeners, one of which exits during the run.
- */
+/** Tests a mesh of two listeners, one of which exits during the run. */
 class MeshTest {
 
   private final List<String> steps = new ArrayList<>();

@@ -40,14 +40,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a listener on the loopback interface with clients that have the token and clients that don't.
+ * Tests a listener on the loopback interface with clients that have the token and clients that
+ * don't.
  */
 class PreflightListenerTest {
 
   private static final String SECRET = "a secret of all members";
   private static final int TIMEOUT_MILLIS = 20_000;
 
-  private final List<String> said = new CopyOnWriteArrayList<>();
+  private final List<String> logLines = new CopyOnWriteArrayList<>();
   private Token token;
   private PreflightListener listener;
   private InetSocketAddress address;
@@ -62,7 +63,7 @@ class PreflightListenerTest {
   private PreflightListener open(InetSocketAddress... addresses) throws PreflightException {
     return PreflightListener.open(
         new PreflightListener.Options(List.of(addresses), token, "1.0"),
-        said::add,
+        logLines::add,
         System::nanoTime,
         Clock.systemUTC());
   }
@@ -109,7 +110,7 @@ class PreflightListenerTest {
       assertThat(path.capacity().bulkUp().bytes()).isGreaterThan(1_000_000);
       assertThat(path.capacity().bulkDown().intact()).isTrue();
     }
-    assertThat(said).anyMatch(line -> line.equals("127.0.0.1 asks to probe 127.0.0.1"));
+    assertThat(logLines).anyMatch(line -> line.equals("127.0.0.1 asks to probe 127.0.0.1"));
   }
 
   @Test
@@ -171,12 +172,12 @@ class PreflightListenerTest {
         case 2 -> bytes = Arrays.copyOf(bytes, random.nextInt(bytes.length));
         default -> bytes = new byte[4096];
       }
-      assertThat(answerTo(bytes)).as("stranger %d", i).isEmpty();
+      assertThat(responseTo(bytes)).as("stranger %d", i).isEmpty();
     }
-    await("the strangers are counted").until(() -> listener.strangers() >= strangers);
+    await("the strangers are counted").until(() -> listener.rejectedConnections() >= strangers);
 
-    assertThat(said).isEmpty();
-    assertThat(who()).isEqualTo("1.0");
+    assertThat(logLines).isEmpty();
+    assertThat(listenerVersion()).isEqualTo("1.0");
   }
 
   @Test
@@ -187,7 +188,7 @@ class PreflightListenerTest {
         idle.add(new Socket(address.getAddress(), address.getPort()));
       }
 
-      assertThat(who()).isEqualTo("1.0");
+      assertThat(listenerVersion()).isEqualTo("1.0");
     } finally {
       for (Socket socket : idle) {
         socket.close();
@@ -198,15 +199,15 @@ class PreflightListenerTest {
   @Test
   void keepsRunningWhileAuthenticatedClientIsConnected() throws Exception {
     Thread end;
-    try (AuthenticatedConnection talk =
+    try (AuthenticatedConnection connection =
         AuthenticatedConnection.call(address, token, TIMEOUT_MILLIS)) {
-      talk.request(new Message.Identify(), Message.Identity.class, TIMEOUT_MILLIS);
+      connection.request(new Message.Identify(), Message.Identity.class, TIMEOUT_MILLIS);
       end = Thread.ofVirtual().start(this::awaitAMoment);
 
       assertThat(end.join(Duration.ofMillis(300))).as("ended").isFalse();
     }
     assertThat(end.join(Duration.ofSeconds(30))).as("ended").isTrue();
-    assertThat(said).containsExactly("stopped at the end of --duration");
+    assertThat(logLines).containsExactly("stopped at the end of --duration");
   }
 
   private void awaitAMoment() {
@@ -221,14 +222,15 @@ class PreflightListenerTest {
   void doesNotRespondToReplayedHandshake() throws Exception {
     byte[] hello = hello();
     // A client with the token has already sent these bytes, so sending them again is a replay.
-    assertThat(answerTo(hello)).isEmpty();
+    assertThat(responseTo(hello)).isEmpty();
   }
 
   /**
-   * Returns the first handshake message of a client that has the token, captured by a relay in front of the listener.
+   * Returns the first handshake message of a client that has the token, captured by a relay in
+   * front of the listener.
    */
   private byte[] hello() throws Exception {
-    ByteArrayOutputStream heard = new ByteArrayOutputStream();
+    ByteArrayOutputStream captured = new ByteArrayOutputStream();
     try (ServerSocket between = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Thread relay =
           Thread.ofVirtual()
@@ -236,32 +238,33 @@ class PreflightListenerTest {
                 try (Socket client = between.accept();
                     Socket server = new Socket(address.getAddress(), address.getPort())) {
                   Thread back = Thread.ofVirtual().start(() -> copy(server, client, null));
-                  copy(client, server, heard);
+                  copy(client, server, captured);
                   back.join();
                 } catch (IOException | InterruptedException ended) {
                   // The test is over.
                 }
               });
-      try (AuthenticatedConnection talk =
+      try (AuthenticatedConnection connection =
           AuthenticatedConnection.call(
               new InetSocketAddress("127.0.0.1", between.getLocalPort()), token, TIMEOUT_MILLIS)) {
         assertThat(
-                talk.request(new Message.Identify(), Message.Identity.class, TIMEOUT_MILLIS)
+                connection
+                    .request(new Message.Identify(), Message.Identity.class, TIMEOUT_MILLIS)
                     .version())
             .isEqualTo("1.0");
       }
       relay.join();
     }
-    return Arrays.copyOf(heard.toByteArray(), 40);
+    return Arrays.copyOf(captured.toByteArray(), 40);
   }
 
-  private static void copy(Socket from, Socket to, OutputStream heard) {
+  private static void copy(Socket from, Socket to, OutputStream captured) {
     try {
       InputStream in = from.getInputStream();
       byte[] bytes = new byte[4096];
       for (int read = in.read(bytes); read > 0; read = in.read(bytes)) {
-        if (heard != null) {
-          heard.write(bytes, 0, read);
+        if (captured != null) {
+          captured.write(bytes, 0, read);
         }
         to.getOutputStream().write(bytes, 0, read);
       }
@@ -271,7 +274,7 @@ class PreflightListenerTest {
     }
   }
 
-  private byte[] answerTo(byte[] bytes) throws IOException {
+  private byte[] responseTo(byte[] bytes) throws IOException {
     try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
       socket.setSoTimeout(TIMEOUT_MILLIS);
       socket.getOutputStream().write(bytes);
@@ -282,10 +285,12 @@ class PreflightListenerTest {
     }
   }
 
-  private String who() throws Exception {
-    try (AuthenticatedConnection talk =
+  private String listenerVersion() throws Exception {
+    try (AuthenticatedConnection connection =
         AuthenticatedConnection.call(address, token, TIMEOUT_MILLIS)) {
-      return talk.request(new Message.Identify(), Message.Identity.class, TIMEOUT_MILLIS).version();
+      return connection
+          .request(new Message.Identify(), Message.Identity.class, TIMEOUT_MILLIS)
+          .version();
     }
   }
 
@@ -293,10 +298,10 @@ class PreflightListenerTest {
   void ignoresUnauthenticatedDatagrams() throws Exception {
     Random random = new Random(2);
     try (DatagramSocket stranger = new DatagramSocket();
-        AuthenticatedConnection talk =
+        AuthenticatedConnection connection =
             AuthenticatedConnection.call(address, token, TIMEOUT_MILLIS)) {
       Message.SessionOpened watching =
-          talk.request(
+          connection.request(
               new Message.OpenSession(100, 1_000_000_000),
               Message.SessionOpened.class,
               TIMEOUT_MILLIS);
@@ -316,7 +321,7 @@ class PreflightListenerTest {
           .isInstanceOf(SocketTimeoutException.class);
 
       Message.SessionRecord seen =
-          talk.request(new Message.EndSession(), Message.SessionRecord.class, TIMEOUT_MILLIS);
+          connection.request(new Message.EndSession(), Message.SessionRecord.class, TIMEOUT_MILLIS);
       assertThat(seen.taken().all().count()).isZero();
     }
   }
@@ -324,29 +329,31 @@ class PreflightListenerTest {
   @Test
   void sendsLargeDatagramOnlyOnceAndOnlyToVerifiedAddress() throws Exception {
     try (DatagramSocket prober = new DatagramSocket();
-        AuthenticatedConnection talk =
+        AuthenticatedConnection connection =
             AuthenticatedConnection.call(address, token, TIMEOUT_MILLIS)) {
       long session =
-          talk.request(
+          connection
+              .request(
                   new Message.OpenSession(0, 60_000_000_000L),
                   Message.SessionOpened.class,
                   TIMEOUT_MILLIS)
               .session();
-      DatagramCodec codec = new DatagramCodec(talk, session);
+      DatagramCodec codec = new DatagramCodec(connection, session);
       byte[] unproved = bytes(codec.write(Kind.WANT, 1, 1000, 0, DatagramCodec.HEADER_BYTES));
-      assertThat(answers(prober, unproved)).as("without a cookie").isEmpty();
+      assertThat(responses(prober, unproved)).as("without a cookie").isEmpty();
 
       ByteBuffer fits =
-          ByteBuffer.wrap(answers(prober, bytes(codec.write(Kind.LARGE, 2, 0, 0, 200))).getFirst());
-      Datagram answer = codec.read(fits);
-      assertThat(answer).isNotNull();
-      assertThat(answer.value()).isEqualTo(200);
+          ByteBuffer.wrap(
+              responses(prober, bytes(codec.write(Kind.LARGE, 2, 0, 0, 200))).getFirst());
+      Datagram response = codec.read(fits);
+      assertThat(response).isNotNull();
+      assertThat(response.value()).isEqualTo(200);
       byte[] wanted =
-          bytes(codec.write(Kind.WANT, 3, 1000, answer.cookie(), DatagramCodec.HEADER_BYTES));
-      assertThat(answers(prober, wanted))
+          bytes(codec.write(Kind.WANT, 3, 1000, response.cookie(), DatagramCodec.HEADER_BYTES));
+      assertThat(responses(prober, wanted))
           .singleElement()
           .satisfies(it -> assertThat(it).hasSize(1000));
-      assertThat(answers(prober, wanted)).as("to a replay").isEmpty();
+      assertThat(responses(prober, wanted)).as("to a replay").isEmpty();
     }
   }
 
@@ -356,21 +363,19 @@ class PreflightListenerTest {
     return bytes;
   }
 
-  /**
-   * Sends a datagram and returns all responses that arrive until there is none for 500ms.
-   */
-  private List<byte[]> answers(DatagramSocket prober, byte[] bytes) throws IOException {
+  /** Sends a datagram and returns all responses that arrive until there is none for 500ms. */
+  private List<byte[]> responses(DatagramSocket prober, byte[] bytes) throws IOException {
     prober.send(new DatagramPacket(bytes, bytes.length, address));
     prober.setSoTimeout(500);
-    List<byte[]> answers = new ArrayList<>();
+    List<byte[]> responses = new ArrayList<>();
     try {
       while (true) {
-        DatagramPacket answer = new DatagramPacket(new byte[2000], 2000);
-        prober.receive(answer);
-        answers.add(Arrays.copyOf(answer.getData(), answer.getLength()));
+        DatagramPacket response = new DatagramPacket(new byte[2000], 2000);
+        prober.receive(response);
+        responses.add(Arrays.copyOf(response.getData(), response.getLength()));
       }
     } catch (SocketTimeoutException quiet) {
-      return answers;
+      return responses;
     }
   }
 
@@ -391,10 +396,10 @@ class PreflightListenerTest {
 
   @Test
   void rejectsRequestsThatWouldOverloadNetwork() throws Exception {
-    try (AuthenticatedConnection talk =
+    try (AuthenticatedConnection connection =
         AuthenticatedConnection.call(address, token, TIMEOUT_MILLIS)) {
       assertThatThrownBy(() ->
-              talk.request(
+              connection.request(
                   new Message.Probe(
                       List.of("127.0.0.1"),
                       List.of(address.getPort()),
@@ -407,7 +412,7 @@ class PreflightListenerTest {
           .isInstanceOf(PreflightException.class)
           .hasMessageContaining("at most 1h");
       assertThatThrownBy(() ->
-              talk.request(
+              connection.request(
                   new Message.OpenSession(Integer.MAX_VALUE, 0),
                   Message.SessionOpened.class,
                   TIMEOUT_MILLIS))
@@ -426,6 +431,6 @@ class PreflightListenerTest {
   void stopsAfterIdleTimeout() throws Exception {
     listener.await(Duration.ofMillis(50));
 
-    assertThat(said).containsExactly("stopped at the end of --duration");
+    assertThat(logLines).containsExactly("stopped at the end of --duration");
   }
 }

@@ -34,7 +34,8 @@ class TraceFileTest {
   @TempDir Path directory;
 
   /**
-   * Returns one reading per second of a cluster whose follower has a disk stall, stops responding and then recovers.
+   * Returns one reading per second of a cluster whose follower has a disk stall, stops responding
+   * and then recovers.
    */
   private static List<WatchReadings> readings() {
     Samples leader = Samples.leader();
@@ -110,12 +111,12 @@ class TraceFileTest {
 
   @Test
   void readsGzip() throws IOException {
-    Path packed = directory.resolve("trace.gz");
-    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+    Path compressed = directory.resolve("trace.gz");
+    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(compressed))) {
       Files.copy(write("trace", readings()), out);
     }
 
-    assertThat(read(packed)).hasSize(30);
+    assertThat(read(compressed)).hasSize(30);
   }
 
   @Test

@@ -1,5 +1,6 @@
 /**
- * Contains benchmarks that run against real disks, real etcd members and the tools that are in common use.
+ * Contains benchmarks that run against real disks, real etcd members and the tools that are in
+ * common use.
  */
 @NullMarked
 package io.etcdprobe.examples.bench;

@@ -77,7 +77,8 @@ final class AlertRecorder implements AutoCloseable {
   }
 
   /**
-   * Returns the earliest sample for each combination of alert, severity and state, regardless of the member.
+   * Returns the earliest sample for each combination of alert, severity and state, regardless of
+   * the member.
    */
   static List<Alert> firsts(JsonNode matrix, long nowMillis, long nowNanos) {
     List<Alert> all = new ArrayList<>();
@@ -111,6 +112,6 @@ final class AlertRecorder implements AutoCloseable {
 
   @Override
   public void close() {
-    Cleanup.end(process);
+    Cleanup.terminate(process);
   }
 }

@@ -15,25 +15,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs {@code etcd-probe explain} on the saved logs and metrics of scenario runs. It compares the reported members and causes with the injected faults.
+ * Runs {@code etcd-probe explain} on the saved logs and metrics of scenario runs. It compares the
+ * reported members and causes with the injected faults.
  */
 final class ExplainScore {
 
-  /**
-   * Runs the {@code explain} command.
-   */
+  /** Runs the {@code explain} command. */
   interface Explainer {
 
-    /**
-     * Returns the output of {@code explain --format json} for the given files.
-     */
+    /** Returns the output of {@code explain --format json} for the given files. */
     JsonNode explain(List<String> files) throws IOException, InterruptedException;
   }
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * The prefix of a "missing" entry that asks for one member's log. Other entries ask for metrics, which may cover all members.
+   * The prefix of a "missing" entry that asks for one member's log. Other entries ask for metrics,
+   * which may cover all members.
    */
   private static final String NEXT_LOG = "the log of ";
 
@@ -54,9 +52,7 @@ final class ExplainScore {
     scenarios.forEach(scenario -> this.scenarios.put(scenario.name(), scenario));
   }
 
-  /**
-   * Returns an explainer that starts the given etcd-probe executable for each call.
-   */
+  /** Returns an explainer that starts the given etcd-probe executable for each call. */
   static Explainer program(String program) {
     return files -> {
       List<String> command = new ArrayList<>(List.of(program, "explain", "--format", "json"));
@@ -69,26 +65,24 @@ final class ExplainScore {
     };
   }
 
-  /**
-   * Scores the scenario runs in a results file written by {@code --json}.
-   */
+  /** Scores the scenario runs in a results file written by {@code --json}. */
   void judge(Path results) throws IOException, InterruptedException {
     for (JsonNode facts : JSON.readTree(results.toFile()).path("plays")) {
       Scenario scenario = scenarios.get(facts.path("scenario").asText());
       if (scenario == null) {
         continue;
       }
-      Path folder = kept.resolve(scenario.name() + "-" + facts.path("play").asText());
-      if (Files.isDirectory(folder)) {
-        judge(new KeptPlay(scenario, facts), folder);
+      Path directory = kept.resolve(scenario.name() + "-" + facts.path("play").asText());
+      if (Files.isDirectory(directory)) {
+        judge(new KeptPlay(scenario, facts), directory);
       }
     }
   }
 
-  private void judge(KeptPlay play, Path folder) throws IOException, InterruptedException {
+  private void judge(KeptPlay run, Path directory) throws IOException, InterruptedException {
     Map<String, String> names = new HashMap<>();
     for (ExplainedSource source : ExplainedSource.values()) {
-      List<String> files = source.files(folder, play.scenario(), play.roles());
+      List<String> files = source.files(directory, run.scenario(), run.roles());
       if (files.isEmpty()) {
         continue;
       }
@@ -99,24 +93,25 @@ final class ExplainScore {
             .forEach(
                 member -> names.put(member.path("id").asText(), member.path("member").asText()));
       }
-      Fit fit = fit(play, explanation, names);
-      if (fit == Fit.OPEN && source.logsOnly() && !play.leftTrace(files)) {
+      Fit fit = fit(run, explanation, names);
+      if (fit == Fit.OPEN && source.logsOnly() && !run.leftTrace(files)) {
         fit = Fit.NO_TRACE;
       }
-      rows.computeIfAbsent(play.scenario().name(), name -> new EnumMap<>(ExplainedSource.class))
+      rows.computeIfAbsent(run.scenario().name(), name -> new EnumMap<>(ExplainedSource.class))
           .computeIfAbsent(source, each -> new ArrayList<>())
           .add(fit);
       if (fit != Fit.RIGHT && fit != Fit.NO_TRACE) {
         notes.add(
             "%s, %s: %s (%s)"
                 .formatted(
-                    play.scenario().name(), source.title(), named(explanation, names), fit.word()));
+                    run.scenario().name(), source.title(), named(explanation, names), fit.word()));
       }
     }
   }
 
   /**
-   * Returns the name that the logs use for a member that the metrics identify by its address. Removes the ID that follows the name of a replaced member.
+   * Returns the name that the logs use for a member that the metrics identify by its address.
+   * Removes the ID that follows the name of a replaced member.
    */
   private static String name(String member, JsonNode explanation, Map<String, String> names) {
     String known =
@@ -148,36 +143,34 @@ final class ExplainScore {
     return named.isEmpty() ? "no incident" : String.join(", ", named);
   }
 
-  private static Fit fit(KeptPlay play, JsonNode explanation, Map<String, String> names) {
+  private static Fit fit(KeptPlay run, JsonNode explanation, Map<String, String> names) {
     Fit best = Fit.OPEN;
     boolean wrong = false;
     for (JsonNode incident : explanation.path("incidents")) {
-      if (!play.covers(incident)) {
+      if (!run.covers(incident)) {
         continue;
       }
       Fit fit = Fit.OPEN;
       if (!incident.path("culprit").isNull()) {
         String member = name(incident.at("/culprit/member").asText(), explanation, names);
-        fit = play.fit(member, incident.at("/culprit/cause").asText());
-      } else if (namesNext(play, explanation, incident, names)) {
+        fit = run.fit(member, incident.at("/culprit/cause").asText());
+      } else if (namesNext(run, explanation, incident, names)) {
         fit = Fit.NEXT;
       }
       wrong |= fit == Fit.WRONG;
       best = fit.compareTo(best) < 0 ? fit : best;
     }
-    return wrong ? Fit.WRONG : play.wanted() || best.compareTo(Fit.NEXT) < 0 ? best : Fit.RIGHT;
+    return wrong ? Fit.WRONG : run.wanted() || best.compareTo(Fit.NEXT) < 0 ? best : Fit.RIGHT;
   }
 
-  /**
-   * Returns whether an incident without a culprit lists the faulty member's log as missing.
-   */
+  /** Returns whether an incident without a culprit lists the faulty member's log as missing. */
   private static boolean namesNext(
-      KeptPlay play, JsonNode explanation, JsonNode incident, Map<String, String> names) {
+      KeptPlay run, JsonNode explanation, JsonNode incident, Map<String, String> names) {
     for (JsonNode missing : incident.path("missing")) {
       String text = missing.asText();
       if (text.startsWith(NEXT_LOG)) {
         String member = text.substring(NEXT_LOG.length()).split("[ ,:;]", 2)[0];
-        if (play.faulty(name(member, explanation, names))) {
+        if (run.faulty(name(member, explanation, names))) {
           return true;
         }
       }
@@ -186,7 +179,8 @@ final class ExplainScore {
   }
 
   /**
-   * Returns the scores as a Markdown table, followed by a list of the results that were not correct.
+   * Returns the scores as a Markdown table, followed by a list of the results that were not
+   * correct.
    */
   String markdown() {
     StringBuilder text = new StringBuilder("| scenario |");

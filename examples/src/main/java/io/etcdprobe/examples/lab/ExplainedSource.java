@@ -11,18 +11,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * A selection of a run's logs and metrics to give to {@code explain}.
- */
+/** A selection of a run's logs and metrics to give to {@code explain}. */
 enum ExplainedSource {
   LOGS("logs"),
-  /**
-   * All logs except that of the initial leader.
-   */
+  /** All logs except that of the initial leader. */
   TWO_LOGS("two logs"),
-  /**
-   * The log of one healthy follower.
-   */
+  /** The log of one healthy follower. */
   FOLLOWER_LOG("a follower's log"),
   LEADER_LOG("the leader's log"),
   METRICS_15("metrics 15 s"),
@@ -35,16 +29,12 @@ enum ExplainedSource {
     this.title = title;
   }
 
-  /**
-   * Returns the heading of this source's table column.
-   */
+  /** Returns the heading of this source's table column. */
   String title() {
     return title;
   }
 
-  /**
-   * Returns whether this source contains only logs and no metrics.
-   */
+  /** Returns whether this source contains only logs and no metrics. */
   boolean logsOnly() {
     return switch (this) {
       case LOGS, TWO_LOGS, FOLLOWER_LOG, LEADER_LOG -> true;
@@ -55,19 +45,19 @@ enum ExplainedSource {
   /**
    * Returns the files of this source for one scenario run, or an empty list if the run has none.
    */
-  List<String> files(Path folder, Scenario scenario, JsonNode roles) throws IOException {
+  List<String> files(Path directory, Scenario scenario, JsonNode roles) throws IOException {
     return switch (this) {
-      case LOGS -> files(folder, name -> name.startsWith("m") && name.endsWith(".log"));
-      case METRICS_15 -> files(folder, name -> name.startsWith("metrics-15s"));
-      case METRICS_30 -> files(folder, name -> name.startsWith("metrics-30s"));
-      case LEADER_LOG -> files(folder, logOf(roles.path("leader").asText())::equals);
+      case LOGS -> files(directory, name -> name.startsWith("m") && name.endsWith(".log"));
+      case METRICS_15 -> files(directory, name -> name.startsWith("metrics-15s"));
+      case METRICS_30 -> files(directory, name -> name.startsWith("metrics-30s"));
+      case LEADER_LOG -> files(directory, logOf(roles.path("leader").asText())::equals);
       case TWO_LOGS -> {
-        List<String> logs = new ArrayList<>(LOGS.files(folder, scenario, roles));
-        logs.removeAll(LEADER_LOG.files(folder, scenario, roles));
+        List<String> logs = new ArrayList<>(LOGS.files(directory, scenario, roles));
+        logs.removeAll(LEADER_LOG.files(directory, scenario, roles));
         yield logs;
       }
       case FOLLOWER_LOG -> {
-        List<String> logs = TWO_LOGS.files(folder, scenario, roles);
+        List<String> logs = TWO_LOGS.files(directory, scenario, roles);
         boolean followerFails =
             scenario.truth().stream().anyMatch(truth -> truth.member() == Target.FOLLOWER);
         String follower = logOf(roles.path("follower").asText());
@@ -77,10 +67,10 @@ enum ExplainedSource {
             .toList();
       }
       case BOTH -> {
-        List<String> metrics = METRICS_15.files(folder, scenario, roles);
+        List<String> metrics = METRICS_15.files(directory, scenario, roles);
         yield metrics.isEmpty()
             ? metrics
-            : Stream.concat(LOGS.files(folder, scenario, roles).stream(), metrics.stream())
+            : Stream.concat(LOGS.files(directory, scenario, roles).stream(), metrics.stream())
                 .toList();
       }
     };
@@ -90,8 +80,8 @@ enum ExplainedSource {
     return member + ".log";
   }
 
-  private static List<String> files(Path folder, Predicate<String> wanted) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+  private static List<String> files(Path directory, Predicate<String> wanted) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(file -> wanted.test(String.valueOf(file.getFileName())))
           .map(Path::toString)

@@ -19,21 +19,18 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * A scenario run whose logs were kept, with its ground truth. The ground truth covers only the time of the faults, not problems that a busy machine caused earlier.
+ * A scenario run whose logs were kept, with its ground truth. The ground truth covers only the time
+ * of the faults, not problems that a busy machine caused earlier.
  *
  * @param scenario the scenario that was run
  * @param facts the run's entry in the {@code --json} results
  */
 record KeptPlay(Scenario scenario, JsonNode facts) {
 
-  /**
-   * The time after a fault by which its effects are over.
-   */
+  /** The time after a fault by which its effects are over. */
   private static final int AFTER_SECONDS = 10;
 
-  /**
-   * Matches log lines at level warn or higher, and captures the timestamp and the message.
-   */
+  /** Matches log lines at level warn or higher, and captures the timestamp and the message. */
   private static final Pattern WARNING =
       Pattern.compile(
           "\"level\":\"(?:warn|error|panic|fatal)\",\"ts\":\"([^\"]+)\".*?\"msg\":\"([^\"]*)");
@@ -45,18 +42,17 @@ record KeptPlay(Scenario scenario, JsonNode facts) {
       Set.of("apply request took too long", "request stats");
 
   /**
-   * The causes that a log can give for a member's exit. A live watch reports all of them as a member that is down.
+   * The causes that a log can give for a member's exit. A live watch reports all of them as a
+   * member that is down.
    */
-  private static final Set<String> ENDS =
+  private static final Set<String> EXIT_CAUSES =
       Set.of(
           Cause.STOPPED.key(),
           Cause.MEMBER_REMOVED.key(),
           Cause.OUT_OF_MEMORY.key(),
           Cause.CRASHED.key());
 
-  /**
-   * Returns whether the scenario has a fault that must be detected.
-   */
+  /** Returns whether the scenario has a fault that must be detected. */
   boolean wanted() {
     return !scenario.healthy() && scenario.truth().stream().anyMatch(truth -> !truth.may());
   }
@@ -86,16 +82,15 @@ record KeptPlay(Scenario scenario, JsonNode facts) {
         .orElse(Instant.MAX);
   }
 
-  /**
-   * Returns whether an incident overlaps the period that the ground truth covers.
-   */
+  /** Returns whether an incident overlaps the period that the ground truth covers. */
   boolean covers(JsonNode incident) {
     return !Instant.parse(incident.at("/time/to").asText()).isBefore(began())
         && !Instant.parse(incident.at("/time/from").asText()).isAfter(ended());
   }
 
   /**
-   * Returns whether the faults left any evidence in these logs. Evidence is a warning, or a leader change, which every member logs.
+   * Returns whether the faults left any evidence in these logs. Evidence is a warning, or a leader
+   * change, which every member logs.
    */
   boolean leftTrace(List<String> logs) throws IOException {
     return leaderChanged() || anyWarning(logs);
@@ -134,9 +129,7 @@ record KeptPlay(Scenario scenario, JsonNode facts) {
     }
   }
 
-  /**
-   * Returns whether this member has a fault that must be detected.
-   */
+  /** Returns whether this member has a fault that must be detected. */
   boolean faulty(String member) {
     return scenario.truth().stream().anyMatch(truth -> !truth.may() && isMember(truth, member));
   }
@@ -146,11 +139,9 @@ record KeptPlay(Scenario scenario, JsonNode facts) {
     return roles().path(target).asText(target).equals(member);
   }
 
-  /**
-   * Rates how well a reported member and cause match the ground truth.
-   */
+  /** Rates how well a reported member and cause match the ground truth. */
   Fit fit(String member, String cause) {
-    String seen = ENDS.contains(cause) ? Cause.MEMBER_DOWN.key() : cause;
+    String seen = EXIT_CAUSES.contains(cause) ? Cause.MEMBER_DOWN.key() : cause;
     Fit fit = Fit.WRONG;
     for (ExpectedFinding truth : scenario.truth()) {
       if (truth.member() == Target.ALL || isMember(truth, member)) {
@@ -161,33 +152,21 @@ record KeptPlay(Scenario scenario, JsonNode facts) {
     return fit;
   }
 
-  /**
-   * The ratings of an explanation, from best to worst.
-   */
+  /** The ratings of an explanation, from best to worst. */
   enum Fit {
-    /**
-     * The member and cause are correct, or no culprit was reported and none was expected.
-     */
+    /** The member and cause are correct, or no culprit was reported and none was expected. */
     RIGHT("right"),
-    /**
-     * The member is correct, but the cause is not.
-     */
+    /** The member is correct, but the cause is not. */
     MEMBER("member"),
     /**
      * No member was reported, but the faulty member's log was suggested as the next one to read.
      */
     NEXT("next"),
-    /**
-     * No member was reported, and the logs contain no evidence of the fault.
-     */
+    /** No member was reported, and the logs contain no evidence of the fault. */
     NO_TRACE("no trace"),
-    /**
-     * No member was reported, although the logs contain evidence of the fault.
-     */
+    /** No member was reported, although the logs contain evidence of the fault. */
     OPEN("open"),
-    /**
-     * The wrong member was reported.
-     */
+    /** The wrong member was reported. */
     WRONG("wrong");
 
     private final String word;
@@ -196,9 +175,7 @@ record KeptPlay(Scenario scenario, JsonNode facts) {
       this.word = word;
     }
 
-    /**
-     * Returns the label of this rating in the score table.
-     */
+    /** Returns the label of this rating in the score table. */
     String word() {
       return word;
     }

@@ -24,40 +24,35 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The lab command, which runs fault scenarios and prints the scoreboard.
- */
+/** The lab command, which runs fault scenarios and prints the scoreboard. */
 @SuppressWarnings("SystemOut") // This class prints a command's output.
 public final class Lab {
 
-  private static final int PLAYED = 0;
-  private static final int A_PLAY_FAILED = 1;
-  private static final int USAGE = 2;
-  private static final int NOT_HERE = 3;
+  private static final int EXIT_OK = 0;
+  private static final int EXIT_RUN_FAILED = 1;
+  private static final int EXIT_USAGE = 2;
+  private static final int EXIT_UNAVAILABLE = 3;
 
   private Lab() {}
 
-  /**
-   * Runs the lab. The options are described in {@code examples/lab/README.md}.
-   */
+  /** Runs the lab. The options are described in {@code examples/lab/README.md}. */
   public static void main(String[] arguments) throws InterruptedException {
     int status;
     try {
       status = run(LabOptions.parse(arguments));
     } catch (IllegalArgumentException usage) {
       System.err.println("lab: " + usage.getMessage());
-      status = USAGE;
+      status = EXIT_USAGE;
     } catch (IOException failed) {
       System.err.println("lab: " + failed.getMessage());
-      status = NOT_HERE;
+      status = EXIT_UNAVAILABLE;
     }
     System.exit(status);
   }
 
-  /**
-   * Returns the reason why a scenario cannot run on this machine, or empty if it can.
-   */
-  public static Optional<String> cannot(Scenario scenario, LabOptions options) throws IOException {
+  /** Returns the reason why a scenario cannot run on this machine, or empty if it can. */
+  public static Optional<String> skipReason(Scenario scenario, LabOptions options)
+      throws IOException {
     if (scenario.upgrades() && options.next() == null) {
       return Optional.of("needs a second build: --etcd-next DIR");
     }
@@ -82,7 +77,7 @@ public final class Lab {
         System.out.printf(
             "%-30s %4d s  %s%n", scenario.name(), scenario.seconds(), scenario.description());
       }
-      return PLAYED;
+      return EXIT_OK;
     }
     Optional<String> missing = missing();
     if (missing.isPresent()) {
@@ -111,7 +106,7 @@ public final class Lab {
     boolean failed = false;
     List<Scenario> playable = new ArrayList<>();
     for (Scenario scenario : scenarios) {
-      Optional<String> reason = cannot(scenario, options);
+      Optional<String> reason = skipReason(scenario, options);
       reason.ifPresent(why -> System.err.println(scenario.name() + " skipped: " + why));
       if (reason.isEmpty()) {
         playable.add(scenario);
@@ -133,11 +128,12 @@ public final class Lab {
     }
     System.out.println(version + "; " + options.watch());
     System.out.print(board.table().text());
-    return failed ? A_PLAY_FAILED : PLAYED;
+    return failed ? EXIT_RUN_FAILED : EXIT_OK;
   }
 
   /**
-   * Runs the protection scenarios and prints a report for each run. A failed run is reported and not retried.
+   * Runs the protection scenarios and prints a report for each run. A failed run is reported and
+   * not retried.
    */
   private static int measureProtection(LabOptions options, String mode, List<Scenario> scenarios)
       throws IOException, InterruptedException {
@@ -146,21 +142,19 @@ public final class Lab {
       throw new IOException("--protect " + missing.get());
     }
     Path keep = Objects.requireNonNull(options.output().keep());
-    int status = PLAYED;
+    int status = EXIT_OK;
     try (Testbed testbed = new Testbed(options.disks(), options.etcd())) {
       for (int number = 1; number <= options.plays(); number++) {
         for (Scenario scenario : scenarios) {
           ProtectionRun run = new ProtectionRun(scenario, mode, options.earlier().probe(), keep);
-          status = report(scenario, run, testbed) ? status : A_PLAY_FAILED;
+          status = report(scenario, run, testbed) ? status : EXIT_RUN_FAILED;
         }
       }
     }
     return status;
   }
 
-  /**
-   * Executes a protection run, prints its result, and returns whether it completed.
-   */
+  /** Executes a protection run, prints its result, and returns whether it completed. */
   private static boolean report(Scenario scenario, ProtectionRun run, Testbed testbed)
       throws InterruptedException {
     try {
@@ -174,7 +168,8 @@ public final class Lab {
   }
 
   /**
-   * Groups the scenarios that can share a control plane. The scenarios without a control plane form one more group.
+   * Groups the scenarios that can share a control plane. The scenarios without a control plane form
+   * one more group.
    */
   private static Collection<List<Scenario>> batches(List<Scenario> scenarios) {
     Map<Optional<Cluster.Plan>, List<Scenario>> batches = new LinkedHashMap<>();
@@ -193,18 +188,19 @@ public final class Lab {
     if (options.output().keep() == null) {
       throw new IllegalArgumentException("--explain needs the folder of --keep as well");
     }
-    ExplainScore hindsight =
+    ExplainScore explainScore =
         new ExplainScore(
             ExplainScore.program(options.earlier().probe()), options.output().keep(), scenarios);
     for (Path results : options.earlier().explained()) {
-      hindsight.judge(results);
+      explainScore.judge(results);
     }
-    System.out.print(hindsight.markdown());
-    return PLAYED;
+    System.out.print(explainScore.markdown());
+    return EXIT_OK;
   }
 
   /**
-   * Runs a scenario. If the run fails, for example because another process took a member's port, this method prints a message and retries once.
+   * Runs a scenario. If the run fails, for example because another process took a member's port,
+   * this method prints a message and retries once.
    */
   private static PlayResult play(
       Scenario scenario, int number, Play.Setting setting, Testbed testbed)
@@ -225,7 +221,8 @@ public final class Lab {
   }
 
   /**
-   * Writes the results so far to the {@code --json} file. It is called after each scenario run, so that an interrupted lab keeps its results.
+   * Writes the results so far to the {@code --json} file. It is called after each scenario run, so
+   * that an interrupted lab keeps its results.
    */
   private static void save(LabOptions options, String version, Scoreboard board)
       throws IOException {
@@ -242,9 +239,7 @@ public final class Lab {
         options.output().json(), new ObjectMapper().valueToTree(all).toPrettyString() + "\n");
   }
 
-  /**
-   * Returns one line that describes the missing requirements, or empty if nothing is missing.
-   */
+  /** Returns one line that describes the missing requirements, or empty if nothing is missing. */
   static Optional<String> missing() throws IOException {
     if (!Shell.run("id", "-u").equals("0")) {
       return Optional.of("root is needed: loop devices, mounts and control groups");

@@ -20,8 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param watch the command of the watchdog, which is the monitoring tool under test
  * @param sidecar the command for scenarios that need a sidecar
  * @param graceSeconds how long after a fault ends it may still be reported
- * @param settleSeconds how long the members, the watchdog and the load run before the timeline starts, or 0 for the default
- * @param protect the sidecars' {@code --protect} mode when measuring protection, or null to score findings instead
+ * @param settleSeconds how long the members, the watchdog and the load run before the timeline
+ *     starts, or 0 for the default
+ * @param protect the sidecars' {@code --protect} mode when measuring protection, or null to score
+ *     findings instead
  * @param output the files to keep from each run
  * @param list whether to only list the scenarios
  * @param earlier the results of earlier runs to evaluate instead of running scenarios
@@ -47,8 +49,10 @@ public record LabOptions(
    *
    * @param json the file for the full results of all runs
    * @param keep the directory for the watchdog's output and the members' logs
-   * @param prometheus the directory of a Prometheus executable that scrapes the members. Its data is saved in {@code keep}.
-   * @param alertRules a file of alerting rules that this Prometheus evaluates in Kubernetes scenarios
+   * @param prometheus the directory of a Prometheus executable that scrapes the members. Its data
+   *     is saved in {@code keep}.
+   * @param alertRules a file of alerting rules that this Prometheus evaluates in Kubernetes
+   *     scenarios
    * @param traces the directory for the trace and the ground truth of each run
    */
   public record PlayOutput(
@@ -61,8 +65,10 @@ public record LabOptions(
   /**
    * The results of earlier runs to evaluate instead of running scenarios.
    *
-   * @param explained the {@code --json} results files whose kept runs are passed to {@code etcd-probe explain}
-   * @param probe the etcd-probe executable for {@code explain} and for the sidecars of {@code --protect}
+   * @param explained the {@code --json} results files whose kept runs are passed to {@code
+   *     etcd-probe explain}
+   * @param probe the etcd-probe executable for {@code explain} and for the sidecars of {@code
+   *     --protect}
    */
   public record EarlierPlays(List<Path> explained, String probe) {}
 
@@ -193,9 +199,7 @@ public record LabOptions(
     throw new IllegalArgumentException(option + " takes numbers from " + least + ", not " + text);
   }
 
-  /**
-   * Returns the scenarios to run, in the order given on the command line.
-   */
+  /** Returns the scenarios to run, in the order given on the command line. */
   public List<Scenario> chosen(List<Scenario> all) {
     if (names.isEmpty()) {
       return all;

@@ -36,30 +36,31 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs a scenario once, from starting the watchdog to computing the score.
- */
+/** Runs a scenario once, from starting the watchdog to computing the score. */
 final class Play {
 
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
   private static final long LEADER_WITHIN_NANOS = 15 * SECOND;
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-  private static final int FIRST_WORD_WITHIN_SECONDS = 90;
+  private static final int FIRST_REPORT_TIMEOUT_SECONDS = 90;
 
   /**
-   * The wait before the timeline starts, because the watchdog and the load use extra CPU time at startup.
+   * The wait before the timeline starts, because the watchdog and the load use extra CPU time at
+   * startup.
    */
   private static final int SETTLING_SECONDS = 5;
 
   /**
-   * The wait before the timeline starts under a busy load. Its many clients and their proxies take longer to start up.
+   * The wait before the timeline starts under a busy load. Its many clients and their proxies take
+   * longer to start up.
    */
   private static final int BUSY_SETTLING_SECONDS = 15;
 
   /**
-   * The interval for polling the leader when Kubernetes runs on the same machine and leaves less CPU time.
+   * The interval for polling the leader when Kubernetes runs on the same machine and leaves less
+   * CPU time.
    */
-  private static final Duration KUBERNETES_REFEREE_INTERVAL = Duration.ofMillis(500);
+  private static final Duration KUBERNETES_LEADER_POLL_INTERVAL = Duration.ofMillis(500);
 
   private final Scenario scenario;
   private final int number;
@@ -75,7 +76,8 @@ final class Play {
    * @param sidecar the command for scenarios that need a sidecar
    * @param traces the directory for the trace and the ground truth of each run, or null
    * @param keep the directory for the watchdog's output and the members' logs, or null
-   * @param prometheus the directory of a Prometheus executable that scrapes the members during the run, or null
+   * @param prometheus the directory of a Prometheus executable that scrapes the members during the
+   *     run, or null
    * @param alertRules the alerting rules that Prometheus evaluates in Kubernetes scenarios, or null
    */
   record Setting(
@@ -102,12 +104,12 @@ final class Play {
     try (Cleanup cleanup = new Cleanup("lab")) {
       Path directory = cleanup.directoryIn(running.scratch().directory());
       Group helpers = cleanup.own(new Group(running.scratch().name(), "helpers"));
-      LeaderRecorder referee =
+      LeaderRecorder leaderRecorder =
           cleanup.own(
               controlPlane == null
                   ? new LeaderRecorder(cluster.members(), cluster.credentials())
                   : new LeaderRecorder(
-                      cluster.members(), cluster.credentials(), KUBERNETES_REFEREE_INTERVAL));
+                      cluster.members(), cluster.credentials(), KUBERNETES_LEADER_POLL_INTERVAL));
       AlertRecorder alerts =
           controlPlane == null || setting.prometheus == null || setting.alertRules == null
               ? null
@@ -117,8 +119,8 @@ final class Play {
       Watchdog watchdog =
           cleanup.own(new Watchdog(command(cluster, trace), cluster.access(), helpers, directory));
       PrometheusScraper scraper = scraper(cleanup, cluster, helpers, directory);
-      watchdog.awaitFirst(FIRST_WORD_WITHIN_SECONDS);
-      awaitLeader(referee);
+      watchdog.awaitFirst(FIRST_REPORT_TIMEOUT_SECONDS);
+      awaitLeader(leaderRecorder);
       ClientLoad load = null;
       if (scenario.load() != Scenario.Load.NONE) {
         load =
@@ -132,7 +134,7 @@ final class Play {
       Injector injector = new Injector(cluster, helpers, directory, setting.next);
       TimeUnit.SECONDS.sleep(settlingSeconds());
       long begin = System.nanoTime();
-      follow(begin, cluster, referee, injector);
+      runTimeline(begin, cluster, leaderRecorder, injector);
       List<String> notes = new ArrayList<>();
       ClientImpact impact = null;
       if (controlPlane != null) {
@@ -146,7 +148,7 @@ final class Play {
         notes.add("the watchdog ended before the play did");
       }
       keep(watchdog, running.logs(), scraper);
-      PlayResult result = result(begin, referee.history().changes(), watchdog, notes);
+      PlayResult result = result(begin, leaderRecorder.history().changes(), watchdog, notes);
       if (setting.traces != null) {
         watchdog.close();
         Recording.save(trace, scenario, result, impact, setting.traces);
@@ -156,7 +158,8 @@ final class Play {
   }
 
   /**
-   * Waits for the last responses and returns the impact on Kubernetes clients. Adds a summary and the clients' errors to the notes.
+   * Waits for the last responses and returns the impact on Kubernetes clients. Adds a summary and
+   * the clients' errors to the notes.
    */
   private ClientImpact impact(
       ControlPlane controlPlane, long begin, @Nullable AlertRecorder alerts, List<String> notes)
@@ -206,9 +209,9 @@ final class Play {
     return scenario.load() == Scenario.Load.BUSY ? BUSY_SETTLING_SECONDS : SETTLING_SECONDS;
   }
 
-  private static void awaitLeader(LeaderRecorder referee) throws IOException {
+  private static void awaitLeader(LeaderRecorder leaderRecorder) throws IOException {
     long deadline = System.nanoTime() + LEADER_WITHIN_NANOS;
-    while (referee.history().leader().isEmpty()) {
+    while (leaderRecorder.history().leader().isEmpty()) {
       if (deadline - System.nanoTime() < 0) {
         throw new IOException("no leader");
       }
@@ -216,10 +219,9 @@ final class Play {
     }
   }
 
-  /**
-   * Runs the timeline until the scenario ends, with one thread per step.
-   */
-  private void follow(long begin, Cluster cluster, LeaderRecorder referee, Injector injector)
+  /** Runs the timeline until the scenario ends, with one thread per step. */
+  private void runTimeline(
+      long begin, Cluster cluster, LeaderRecorder leaderRecorder, Injector injector)
       throws InterruptedException {
     long end = begin + scenario.seconds() * SECOND;
     List<Thread> steps = new ArrayList<>();
@@ -228,7 +230,7 @@ final class Play {
           Thread.ofPlatform()
               .daemon()
               .name("fault-" + step.at())
-              .start(() -> make(step, begin, end, cluster, referee, injector)));
+              .start(() -> runStep(step, begin, end, cluster, leaderRecorder, injector)));
     }
     try {
       parkUntil(end);
@@ -240,18 +242,23 @@ final class Play {
     }
   }
 
-  private void make(
-      Step step, long begin, long end, Cluster cluster, LeaderRecorder referee, Injector injector) {
+  private void runStep(
+      Step step,
+      long begin,
+      long end,
+      Cluster cluster,
+      LeaderRecorder leaderRecorder,
+      Injector injector) {
     long from = begin + nanos(step.at());
     Instant began = Instant.now();
     List<Member> hit = List.of();
     String note = "";
     try {
       parkUntil(from);
-      hit = hit(step.member(), cluster, referee);
+      hit = hit(step.member(), cluster, leaderRecorder);
       from = System.nanoTime();
       began = Instant.now();
-      List<Injector.InForce> inForce = new ArrayList<>();
+      List<Injector.ActiveFault> inForce = new ArrayList<>();
       try {
         for (Member member : hit) {
           inForce.add(injector.begin(step.fault(), member));
@@ -262,7 +269,7 @@ final class Play {
       } finally {
         // A member that is killed without an end time stays down.
         if (!(step.fault() instanceof Fault.Kill && step.until() == null)) {
-          for (Injector.InForce fault : inForce) {
+          for (Injector.ActiveFault fault : inForce) {
             fault.lift();
           }
         }
@@ -292,11 +299,11 @@ final class Play {
     }
   }
 
-  private List<Member> hit(Target target, Cluster cluster, LeaderRecorder referee)
+  private List<Member> hit(Target target, Cluster cluster, LeaderRecorder leaderRecorder)
       throws IOException {
     synchronized (roles) {
       if (roles.isEmpty()) {
-        cast(cluster, referee);
+        cast(cluster, leaderRecorder);
       }
       return switch (target) {
         case ALL -> cluster.members();
@@ -307,18 +314,18 @@ final class Play {
     }
   }
 
-  private void cast(Cluster cluster, LeaderRecorder referee) throws IOException {
+  private void cast(Cluster cluster, LeaderRecorder leaderRecorder) throws IOException {
     String leader =
-        referee
+        leaderRecorder
             .history()
             .leader()
             .orElseThrow(() -> new IOException("no leader when the first fault was due"));
-    Random chance = new Random(number);
+    Random random = new Random(number);
     List<String> names = new ArrayList<>(cluster.members().stream().map(Member::name).toList());
     roles.put(Target.LEADER, leader);
-    roles.put(Target.ANY, names.get(chance.nextInt(names.size())));
+    roles.put(Target.ANY, names.get(random.nextInt(names.size())));
     names.remove(leader);
-    roles.put(Target.FOLLOWER, names.get(chance.nextInt(names.size())));
+    roles.put(Target.FOLLOWER, names.get(random.nextInt(names.size())));
   }
 
   private PlayResult result(
@@ -357,7 +364,8 @@ final class Play {
   }
 
   /**
-   * Starts a Prometheus that scrapes the members. Returns null if none was requested, or if the members require a client certificate.
+   * Starts a Prometheus that scrapes the members. Returns null if none was requested, or if the
+   * members require a client certificate.
    */
   private @Nullable PrometheusScraper scraper(
       Cleanup cleanup, Cluster cluster, Group helpers, Path directory) throws IOException {
@@ -374,13 +382,14 @@ final class Play {
     if (setting.keep == null) {
       return;
     }
-    Path folder = Files.createDirectories(setting.keep.resolve(scenario.name() + "-" + number));
-    Files.write(folder.resolve("watch.jsonl"), watchdog.lines());
+    Path runDirectory =
+        Files.createDirectories(setting.keep.resolve(scenario.name() + "-" + number));
+    Files.write(runDirectory.resolve("watch.jsonl"), watchdog.lines());
     for (Path log : logs) {
-      Files.copy(log, folder.resolve(log.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+      Files.copy(log, runDirectory.resolve(log.getFileName()), StandardCopyOption.REPLACE_EXISTING);
     }
     if (scraper != null) {
-      scraper.dump(folder);
+      scraper.dump(runDirectory);
     }
   }
 }

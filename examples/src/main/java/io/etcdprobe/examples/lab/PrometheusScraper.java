@@ -14,9 +14,7 @@ import java.util.stream.Collectors;
  */
 final class PrometheusScraper implements AutoCloseable {
 
-  /**
-   * Two commonly used scrape intervals.
-   */
+  /** Two commonly used scrape intervals. */
   private static final List<Integer> INTERVAL_SECONDS = List.of(15, 30);
 
   private final Path promtool;
@@ -67,11 +65,9 @@ final class PrometheusScraper implements AutoCloseable {
     return text.toString();
   }
 
-  /**
-   * Stops Prometheus and writes the data of each scrape job to a file in the given directory.
-   */
+  /** Stops Prometheus and writes the data of each scrape job to a file in the given directory. */
   void dump(Path folder) throws IOException, InterruptedException {
-    Cleanup.end(process);
+    Cleanup.terminate(process);
     for (int seconds : INTERVAL_SECONDS) {
       List<String> command = new ArrayList<>();
       command.add(promtool.toString());
@@ -91,6 +87,6 @@ final class PrometheusScraper implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    Cleanup.end(process);
+    Cleanup.terminate(process);
   }
 }

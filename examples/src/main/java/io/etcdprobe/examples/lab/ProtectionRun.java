@@ -36,25 +36,26 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Injects a fault into the leader (m2) of a control plane with three sidecars, and measures the clients' writes. See {@code examples/lab/protection.md}.
+ * Injects a fault into the leader (m2) of a control plane with three sidecars, and measures the
+ * clients' writes. See {@code examples/lab/protection.md}.
  */
 final class ProtectionRun {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-  /**
-   * The index of the faulty member, m2, and of its API server.
-   */
-  private static final int SICK = 1;
+  /** The index of the faulty member, m2, and of its API server. */
+  private static final int FAULTY = 1;
 
   /**
-   * The wait before the fault. It lets the sidecars reduce their polling and covers the 30s minimum between leader moves.
+   * The wait before the fault. It lets the sidecars reduce their polling and covers the 30s minimum
+   * between leader moves.
    */
   private static final Duration WARM_UP = Duration.ofSeconds(40);
 
   /**
-   * The time after the start of the fault from which latency is compared. The leader should have been moved by then.
+   * The time after the start of the fault from which latency is compared. The leader should have
+   * been moved by then.
    */
   private static final long COMPARED_FROM_NANOS = 15 * SECOND;
 
@@ -63,14 +64,10 @@ final class ProtectionRun {
   private static final int STATUS_TIMEOUT_MILLIS = 10_000;
   private static final String FSYNC = "etcd_disk_wal_fsync_duration_seconds";
 
-  /**
-   * One line of the timeline. Its time is in nanoseconds since the fault started.
-   */
+  /** One line of the timeline. Its time is in nanoseconds since the fault started. */
   private record Entry(long nanos, String text) {}
 
-  /**
-   * A MoveLeader request from a sidecar. Its times are in nanoseconds since the fault started.
-   */
+  /** A MoveLeader request from a sidecar. Its times are in nanoseconds since the fault started. */
   private record Move(long fromNanos, long toNanos) {}
 
   private final Scenario scenario;
@@ -96,9 +93,7 @@ final class ProtectionRun {
             Files.createDirectories(keep), scenario.name() + "-" + mode + "-");
   }
 
-  /**
-   * Returns the protection scenarios for both stacked and external etcd.
-   */
+  /** Returns the protection scenarios for both stacked and external etcd. */
   static List<Scenario> scenarios() {
     List<Scenario> all = new ArrayList<>();
     for (Layout layout : List.of(Layout.STACKED, Layout.EXTERNAL)) {
@@ -154,19 +149,17 @@ final class ProtectionRun {
                 Target.M2, List.of(Cause.DISK_SLOW, Cause.DISK_STALL), null, 0, faultEnd, false)));
   }
 
-  /**
-   * Runs the scenario with new sidecars and empty state directories, and returns the report.
-   */
+  /** Runs the scenario with new sidecars and empty state directories, and returns the report. */
   String run(Testbed testbed) throws IOException, InterruptedException {
     Testbed.Running running = testbed.prepare(scenario);
     Cluster cluster = running.cluster();
     ControlPlane controlPlane = Objects.requireNonNull(running.controlPlane());
-    Member sick = cluster.members().get(SICK);
+    Member faulty = cluster.members().get(FAULTY);
     try (Cleanup cleanup = new Cleanup("lab")) {
       Group helpers = cleanup.own(new Group(running.scratch().name(), "helpers"));
       for (int node = 0; node < Layout.NODES.size(); node++) {
         Process sidecar = startSidecar(node, cluster, helpers);
-        cleanup.own(() -> Cleanup.end(sidecar));
+        cleanup.own(() -> Cleanup.terminate(sidecar));
       }
       LeaderRecorder leaders =
           cleanup.own(
@@ -176,14 +169,14 @@ final class ProtectionRun {
       summary.add("leader before the fault: " + leaders.history().leader().orElse("none"));
       describeSidecars("before");
 
-      double fsyncSeconds = -cluster.metric(sick, FSYNC + "_sum");
-      double fsyncs = -cluster.metric(sick, FSYNC + "_count");
+      double fsyncSeconds = -cluster.metric(faulty, FSYNC + "_sum");
+      double fsyncs = -cluster.metric(faulty, FSYNC + "_count");
       long begin = System.nanoTime();
       Instant began = Instant.now();
-      inject(new Injector(cluster, helpers, directory, directory), sick, begin);
+      inject(new Injector(cluster, helpers, directory, directory), faulty, begin);
       long faultEnd = System.nanoTime();
-      fsyncSeconds += cluster.metric(sick, FSYNC + "_sum");
-      fsyncs += cluster.metric(sick, FSYNC + "_count");
+      fsyncSeconds += cluster.metric(faulty, FSYNC + "_sum");
+      fsyncs += cluster.metric(faulty, FSYNC + "_count");
       summary.add("m2's mean WAL fdatasync: " + Math.round(1000 * fsyncSeconds / fsyncs) + "ms");
       long end = begin + scenario.seconds() * SECOND;
       TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
@@ -236,12 +229,12 @@ final class ProtectionRun {
     return "sidecar-m" + (node + 1);
   }
 
-  private void inject(Injector injector, Member sick, long begin)
+  private void inject(Injector injector, Member faulty, long begin)
       throws IOException, InterruptedException {
     for (Step step : scenario.timeline()) {
       TimeUnit.NANOSECONDS.sleep(begin + (long) (step.at() * SECOND) - System.nanoTime());
       timeline.add(new Entry(System.nanoTime() - begin, "lab: " + step.fault()));
-      Injector.InForce fault = injector.begin(step.fault(), sick);
+      Injector.ActiveFault fault = injector.begin(step.fault(), faulty);
       Double until = step.until();
       if (until != null) {
         TimeUnit.NANOSECONDS.sleep(begin + (long) (until * SECOND) - System.nanoTime());
@@ -280,7 +273,8 @@ final class ProtectionRun {
   }
 
   /**
-   * Reads a sidecar's events. Adds its decisions and new findings to the timeline, and its MoveLeader requests to {@code moves}.
+   * Reads a sidecar's events. Adds its decisions and new findings to the timeline, and its
+   * MoveLeader requests to {@code moves}.
    */
   private void readEvents(int node, Instant began) throws IOException {
     long requested = 0;
@@ -313,10 +307,10 @@ final class ProtectionRun {
     if (scenario.layout() == Layout.STACKED) {
       summary.add(
           "healthy API servers: "
-              + latency(compared.stream().filter(write -> write.server() != SICK).toList()));
+              + latency(compared.stream().filter(write -> write.server() != FAULTY).toList()));
       summary.add(
           "m2's API server: "
-              + latency(compared.stream().filter(write -> write.server() == SICK).toList()));
+              + latency(compared.stream().filter(write -> write.server() == FAULTY).toList()));
     } else {
       summary.add("all API servers: " + latency(compared));
     }
@@ -353,7 +347,8 @@ final class ProtectionRun {
   }
 
   /**
-   * Formats the median and p99 latency, using nearest-rank percentiles. The latency of a failed write is the time until its error.
+   * Formats the median and p99 latency, using nearest-rank percentiles. The latency of a failed
+   * write is the time until its error.
    */
   private static String latency(List<ApiRequest> writes) {
     long[] sorted = writes.stream().mapToLong(ProtectionRun::millis).sorted().toArray();

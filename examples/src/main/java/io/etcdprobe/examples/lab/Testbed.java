@@ -14,7 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the cluster for each scenario run. A cluster with a Kubernetes control plane is slow to start, so it is reused while consecutive scenarios need the same setup. Every other run gets a new cluster.
+ * Provides the cluster for each scenario run. A cluster with a Kubernetes control plane is slow to
+ * start, so it is reused while consecutive scenarios need the same setup. Every other run gets a
+ * new cluster.
  */
 final class Testbed implements AutoCloseable {
 
@@ -52,9 +54,7 @@ final class Testbed implements AutoCloseable {
     this.etcd = etcd;
   }
 
-  /**
-   * Returns a healthy cluster for a scenario. In Kubernetes scenarios, m2 is the leader.
-   */
+  /** Returns a healthy cluster for a scenario. In Kubernetes scenarios, m2 is the leader. */
   Running prepare(Scenario scenario) throws IOException, InterruptedException {
     Running ready = running;
     if (ready == null || !scenario.plan().equals(reusableFor)) {
@@ -89,9 +89,7 @@ final class Testbed implements AutoCloseable {
     return running;
   }
 
-  /**
-   * Removes the cluster, so that the next run gets a new one.
-   */
+  /** Removes the cluster, so that the next run gets a new one. */
   @Override
   public void close() {
     running = null;

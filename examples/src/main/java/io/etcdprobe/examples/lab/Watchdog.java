@@ -17,13 +17,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the monitoring tool under test, which the lab calls the watchdog. It is a process that prints each report as one line of JSON.
+ * Runs the monitoring tool under test, which the lab calls the watchdog. It is a process that
+ * prints each report as one line of JSON.
  */
 final class Watchdog implements AutoCloseable {
 
-  /**
-   * The number of characters of a malformed line to include in the error message.
-   */
+  /** The number of characters of a malformed line to include in the error message. */
   private static final int SHOWN_CHARS = 120;
 
   private final Process process;
@@ -96,7 +95,8 @@ final class Watchdog implements AutoCloseable {
   }
 
   /**
-   * Returns the messages from {@code sidecar-watch}, for example that the sidecar never reduced its polling.
+   * Returns the messages from {@code sidecar-watch}, for example that the sidecar never reduced its
+   * polling.
    */
   List<String> remarks() throws IOException {
     return Files.readAllLines(errors).stream()
@@ -112,23 +112,19 @@ final class Watchdog implements AutoCloseable {
     return List.copyOf(reports);
   }
 
-  /**
-   * Returns an error message for each output line that was not a valid report.
-   */
+  /** Returns an error message for each output line that was not a valid report. */
   synchronized List<String> malformed() {
     return List.copyOf(malformed);
   }
 
-  /**
-   * Returns all output lines, unchanged and in order.
-   */
+  /** Returns all output lines, unchanged and in order. */
   synchronized List<String> lines() {
     return List.copyOf(lines);
   }
 
   @Override
   public void close() throws IOException {
-    Cleanup.end(process);
+    Cleanup.terminate(process);
     Files.deleteIfExists(errors);
   }
 }

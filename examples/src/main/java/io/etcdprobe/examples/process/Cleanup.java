@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Closes the resources of a run in reverse order when the run ends or the JVM receives SIGINT or SIGTERM.
+ * Closes the resources of a run in reverse order when the run ends or the JVM receives SIGINT or
+ * SIGTERM.
  */
 public final class Cleanup implements AutoCloseable {
 
@@ -30,7 +31,8 @@ public final class Cleanup implements AutoCloseable {
   }
 
   /**
-   * Registers a resource to be closed later. If the run has already ended, closes the resource immediately and throws an exception.
+   * Registers a resource to be closed later. If the run has already ended, closes the resource
+   * immediately and throws an exception.
    */
   public synchronized <T extends AutoCloseable> T own(T resource) {
     open.push(resource);
@@ -41,9 +43,7 @@ public final class Cleanup implements AutoCloseable {
     return resource;
   }
 
-  /**
-   * Creates a temporary directory that is deleted with its contents when the run ends.
-   */
+  /** Creates a temporary directory that is deleted with its contents when the run ends. */
   public Path directoryIn(Path parent) throws IOException {
     Path directory = Files.createTempDirectory(parent, "etcd-probe-" + name + "-");
     own(() -> removeTree(directory));
@@ -51,9 +51,10 @@ public final class Cleanup implements AutoCloseable {
   }
 
   /**
-   * Stops a process with SIGTERM and waits for it to exit. Sends SIGKILL if it is still running after 10s.
+   * Stops a process with SIGTERM and waits for it to exit. Sends SIGKILL if it is still running
+   * after 10s.
    */
-  public static void end(Process process) {
+  public static void terminate(Process process) {
     process.destroy();
     try {
       if (!process.waitFor(10, TimeUnit.SECONDS)) {

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts a process that already has its final PID but waits for {@link #go} before it runs the command. This lets a kernel trace capture the command's first system call.
+ * Starts a process that already has its final PID but waits for {@link #go} before it runs the
+ * command. This lets a kernel trace capture the command's first system call.
  */
 public final class GatedProcess implements AutoCloseable {
 
@@ -31,9 +32,7 @@ public final class GatedProcess implements AutoCloseable {
     return process.pid();
   }
 
-  /**
-   * Releases the process so that it runs the command.
-   */
+  /** Releases the process so that it runs the command. */
   public void go() throws IOException {
     process.getOutputStream().write("go\n".getBytes(StandardCharsets.US_ASCII));
     process.getOutputStream().close();
@@ -43,9 +42,7 @@ public final class GatedProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  /**
-   * Waits for the process to exit and returns its exit status.
-   */
+  /** Waits for the process to exit and returns its exit status. */
   public int await(long seconds) throws IOException, InterruptedException {
     if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
       throw new IOException("process " + pid() + " did not end within " + seconds + "s");
@@ -56,7 +53,7 @@ public final class GatedProcess implements AutoCloseable {
   @Override
   public void close() {
     if (process.isAlive()) {
-      Cleanup.end(process);
+      Cleanup.terminate(process);
     }
   }
 }

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * Holds rows with named columns and renders them as aligned text or JSON.
- */
+/** Holds rows with named columns and renders them as aligned text or JSON. */
 public final class Table {
 
   private final String title;
@@ -20,9 +18,7 @@ public final class Table {
     this.columns = List.of(columns);
   }
 
-  /**
-   * Adds a row with one string or number for each column.
-   */
+  /** Adds a row with one string or number for each column. */
   public void row(Object... cells) {
     if (cells.length != columns.size()) {
       throw new IllegalArgumentException(cells.length + " cells under " + columns);
@@ -30,9 +26,7 @@ public final class Table {
     rows.add(List.of(cells));
   }
 
-  /**
-   * Renders the title, the column names and the rows as text. Numbers are right-aligned.
-   */
+  /** Renders the title, the column names and the rows as text. Numbers are right-aligned. */
   public String text() {
     StringBuilder text = new StringBuilder(title).append('\n');
     int[] widths = new int[columns.size()];
@@ -56,15 +50,13 @@ public final class Table {
     return text.toString();
   }
 
-  /**
-   * Returns a JSON object with the title and an array of row objects.
-   */
+  /** Returns a JSON object with the title and an array of row objects. */
   public Map<String, Object> json() {
     List<Map<String, Object>> objects = new ArrayList<>();
     for (List<Object> row : rows) {
       Map<String, Object> object = new LinkedHashMap<>();
       for (int i = 0; i < row.size(); i++) {
-        boolean missing = row.get(i) instanceof Double figure && !Double.isFinite(figure);
+        boolean missing = row.get(i) instanceof Double decimal && !Double.isFinite(decimal);
         object.put(columns.get(i), missing ? "-" : row.get(i));
       }
       objects.add(object);
@@ -74,10 +66,12 @@ public final class Table {
 
   private static String cell(Object value) {
     return switch (value) {
-      case Double figure when Double.isNaN(figure) -> "-";
-      case Double figure when Math.abs(figure) >= 100 -> String.format(Locale.ROOT, "%.0f", figure);
-      case Double figure when Math.abs(figure) >= 10 -> String.format(Locale.ROOT, "%.1f", figure);
-      case Double figure -> String.format(Locale.ROOT, "%.3f", figure);
+      case Double decimal when Double.isNaN(decimal) -> "-";
+      case Double decimal when Math.abs(decimal) >= 100 ->
+          String.format(Locale.ROOT, "%.0f", decimal);
+      case Double decimal when Math.abs(decimal) >= 10 ->
+          String.format(Locale.ROOT, "%.1f", decimal);
+      case Double decimal -> String.format(Locale.ROOT, "%.3f", decimal);
       default -> value.toString();
     };
   }

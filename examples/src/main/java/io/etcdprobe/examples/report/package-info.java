@@ -1,6 +1,4 @@
-/**
- * Renders tables as text or JSON.
- */
+/** Renders tables as text or JSON. */
 @NullMarked
 package io.etcdprobe.examples.report;
 

@@ -34,14 +34,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Replays recorded faults through the metrics exporter into the alert rules. It checks every alert that fires from the start of a fault until all alerts have resolved.
+ * Replays recorded faults through the metrics exporter into the alert rules. It checks every alert
+ * that fires from the start of a fault until all alerts have resolved.
  *
- * <p>Each fault is a separate cluster in the same Prometheus, with three sidecars that are scraped 5s apart. A trace has only one observer, so all three sidecars report the same findings. Sidecars that disagree are tested in {@code alerts.test.yml}.
+ * <p>Each fault is a separate cluster in the same Prometheus, with three sidecars that are scraped
+ * 5s apart. A trace has only one observer, so all three sidecars report the same findings. Sidecars
+ * that disagree are tested in {@code alerts.test.yml}.
  */
 class AlertsOnTracesIT {
 
   /**
-   * The test cases. Each line has a trace, how it continues until the fault is fixed, and the one expected alert with its member. "stays" keeps the last state of the trace, "@60" keeps the state at second 60, and "repeats" starts the trace over.
+   * The test cases. Each line has a trace, how it continues until the fault is fixed, and the one
+   * expected alert with its member. "stays" keeps the last state of the trace, "@60" keeps the
+   * state at second 60, and "repeats" starts the trace over.
    */
   private static final String FAULTS =
       """
@@ -126,9 +131,7 @@ class AlertsOnTracesIT {
         "expr", query, "eval_time", (SCRAPES - 1) * SCRAPE_SECONDS + "s", "exp_samples", expected);
   }
 
-  /**
-   * Replays a trace and returns its reports, keyed by seconds since the start.
-   */
+  /** Replays a trace and returns its reports, keyed by seconds since the start. */
   private static NavigableMap<Long, WatchReport> replay(String trace) throws IOException {
     NavigableMap<Long, WatchReport> reports = new TreeMap<>();
     try (Replay replay = new Replay(Path.of("lab/traces", trace + ".trace.xz"))) {

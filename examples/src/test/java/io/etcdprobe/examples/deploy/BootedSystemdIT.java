@@ -9,12 +9,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the unit file under a real systemd that runs as PID 1 in its own namespaces. Its root file system is an in-memory overlay on top of this system's files.
+ * Tests the unit file under a real systemd that runs as PID 1 in its own namespaces. Its root file
+ * system is an in-memory overlay on top of this system's files.
  */
 class BootedSystemdIT {
 
   /**
-   * The script that runs systemd until the test steps are done. Its arguments are the distribution, the unit file and a scratch directory.
+   * The script that runs systemd until the test steps are done. Its arguments are the distribution,
+   * the unit file and a scratch directory.
    */
   private static final String OUTSIDE =
       """

@@ -10,15 +10,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the scripts that prepare the build, its tests and a release.
- */
+/** Tests the scripts that prepare the build, its tests and a release. */
 class BuildScriptsIT {
 
   private static final Path NEWER_PEERS = Path.of("../build/newer-peers");
 
   @Test
-  void printsOneLineAndContinuesWhenNewerPeersCannotBeDownloaded(@TempDir Path directory) throws Exception {
+  void printsOneLineAndContinuesWhenNewerPeersCannotBeDownloaded(@TempDir Path directory)
+      throws Exception {
     ProcessBuilder command =
         new ProcessBuilder("/bin/sh", NEWER_PEERS.toString(), directory.resolve("peers").toString())
             .redirectErrorStream(true);
@@ -67,11 +66,11 @@ class BuildScriptsIT {
     "ETCD_PROBE_ETCD_DIRS, target/peers, 'write the whole path, from /'"
   })
   void rejectsInvalidProgramDirectoryBeforeBuilding(
-      String variable, String folders, String reason) throws Exception {
+      String variable, String directories, String reason) throws Exception {
     ProcessBuilder command = new ProcessBuilder("../verify").redirectErrorStream(true);
     command.environment().remove("ETCD_PROBE_ETCD_DIRS");
     command.environment().remove("ETCD_PROBE_PROMETHEUS_DIRS");
-    command.environment().put(variable, folders);
+    command.environment().put(variable, directories);
 
     Tool.Result result = Tool.run(command);
 

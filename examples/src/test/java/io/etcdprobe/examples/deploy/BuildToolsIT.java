@@ -15,14 +15,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests how a clone of the repository finds or downloads a JDK and Maven. Stub scripts replace all downloads.
+ * Tests how a clone of the repository finds or downloads a JDK and Maven. Stub scripts replace all
+ * downloads.
  */
 class BuildToolsIT {
 
   private static final Path BUILD = Path.of("../build").toAbsolutePath().normalize();
 
   /**
-   * The script that selects the tools. Its arguments are the clone and, optionally, the only directory in which to look for a JDK.
+   * The script that selects the tools. Its arguments are the clone and, optionally, the only
+   * directory in which to look for a JDK.
    */
   private static final String TOOLS =
       """
@@ -62,7 +64,8 @@ class BuildToolsIT {
   }
 
   /**
-   * The machine may have other JDKs, so the test checks only that some JDK is found without a download.
+   * The machine may have other JDKs, so the test checks only that some JDK is found without a
+   * download.
    */
   @Test
   void findsJdkInUserHome() throws Exception {
@@ -172,7 +175,8 @@ class BuildToolsIT {
   }
 
   /**
-   * Links a program against a function of glibc 2.38, whatever glibc this machine has. Then patches the program with {@code older-glibc} and runs it.
+   * Links a program against a function of glibc 2.38, whatever glibc this machine has. Then patches
+   * the program with {@code older-glibc} and runs it.
    */
   private Tool.Result older(String function) throws Exception {
     return Tool.run(

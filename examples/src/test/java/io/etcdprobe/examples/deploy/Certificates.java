@@ -3,16 +3,12 @@ package io.etcdprobe.examples.deploy;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/**
- * Creates test certificates with openssl.
- */
+/** Creates test certificates with openssl. */
 public final class Certificates {
 
   private Certificates() {}
 
-  /**
-   * Creates a key and a self-signed certificate for the given name.
-   */
+  /** Creates a key and a self-signed certificate for the given name. */
   public static void make(String name, Path key, Path certificate)
       throws IOException, InterruptedException {
     Tool.Result result =

@@ -22,13 +22,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests the Helm chart's values, the options that it passes to etcd-probe, and the files generated from it.
+ * Tests the Helm chart's values, the options that it passes to etcd-probe, and the files generated
+ * from it.
  */
 class ChartIT {
 
-  /**
-   * Returns sets of Helm values that together cover every branch of the templates.
-   */
+  /** Returns sets of Helm values that together cover every branch of the templates. */
   static List<String> variants() {
     return List.of(
         "distribution=kubeadm,dashboard.enabled=true",
@@ -173,9 +172,7 @@ class ChartIT {
     assertThat(result.status()).isOne();
   }
 
-  /**
-   * YAML parses an unquoted {@code on} or {@code off} as a boolean.
-   */
+  /** YAML parses an unquoted {@code on} or {@code off} as a boolean. */
   @Test
   void acceptsBooleansAsProtectionModes() throws Exception {
     assertThat(Helm.render("protection.mode=true")).contains("--protect=on", "--state-dir=");
@@ -203,7 +200,8 @@ class ChartIT {
   }
 
   /**
-   * Helm packages only files inside the chart, so the chart contains copies of the rules and the dashboard.
+   * Helm packages only files inside the chart, so the chart contains copies of the rules and the
+   * dashboard.
    */
   @ParameterizedTest
   @CsvSource({
@@ -231,7 +229,8 @@ class ChartIT {
   }
 
   /**
-   * Checks that a generated file has the expected text. If not, it rewrites the file and fails the test.
+   * Checks that a generated file has the expected text. If not, it rewrites the file and fails the
+   * test.
    */
   private static void assertGenerated(Path file, String text) throws IOException {
     boolean current = Files.exists(file) && Files.readString(file).equals(text);
@@ -242,7 +241,8 @@ class ChartIT {
   }
 
   /**
-   * Maps each of 60 clusters to the Deployment that watches it. Fails if a cluster is in two Deployments.
+   * Maps each of 60 clusters to the Deployment that watches it. Fails if a cluster is in two
+   * Deployments.
    */
   private static Map<String, String> shards(int replicas) throws Exception {
     String clusters =
@@ -272,7 +272,8 @@ class ChartIT {
   }
 
   /**
-   * Returns a container's arguments, with their paths moved under {@code root}. Also creates the certificates and configuration files that the kubelet would mount there.
+   * Returns a container's arguments, with their paths moved under {@code root}. Also creates the
+   * certificates and configuration files that the kubelet would mount there.
    */
   private static List<String> prepare(String values, String containers, Path root)
       throws Exception {

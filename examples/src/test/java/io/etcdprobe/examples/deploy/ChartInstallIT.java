@@ -18,9 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Installs the chart on a real API server that has no nodes and no Prometheus operator.
- */
+/** Installs the chart on a real API server that has no nodes and no Prometheus operator. */
 class ChartInstallIT {
 
   @TempDir private static Path directory;
@@ -148,9 +146,7 @@ class ChartInstallIT {
     assertThat(install("refused", "mode=static-pod").output()).contains("Use `helm template`");
   }
 
-  /**
-   * Creates a namespace that enforces the given Pod Security level and is named after it.
-   */
+  /** Creates a namespace that enforces the given Pod Security level and is named after it. */
   private static void enforce(String level) throws Exception {
     passed(kubectl("create", "namespace", level));
     passed(kubectl("label", "namespace", level, "pod-security.kubernetes.io/enforce=" + level));

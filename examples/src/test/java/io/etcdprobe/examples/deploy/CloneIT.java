@@ -15,18 +15,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the launcher in a clone of the repository, where it builds the program before running it. A stub script replaces Maven.
+ * Tests the launcher in a clone of the repository, where it builds the program before running it. A
+ * stub script replaces Maven.
  */
 class CloneIT {
 
-  /**
-   * An unused user ID.
-   */
+  /** An unused user ID. */
   private static final int USER = 61_234;
 
-  /**
-   * A stub that prints Maven's usual output and creates the jars where Maven would.
-   */
+  /** A stub that prints Maven's usual output and creates the jars where Maven would. */
   private static final String MAVEN =
       """
       #!/bin/sh

@@ -28,30 +28,22 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Builds the container images with podman and runs them against real members.
- */
+/** Builds the container images with podman and runs them against real members. */
 class ContainersIT {
 
-  /**
-   * The sidecar image that the manifests refer to.
-   */
+  /** The sidecar image that the manifests refer to. */
   private static final String SIDECAR = "registry.example.com/etcd-probe:0.1.0";
 
-  /**
-   * The etcd image that kubeadm's manifest refers to.
-   */
+  /** The etcd image that kubeadm's manifest refers to. */
   private static final String ETCD = "registry.k8s.io/etcd:3.5.16-0";
 
   private static final int USER = 65532;
 
-  /**
-   * The node's address in this test. It replaces 10.0.0.1 in kubeadm's manifest.
-   */
+  /** The node's address in this test. It replaces 10.0.0.1 in kubeadm's manifest. */
   private static final String NODE = "127.0.0.2";
 
   private static final String PROBES = "etcd_probe_disk_probe_state{state=\"running\",} 1.0";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private static Path directory;
   private static Podman podman;
@@ -158,7 +150,8 @@ class ContainersIT {
   }
 
   /**
-   * Starts the pods of a simulated node and checks that the sidecar reports metrics and stops cleanly.
+   * Starts the pods of a simulated node and checks that the sidecar reports metrics and stops
+   * cleanly.
    *
    * @param pod the name of the pod that contains the sidecar
    * @param manifests the manifests of the node's pods
@@ -196,18 +189,14 @@ class ContainersIT {
     assertThat(data).isDirectoryNotContaining(file -> !file.endsWith("member"));
   }
 
-  /**
-   * Creates a directory that is owned by the user that the images run as.
-   */
+  /** Creates a directory that is owned by the user that the images run as. */
   private static Path mounted() throws IOException {
     Path mounted = Files.createTempDirectory(directory, "mounted");
     Files.setAttribute(mounted, "unix:uid", USER);
     return mounted;
   }
 
-  /**
-   * Starts a container with the options shown in examples/docker/README.md.
-   */
+  /** Starts a container with the options shown in examples/docker/README.md. */
   private static void start(String name, String image, Path mounted, String... arguments)
       throws Exception {
     List<String> command =
@@ -230,11 +219,11 @@ class ContainersIT {
       throws Exception {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://" + address + "/metrics"))
-            .timeout(PATIENCE)
+            .timeout(TIMEOUT)
             .build();
     try (HttpClient http = HttpClient.newHttpClient()) {
       await("the metrics")
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .ignoreExceptionsInstanceOf(ConnectException.class)
           .untilAsserted(() ->
               assertThat(http.send(request, HttpResponse.BodyHandlers.ofString()).body().lines())

@@ -29,9 +29,7 @@ class DashboardIT {
 
   private static final int COLUMNS = 24;
 
-  /**
-   * The panel types that Grafana supports without a plugin.
-   */
+  /** The panel types that Grafana supports without a plugin. */
   private static final Set<String> PANELS =
       Set.of("bargauge", "heatmap", "row", "stat", "state-timeline", "table", "timeseries");
 
@@ -57,8 +55,8 @@ class DashboardIT {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void everyPanelShowsDataForSidecarWithProblems(
-      PrometheusRelease release, @TempDir Path directory) throws Exception {
+  void everyPanelShowsDataForSidecarWithProblems(PrometheusRelease release, @TempDir Path directory)
+      throws Exception {
     try (SidecarPage page = new SidecarPage();
         PrometheusServer prometheus = scraping(release, page, directory)) {
       prometheus.await(
@@ -67,11 +65,11 @@ class DashboardIT {
               holds(prometheus, "count_over_time(etcd_probe_disk_samples_total[1m]) >= 3 and up"));
 
       for (Map.Entry<String, JsonNode> target : targets().entrySet()) {
-        JsonNode answer = prometheus.query(filled(target.getValue().path("expr").asText()));
-        assertThat(answer.path("status").asText())
-            .as(target.getKey() + ": " + answer)
+        JsonNode response = prometheus.query(filled(target.getValue().path("expr").asText()));
+        assertThat(response.path("status").asText())
+            .as(target.getKey() + ": " + response)
             .isEqualTo("success");
-        JsonNode result = answer.path("data").path("result");
+        JsonNode result = response.path("data").path("result");
         assertThat(result).as(target.getKey()).isNotEmpty();
         Matcher legend = LEGEND.matcher(target.getValue().path("legendFormat").asText());
         while (legend.find()) {
@@ -83,29 +81,31 @@ class DashboardIT {
         }
       }
       for (JsonNode annotation : dashboard.path("annotations").path("list")) {
-        JsonNode answer = prometheus.query(filled(annotation.path("expr").asText()));
-        assertThat(answer.path("data").path("result")).as(annotation + ": " + answer).isNotEmpty();
+        JsonNode response = prometheus.query(filled(annotation.path("expr").asText()));
+        assertThat(response.path("data").path("result"))
+            .as(annotation + ": " + response)
+            .isNotEmpty();
       }
     }
   }
 
   @Test
   void queriesOnlyMetricsAndLabelsFromCatalog() {
-    Set<String> asked = new TreeSet<>();
+    Set<String> queried = new TreeSet<>();
     for (String expression : expressions()) {
       Matcher metric = METRIC.matcher(expression);
       while (metric.find()) {
-        asked.add(metric.group(1));
+        queried.add(metric.group(1));
       }
       checkLabels(expression);
     }
 
-    assertThat(series()).containsAll(asked);
+    assertThat(series()).containsAll(queried);
     // The dashboard must use every metric, except those whose information a table or another metric
     // already shows.
     Set<String> unused = new TreeSet<>();
     for (MetricCatalog metric : MetricCatalog.values()) {
-      if (asked.stream().noneMatch(name -> name.startsWith(metric.metric()))) {
+      if (queried.stream().noneMatch(name -> name.startsWith(metric.metric()))) {
         unused.add(metric.metric());
       }
     }
@@ -161,9 +161,7 @@ class DashboardIT {
     }
   }
 
-  /**
-   * Scrape targets may have a cluster label, so every selector must filter on it.
-   */
+  /** Scrape targets may have a cluster label, so every selector must filter on it. */
   @Test
   void filtersEveryQueryByCluster() {
     assertThat(expressions())
@@ -188,7 +186,8 @@ class DashboardIT {
   }
 
   /**
-   * Starts a Prometheus that scrapes the page. Prometheus 3 is configured to store native histograms.
+   * Starts a Prometheus that scrapes the page. Prometheus 3 is configured to store native
+   * histograms.
    */
   private static PrometheusServer scraping(
       PrometheusRelease release, SidecarPage page, Path directory) throws Exception {
@@ -216,9 +215,7 @@ class DashboardIT {
     }
   }
 
-  /**
-   * Returns all queries, keyed by panel title and query ID.
-   */
+  /** Returns all queries, keyed by panel title and query ID. */
   private Map<String, JsonNode> targets() {
     Map<String, JsonNode> targets = new LinkedHashMap<>();
     for (JsonNode panel : dashboard.path("panels")) {
@@ -243,9 +240,7 @@ class DashboardIT {
     return expressions;
   }
 
-  /**
-   * Fills in the dashboard variables of a query, as Grafana would.
-   */
+  /** Fills in the dashboard variables of a query, as Grafana would. */
   private static String filled(String expression) {
     return expression
         .replace("$__rate_interval", "1m")
@@ -255,9 +250,7 @@ class DashboardIT {
         .replace("$member", ".*");
   }
 
-  /**
-   * Returns the names of all series that a scrape can contain.
-   */
+  /** Returns the names of all series that a scrape can contain. */
   private static Set<String> series() {
     Set<String> names = new TreeSet<>();
     for (MetricCatalog metric : MetricCatalog.values()) {

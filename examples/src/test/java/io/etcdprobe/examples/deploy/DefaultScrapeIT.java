@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the unmodified {@code prometheus.yml} against a sidecar with default options. Everything runs in separate network and PID namespaces, where the default ports are free and there is only one etcd.
+ * Runs the unmodified {@code prometheus.yml} against a sidecar with default options. Everything
+ * runs in separate network and PID namespaces, where the default ports are free and there is only
+ * one etcd.
  */
 @Timeout(180)
 class DefaultScrapeIT {
@@ -24,7 +26,8 @@ class DefaultScrapeIT {
   private static final int FIRST_PORT = 9090;
 
   /**
-   * The script that starts all processes. Its arguments are a directory, the etcd-probe executable, the first port and the Prometheus executables.
+   * The script that starts all processes. Its arguments are a directory, the etcd-probe executable,
+   * the first port and the Prometheus executables.
    */
   private static final String SCRIPT =
       """
@@ -42,7 +45,8 @@ class DefaultScrapeIT {
       """;
 
   /**
-   * A query that returns the runbook URL once the rules have seen a sidecar that monitors m1 and its disk.
+   * A query that returns the runbook URL once the rules have seen a sidecar that monitors m1 and
+   * its disk.
    */
   private static final String READY =
       "etcd_probe:runbook:info and on () cluster:etcd_probe_sidecars:count == 1"

@@ -25,16 +25,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests {@code explain --prometheus} against real Prometheus servers that hold two clusters with the same member names.
+ * Tests {@code explain --prometheus} against real Prometheus servers that hold two clusters with
+ * the same member names.
  */
 class ExplainPrometheusIT {
 
   private static final int STEP = 30;
   private static final int SECONDS = 1_800;
 
-  /**
-   * The second at which the leader's disk stalls in the prod cluster.
-   */
+  /** The second at which the leader's disk stalls in the prod cluster. */
   private static final int STALL = 900;
 
   @TempDir Path directory;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FleetShardsIT {
 
   private static final int CLUSTERS = 4;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path directory;
 
@@ -59,7 +59,7 @@ class FleetShardsIT {
             cleanup.own(
                 new PrometheusServer(
                     release, Files.createDirectory(directory.resolve(name)), configuration));
-        server.await(PATIENCE, () -> clusters(server).size() == members.size());
+        server.await(TIMEOUT, () -> clusters(server).size() == members.size());
         seen.add(clusters(server));
         assertThat(probes(server)).as("both etcd-probes have a part").hasSize(2);
       }
@@ -69,7 +69,8 @@ class FleetShardsIT {
   }
 
   /**
-   * Returns how many of the two etcd-probe shards get at least one of the targets. Prometheus's hashmod uses the last bytes of the MD5 hash.
+   * Returns how many of the two etcd-probe shards get at least one of the targets. Prometheus's
+   * hashmod uses the last bytes of the MD5 hash.
    */
   private static long shards(List<String> targets) throws NoSuchAlgorithmException {
     Set<Integer> shards = new TreeSet<>();
@@ -80,9 +81,7 @@ class FleetShardsIT {
     return shards.size();
   }
 
-  /**
-   * Returns the example configuration, with shorter intervals and the paths of this test.
-   */
+  /** Returns the example configuration, with shorter intervals and the paths of this test. */
   private String configuration(List<String> members) throws IOException {
     StringBuilder targets = new StringBuilder();
     for (int i = 0; i < members.size(); i++) {
@@ -117,12 +116,10 @@ class FleetShardsIT {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(directory.resolve(address.replace(':', '-')).toFile())
             .start();
-    cleanup.own(() -> Cleanup.end(probe));
+    cleanup.own(() -> Cleanup.terminate(probe));
   }
 
-  /**
-   * Returns the labels of each cluster that is reported by exactly one etcd-probe.
-   */
+  /** Returns the labels of each cluster that is reported by exactly one etcd-probe. */
   private static Set<String> clusters(PrometheusServer server) {
     Set<String> found = new TreeSet<>();
     try {
@@ -135,11 +132,12 @@ class FleetShardsIT {
   }
 
   /**
-   * Returns the addresses of the etcd-probe processes from which a Prometheus server scrapes clusters.
+   * Returns the addresses of the etcd-probe processes from which a Prometheus server scrapes
+   * clusters.
    */
   private static Set<String> probes(PrometheusServer server) throws IOException {
     Set<String> found = new TreeSet<>();
-    for (JsonNode target : server.answer("/api/v1/targets").at("/data/activeTargets")) {
+    for (JsonNode target : server.getJson("/api/v1/targets").at("/data/activeTargets")) {
       String url = target.path("scrapeUrl").asText();
       if (url.contains("/probe?")) {
         found.add(url.substring(0, url.indexOf("/probe")));

@@ -11,27 +11,28 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the sidecar with a heap that is too small.
- */
+/** Tests the sidecar with a heap that is too small. */
 class HeapIT {
 
   /**
-   * The exit status after SIGKILL. Status 3 would be wrong here, because the systemd unit does not restart after status 3.
+   * The exit status after SIGKILL. Status 3 would be wrong here, because the systemd unit does not
+   * restart after status 3.
    */
   private static final int KILLED = 128 + 9;
 
-  private static final int PATIENCE_SECONDS = 90;
+  private static final int TIMEOUT_SECONDS = 90;
 
   /**
-   * The smallest heap to try. It is too small for startup, and the sizes go up from here to the sidecar's normal heap size.
+   * The smallest heap to try. It is too small for startup, and the sizes go up from here to the
+   * sidecar's normal heap size.
    */
   private static final int SMALLEST_MIB = 10;
 
   private static final int LARGEST_MIB = 24;
 
   /**
-   * More members than any real cluster has. The sidecar keeps one minute of responses for each, which fills the heap.
+   * More members than any real cluster has. The sidecar keeps one minute of responses for each,
+   * which fills the heap.
    */
   private static final int MEMBERS = 250;
 
@@ -70,14 +71,14 @@ class HeapIT {
   private static Tool.Result run(int heapMib, Path probed, Path directory) throws Exception {
     return Tool.run(
         "timeout",
-        Integer.toString(PATIENCE_SECONDS),
+        Integer.toString(TIMEOUT_SECONDS),
         withHeap(heapMib + "m", directory.resolve("heap-" + heapMib)).toString(),
         "sidecar",
         "--listen=127.0.0.1:0",
         "--interval=200ms",
         "--peer-interval=200ms",
         "--probe-interval=200ms",
-        "--endpoints=" + nobody(),
+        "--endpoints=" + unreachableEndpoints(),
         "--probe-dir=" + probed);
   }
 
@@ -87,23 +88,24 @@ class HeapIT {
     }
   }
 
-  private static String nobody() {
+  private static String unreachableEndpoints() {
     return IntStream.rangeClosed(1, MEMBERS)
         .mapToObj(host -> "http://127.0.0." + host + ":1")
         .collect(Collectors.joining(","));
   }
 
   /**
-   * Creates a copy of the launcher with a different heap limit for the sidecar, and returns its path.
+   * Creates a copy of the launcher with a different heap limit for the sidecar, and returns its
+   * path.
    */
-  private static Path withHeap(String most, Path directory) throws IOException {
+  private static Path withHeap(String maxHeap, Path directory) throws IOException {
     Path distribution = Tool.distribution();
     Files.createDirectories(directory.resolve("bin"));
     for (String part : List.of("lib", "runtime")) {
       Files.createSymbolicLink(directory.resolve(part), distribution.resolve(part));
     }
     String launcher = Files.readString(distribution.resolve("bin/etcd-probe"));
-    String limited = launcher.replaceFirst("-Xmx[0-9]+m", "-Xmx" + most);
+    String limited = launcher.replaceFirst("-Xmx[0-9]+m", "-Xmx" + maxHeap);
     assertThat(limited).isNotEqualTo(launcher);
     Path program = directory.resolve("bin/etcd-probe");
     Files.writeString(program, limited);

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Runs Helm on the chart. Values use the syntax of {@code --set}.
- */
+/** Runs Helm on the chart. Values use the syntax of {@code --set}. */
 final class Helm {
 
   static final Path CHART = Path.of("../chart");
@@ -35,7 +33,8 @@ final class Helm {
   private Helm() {}
 
   /**
-   * Renders all manifests, including those of {@code helm test}, for a cluster that has the Prometheus operator.
+   * Renders all manifests, including those of {@code helm test}, for a cluster that has the
+   * Prometheus operator.
    */
   static String render(String values) throws Exception {
     String text = RENDERED.get(values);

@@ -12,7 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses the commands in an Icinga 2 configuration file. It supports only the syntax that the example configuration uses.
+ * Parses the commands in an Icinga 2 configuration file. It supports only the syntax that the
+ * example configuration uses.
  */
 final class IcingaFile {
 
@@ -35,7 +36,8 @@ final class IcingaFile {
   /**
    * Returns the command line that Icinga would run for a service.
    *
-   * @param host the host's variables, which apply unless the service has a variable of the same name
+   * @param host the host's variables, which apply unless the service has a variable of the same
+   *     name
    */
   List<String> commandOf(String service, Map<String, String> host) {
     String applied = block("apply Service \"" + service + "\" {");

@@ -23,7 +23,8 @@ class ImageIT {
   private static final String HOME = "/opt/etcd-probe";
 
   /**
-   * Matches the glibc libraries in the base image. A dependency on any other library would require a different base image.
+   * Matches the glibc libraries in the base image. A dependency on any other library would require
+   * a different base image.
    */
   private static final Pattern GLIBC =
       Pattern.compile(
@@ -150,9 +151,7 @@ class ImageIT {
     }
   }
 
-  /**
-   * Returns the path of the distribution's tar.gz archive.
-   */
+  /** Returns the path of the distribution's tar.gz archive. */
   static Path archive(Path distribution) {
     Path archive = distribution.getParent().resolveSibling(distribution.getFileName() + ".tar.gz");
     Require.that(Files.exists(archive), "" + archive.getFileName());
@@ -183,9 +182,7 @@ class ImageIT {
     return libraries.stream().distinct().toList();
   }
 
-  /**
-   * Returns the entry point of a Dockerfile stage as a shell command.
-   */
+  /** Returns the entry point of a Dockerfile stage as a shell command. */
   private static String entryPoint(String stage) throws IOException {
     List<String> instructions = instructions();
     String line =
@@ -204,7 +201,8 @@ class ImageIT {
   }
 
   /**
-   * Returns the first instruction that starts with the given text, or with {@code FROM} and that text.
+   * Returns the first instruction that starts with the given text, or with {@code FROM} and that
+   * text.
    */
   private static String from(String start) throws IOException {
     return instructions().stream()
@@ -213,9 +211,7 @@ class ImageIT {
         .orElseThrow();
   }
 
-  /**
-   * Returns the external base images that the Dockerfile uses.
-   */
+  /** Returns the external base images that the Dockerfile uses. */
   static List<String> images() throws IOException {
     return instructions().stream()
         .filter(line -> line.matches("FROM [^ ]+[:/].*"))
@@ -223,9 +219,7 @@ class ImageIT {
         .toList();
   }
 
-  /**
-   * Returns the Dockerfile's instructions, one per line and without comments.
-   */
+  /** Returns the Dockerfile's instructions, one per line and without comments. */
   private static List<String> instructions() throws IOException {
     return Files.readString(DOCKERFILE)
         .replaceAll("(?m)^#.*\n", "")

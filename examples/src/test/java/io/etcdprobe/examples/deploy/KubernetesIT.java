@@ -43,9 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class KubernetesIT {
 
-  /**
-   * The etcd pod manifest that kubeadm generates.
-   */
+  /** The etcd pod manifest that kubeadm generates. */
   static final Path ETCD_POD =
       Path.of("src/test/resources/io/etcdprobe/examples/deploy/kubeadm-etcd.yaml");
 
@@ -62,7 +60,8 @@ class KubernetesIT {
           "Service", Service.class);
 
   /**
-   * A mapper that rejects fields that the Kubernetes API does not know. By default, the model classes would accept and ignore them.
+   * A mapper that rejects fields that the Kubernetes API does not know. By default, the model
+   * classes would accept and ignore them.
    */
   private static final ObjectMapper STRICT =
       JsonMapper.builder()
@@ -347,9 +346,7 @@ class KubernetesIT {
     assertThat(subject.path("namespace")).isEqualTo(account.path("namespace"));
   }
 
-  /**
-   * Returns the etcd pod manifest as it looks after {@code kubeadm --patches}.
-   */
+  /** Returns the etcd pod manifest as it looks after {@code kubeadm --patches}. */
   static String etcdWithSidecar() throws Exception {
     Require.programs("kubectl");
     Tool.Result patched =
@@ -397,9 +394,7 @@ class KubernetesIT {
     return objects.stream().filter(kind::isInstance).map(kind::cast).findFirst().orElseThrow();
   }
 
-  /**
-   * Returns the etcd-probe container of a pod.
-   */
+  /** Returns the etcd-probe container of a pod. */
   private static Container the(PodSpec pod) {
     return pod.getContainers().stream()
         .filter(container -> container.getName().equals("etcd-probe"))
@@ -408,7 +403,8 @@ class KubernetesIT {
   }
 
   /**
-   * Checks that the pod tolerates every taint. The automatic tolerations of a DaemonSet keep a pod on a NotReady node, but do not let a new pod start there.
+   * Checks that the pod tolerates every taint. The automatic tolerations of a DaemonSet keep a pod
+   * on a NotReady node, but do not let a new pod start there.
    */
   private static void checkToleratesEveryTaint(PodSpec pod) {
     assertThat(pod.getTolerations())
@@ -440,9 +436,7 @@ class KubernetesIT {
         : probe.getTcpSocket().getPort();
   }
 
-  /**
-   * Checks that every file named in an option is under a mounted path.
-   */
+  /** Checks that every file named in an option is under a mounted path. */
   private static void checkFiles(Container container) {
     List<String> mounted =
         container.getVolumeMounts().stream().map(VolumeMount::getMountPath).toList();

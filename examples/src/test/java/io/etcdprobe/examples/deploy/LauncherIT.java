@@ -21,30 +21,22 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the launcher on nodes where the JVM would start incorrectly or not at all.
- */
+/** Tests the launcher on nodes where the JVM would start incorrectly or not at all. */
 class LauncherIT {
 
   private static final int UNKNOWN = 3;
 
-  /**
-   * The exit status EX_TEMPFAIL from sysexits.h.
-   */
+  /** The exit status EX_TEMPFAIL from sysexits.h. */
   private static final int TRY_AGAIN = 75;
 
-  /**
-   * An unused user ID, so that no other threads on the machine count toward its thread limit.
-   */
+  /** An unused user ID, so that no other threads on the machine count toward its thread limit. */
   private static final int USER = 61_234;
 
-  /**
-   * The offset of the CPU architecture field in an ELF header.
-   */
+  /** The offset of the CPU architecture field in an ELF header. */
   private static final int MACHINE = 18;
 
   private static final int NO_SUCH_MACHINE = 0x7f;
-  private static final int PATIENCE_SECONDS = 60;
+  private static final int TIMEOUT_SECONDS = 60;
 
   @TempDir static Path copies;
   private static Path copy;
@@ -59,7 +51,8 @@ class LauncherIT {
   }
 
   /**
-   * Creates this test's distribution from hard links to the shared copy. Call {@link #own} before changing a file.
+   * Creates this test's distribution from hard links to the shared copy. Call {@link #own} before
+   * changing a file.
    */
   @BeforeEach
   void linkTheCopy() throws Exception {
@@ -84,7 +77,7 @@ class LauncherIT {
 
   @Test
   void ignoresJavaOptionsFromEnvironment() throws Exception {
-    Said said =
+    RunResult result =
         run(
             Map.of(
                 "JAVA_TOOL_OPTIONS", "-javaagent:/no/agent.jar -XX:+UseG1GC",
@@ -94,9 +87,9 @@ class LauncherIT {
             launcher(),
             "--version");
 
-    assertThat(said.err).isEmpty();
-    assertThat(said.out).startsWith("etcd-probe ").hasLineCount(1);
-    assertThat(said.status).isZero();
+    assertThat(result.err).isEmpty();
+    assertThat(result.out).startsWith("etcd-probe ").hasLineCount(1);
+    assertThat(result.status).isZero();
   }
 
   @Test
@@ -115,9 +108,9 @@ class LauncherIT {
     Files.writeString(java, echo + "#".repeat((int) Files.size(java) - echo.length()));
     Path config = Files.writeString(directory.resolve("probe.yaml"), "modules: []\n");
 
-    Said said = run(Map.of(), launcher(), "sidecar", "--config=" + config);
+    RunResult result = run(Map.of(), launcher(), "sidecar", "--config=" + config);
 
-    assertThat(said.out).contains(" -Xmx2g ").doesNotContain("-Xmx24m");
+    assertThat(result.out).contains(" -Xmx2g ").doesNotContain("-Xmx24m");
   }
 
   @Smoke
@@ -125,10 +118,10 @@ class LauncherIT {
   void startsThroughSymlinkToBinDirectory() throws Exception {
     Path link = Files.createSymbolicLink(directory.resolve("tools"), home.resolve("bin"));
 
-    Said said = run(Map.of(), link.resolve("etcd-probe").toString(), "--version");
+    RunResult result = run(Map.of(), link.resolve("etcd-probe").toString(), "--version");
 
-    assertThat(said.err).isEmpty();
-    assertThat(said.status).isZero();
+    assertThat(result.err).isEmpty();
+    assertThat(result.status).isZero();
   }
 
   @ParameterizedTest
@@ -157,11 +150,11 @@ class LauncherIT {
   void reportsErrorOnStandardOutputForMonitoringFormats(String format) throws Exception {
     Files.delete(home.resolve("lib/files"));
 
-    Said said = run(Map.of(), launcher(), "check", format);
+    RunResult result = run(Map.of(), launcher(), "check", format);
 
-    assertThat(said.out).startsWith("UNKNOWN: ").contains("lib/files is missing").hasLineCount(1);
-    assertThat(said.err).isEmpty();
-    assertThat(said.status).isEqualTo(UNKNOWN);
+    assertThat(result.out).startsWith("UNKNOWN: ").contains("lib/files is missing").hasLineCount(1);
+    assertThat(result.err).isEmpty();
+    assertThat(result.status).isEqualTo(UNKNOWN);
   }
 
   @ParameterizedTest
@@ -220,7 +213,7 @@ class LauncherIT {
     Require.programs("setpriv", "prlimit");
     assertThat(directory.toFile().setExecutable(true, false)).isTrue();
 
-    Said said =
+    RunResult result =
         run(
             Map.of(),
             "setpriv",
@@ -232,21 +225,18 @@ class LauncherIT {
             launcher(),
             "--version");
 
-    refused(said, "within the limits here");
+    refused(result, "within the limits here");
   }
 
-  /**
-   * The systemd unit restarts the sidecar after any exit status except 3.
-   */
+  /** The systemd unit restarts the sidecar after any exit status except 3. */
   @ParameterizedTest
   @ValueSource(ints = {1, 5, 12})
-  void sidecarExitsWithRetryableStatusUnderLowThreadLimit(int threads)
-      throws Exception {
+  void sidecarExitsWithRetryableStatusUnderLowThreadLimit(int threads) throws Exception {
     Require.root();
     Require.programs("setpriv", "prlimit");
     assertThat(directory.toFile().setExecutable(true, false)).isTrue();
 
-    Said said =
+    RunResult result =
         run(
             Map.of(),
             "setpriv",
@@ -258,11 +248,12 @@ class LauncherIT {
             launcher(),
             "sidecar");
 
-    assertThat(said.status).as(said.err).isEqualTo(TRY_AGAIN);
+    assertThat(result.status).as(result.err).isEqualTo(TRY_AGAIN);
   }
 
   /**
-   * The shell creates and removes the directory, because the test's own JVM may not support non-ASCII names either.
+   * The shell creates and removes the directory, because the test's own JVM may not support
+   * non-ASCII names either.
    */
   @ParameterizedTest
   @ValueSource(
@@ -288,11 +279,12 @@ class LauncherIT {
         exit $status
         """;
 
-    Said said = run(Map.of(), "sh", "-c", script.replace("COMMAND", command), home.toString());
+    RunResult result =
+        run(Map.of(), "sh", "-c", script.replace("COMMAND", command), home.toString());
 
-    assertThat(said.err).isEmpty();
-    assertThat(said.out).isNotEmpty();
-    assertThat(said.status).isZero();
+    assertThat(result.err).isEmpty();
+    assertThat(result.out).isNotEmpty();
+    assertThat(result.status).isZero();
   }
 
   @Test
@@ -304,7 +296,7 @@ class LauncherIT {
 
   @Test
   void reportsDeletedWorkingDirectory() throws Exception {
-    Said said =
+    RunResult result =
         run(
             Map.of(),
             "sh",
@@ -313,10 +305,10 @@ class LauncherIT {
             launcher());
 
     // Check only the end, because the shell may print its own warning first.
-    assertThat(said.err)
+    assertThat(result.err)
         .endsWith("etcd-probe: the working directory no longer exists. Change to another one.\n");
-    assertThat(said.out).isEmpty();
-    assertThat(said.status).isEqualTo(UNKNOWN);
+    assertThat(result.out).isEmpty();
+    assertThat(result.status).isEqualTo(UNKNOWN);
   }
 
   @Test
@@ -325,7 +317,7 @@ class LauncherIT {
     Require.programs("setpriv");
     assertThat(directory.toFile().setExecutable(true, false)).isTrue();
 
-    Said said =
+    RunResult result =
         run(
             Map.of(),
             "sh",
@@ -337,8 +329,8 @@ class LauncherIT {
                 + " --clear-groups \"$0\" --version",
             launcher());
 
-    assertThat(said.err).isEmpty();
-    assertThat(said.status).isZero();
+    assertThat(result.err).isEmpty();
+    assertThat(result.status).isZero();
   }
 
   @Test
@@ -356,7 +348,7 @@ class LauncherIT {
       assertThat(process.children()).isEmpty();
       process.destroyForcibly();
 
-      assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+      assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
       assertThat(process.exitValue()).isEqualTo(128 + 9);
     } finally {
       process.destroyForcibly();
@@ -373,15 +365,15 @@ class LauncherIT {
     }
   }
 
-  private static void refused(Said said, String... reasons) {
-    assertThat(said.err).startsWith("etcd-probe: ").hasLineCount(1).contains(reasons);
-    assertThat(said.out).isEmpty();
-    assertThat(said.status).isEqualTo(UNKNOWN);
+  private static void refused(RunResult result, String... reasons) {
+    assertThat(result.err).startsWith("etcd-probe: ").hasLineCount(1).contains(reasons);
+    assertThat(result.out).isEmpty();
+    assertThat(result.status).isEqualTo(UNKNOWN);
   }
 
-  private record Said(int status, String out, String err) {}
+  private record RunResult(int status, String out, String err) {}
 
-  private Said run(Map<String, String> environment, String... command) throws Exception {
+  private RunResult run(Map<String, String> environment, String... command) throws Exception {
     Path scratch = Files.createTempDirectory("launcher");
     Path out = scratch.resolve("out");
     Path err = scratch.resolve("err");
@@ -394,11 +386,11 @@ class LauncherIT {
       builder.environment().putAll(environment);
       Process process = builder.start();
       try {
-        assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
       } finally {
         process.destroyForcibly();
       }
-      return new Said(process.exitValue(), Files.readString(out), Files.readString(err));
+      return new RunResult(process.exitValue(), Files.readString(out), Files.readString(err));
     } finally {
       Files.deleteIfExists(out);
       Files.deleteIfExists(err);

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that the distribution includes the libraries and JDK modules for TLS, authentication and decompression.
+ * Checks that the distribution includes the libraries and JDK modules for TLS, authentication and
+ * decompression.
  */
 class LibrariesIT {
 
   @Test
-  void authenticatesOverTlsAndReadsCompressedLogs(@TempDir Path directory)
-      throws Exception {
+  void authenticatesOverTlsAndReadsCompressedLogs(@TempDir Path directory) throws Exception {
     Require.programs("etcd", "etcdctl", "openssl", "zstd", "xz");
     Certificates.makeAsKubeadm(directory, "127.0.0.1");
 

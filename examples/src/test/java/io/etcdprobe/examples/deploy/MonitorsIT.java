@@ -28,7 +28,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the example configurations for monitoring systems. Each command runs the way its monitoring system would run it, against a real member with the packaged sidecar. The checks run while the member is healthy and again after it has stopped.
+ * Tests the example configurations for monitoring systems. Each command runs the way its monitoring
+ * system would run it, against a real member with the packaged sidecar. The checks run while the
+ * member is healthy and again after it has stopped.
  */
 @Timeout(180)
 class MonitorsIT {
@@ -37,25 +39,22 @@ class MonitorsIT {
   private static final Path DETECTOR = Path.of("node-problem-detector");
   private static final String INSTALLED = "/opt/etcd-probe/";
 
-  /**
-   * The Icinga variables of a host that is an etcd member and also checks the whole cluster.
-   */
+  /** The Icinga variables of a host that is an etcd member and also checks the whole cluster. */
   private static final Map<String, String> HOST =
       Map.of("etcd", "true", "etcd_cluster", "http://10.0.0.1:2379");
 
   /**
-   * The maximum number of output bytes that node-problem-detector reads (maxCustomPluginBufferBytes).
+   * The maximum number of output bytes that node-problem-detector reads
+   * (maxCustomPluginBufferBytes).
    */
-  private static final int MOST_READ = 4096;
+  private static final int MAX_OUTPUT_BYTES = 4096;
 
   @TempDir(factory = MemoryDirectory.class)
   Path directory;
 
   private record Checked(int status, String output) {}
 
-  /**
-   * Runs a check once, the way its monitoring system would.
-   */
+  /** Runs a check once, the way its monitoring system would. */
   private interface Check {
     Checked run() throws Exception;
   }
@@ -76,12 +75,14 @@ class MonitorsIT {
       Check nagios = () -> nagios("etcd", installed, port);
       Check detector = () -> detector(installed, port);
 
-      Checked well = until(icinga, checked -> checked.status == 0);
-      assertThat(well.output).startsWith("OK: m1 is healthy; m1 leads in term ").contains(" | '");
+      Checked healthy = until(icinga, checked -> checked.status == 0);
+      assertThat(healthy.output)
+          .startsWith("OK: m1 is healthy; m1 leads in term ")
+          .contains(" | '");
       assertThat(until(nagios, checked -> checked.status == 0).output)
           .startsWith("OK: m1 is healthy");
       assertThat(until(detector, checked -> checked.status == 0).output)
-          .isEqualTo(briefly(well.output));
+          .isEqualTo(withoutPerformanceData(healthy.output));
 
       member.close();
       Checked gone = until(icinga, checked -> checked.status == 1 || checked.status == 2);
@@ -108,7 +109,7 @@ class MonitorsIT {
     List<String> quick = new ArrayList<>(words.subList(4, words.size()));
     quick.replaceAll(word ->
         word.replace("/var/lib/etcd", directory.toString()).replace("duration=50s", "count=100"));
-    Checked checked = plainly(quick, installed);
+    Checked checked = runLikeIcinga(quick, installed);
     assertThat(checked.output).contains(" | 'fsync_p99'=0.");
     assertThat(checked.output.lines()).hasSize(1);
   }
@@ -166,7 +167,7 @@ class MonitorsIT {
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("sidecar.log").toFile())
             .start();
-    cleanup.own(() -> Cleanup.end(sidecar));
+    cleanup.own(() -> Cleanup.terminate(sidecar));
   }
 
   private static Checked until(Check check, Predicate<Checked> wanted) {
@@ -179,13 +180,14 @@ class MonitorsIT {
   private static Checked icinga(String service, Path installed, int port) throws Exception {
     List<String> words = new IcingaFile(ICINGA.resolve("etcd-probe.conf")).commandOf(service, HOST);
     words.replaceAll(word -> word.replace(":9579", ":" + port));
-    return plainly(words, installed);
+    return runLikeIcinga(words, installed);
   }
 
   /**
-   * Runs a command the way Icinga does (process.cpp). Icinga uses no shell, sets {@code LC_NUMERIC}, and merges standard output and standard error.
+   * Runs a command the way Icinga does (process.cpp). Icinga uses no shell, sets {@code
+   * LC_NUMERIC}, and merges standard output and standard error.
    */
-  private static Checked plainly(List<String> words, Path installed) throws Exception {
+  private static Checked runLikeIcinga(List<String> words, Path installed) throws Exception {
     ProcessBuilder command =
         new ProcessBuilder(
                 words.stream().map(word -> word.replace(INSTALLED, installed + "/")).toList())
@@ -198,7 +200,8 @@ class MonitorsIT {
   }
 
   /**
-   * Runs a command the way NRPE does. NRPE passes the line to a shell and reads only standard output.
+   * Runs a command the way NRPE does. NRPE passes the line to a shell and reads only standard
+   * output.
    */
   private static Checked nagios(String command, Path installed, int port) throws Exception {
     String beginning = "command[" + command + "]=";
@@ -217,9 +220,7 @@ class MonitorsIT {
     return new Checked(result.status(), result.output().strip());
   }
 
-  /**
-   * Runs the check the way node-problem-detector does (custompluginmonitor/plugin/plugin.go).
-   */
+  /** Runs the check the way node-problem-detector does (custompluginmonitor/plugin/plugin.go). */
   private static Checked detector(Path installed, int port) throws Exception {
     JsonNode configuration =
         new JsonMapper().readTree(DETECTOR.resolve("etcd-probe.json").toFile());
@@ -236,7 +237,7 @@ class MonitorsIT {
     long start = System.nanoTime();
     Process process = command.start();
     try {
-      byte[] read = process.getInputStream().readNBytes(MOST_READ);
+      byte[] read = process.getInputStream().readNBytes(MAX_OUTPUT_BYTES);
       assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
       assertThat(Duration.ofNanos(System.nanoTime() - start))
           .isLessThan(Duration.parse("PT" + plugin.path("timeout").asText()));
@@ -249,9 +250,10 @@ class MonitorsIT {
   }
 
   /**
-   * Removes the performance data from an Icinga output line, which leaves the text of the node condition.
+   * Removes the performance data from an Icinga output line, which leaves the text of the node
+   * condition.
    */
-  private static String briefly(String line) {
+  private static String withoutPerformanceData(String line) {
     return line.substring(0, line.indexOf(" | "));
   }
 }

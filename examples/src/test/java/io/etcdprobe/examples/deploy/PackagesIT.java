@@ -13,12 +13,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Installs the Debian and RPM packages on this system, as a user would. In-memory overlays cover the system directories, so all changes disappear when the process exits.
+ * Installs the Debian and RPM packages on this system, as a user would. In-memory overlays cover
+ * the system directories, so all changes disappear when the process exits.
  */
 class PackagesIT {
 
   /**
-   * The script prefix that mounts overlays on the directories that a package writes to. The test steps are appended to it.
+   * The script prefix that mounts overlays on the directories that a package writes to. The test
+   * steps are appended to it.
    */
   private static final String IN_LAYERS =
       """
@@ -51,7 +53,7 @@ class PackagesIT {
       """;
 
   @BeforeEach
-  void needWhatLayersTake() {
+  void requireOverlaySupport() {
     Require.root();
     Require.programs("unshare");
   }
@@ -152,7 +154,8 @@ class PackagesIT {
   }
 
   /**
-   * Returns the package for this machine's CPU architecture. The build directory may also contain a package for another architecture.
+   * Returns the package for this machine's CPU architecture. The build directory may also contain a
+   * package for another architecture.
    */
   private static Path packaged(String onX86, String onArm) throws IOException {
     String ending = System.getProperty("os.arch").equals("aarch64") ? onArm : onX86;

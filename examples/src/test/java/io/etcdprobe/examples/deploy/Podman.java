@@ -12,7 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Runs podman with private image and container storage in a directory. No registry is needed, because base images are built from programs on this machine. All containers use the host network.
+ * Runs podman with private image and container storage in a directory. No registry is needed,
+ * because base images are built from programs on this machine. All containers use the host network.
  */
 final class Podman implements AutoCloseable {
 
@@ -50,7 +51,8 @@ final class Podman implements AutoCloseable {
   }
 
   /**
-   * Creates an image from the given programs and libraries, plus the libraries that the programs link against.
+   * Creates an image from the given programs and libraries, plus the libraries that the programs
+   * link against.
    */
   void makeBaseImage(String name, List<String> libraries, String... programs) throws Exception {
     Path root = Files.createTempDirectory(directory, "base");
@@ -67,7 +69,9 @@ final class Podman implements AutoCloseable {
   /**
    * Starts a pod from a manifest, after removing the parts that podman cannot handle.
    *
-   * <p>Podman cannot run health probes without systemd, set variables from node fields, or accept ports for pods on the host network. Init containers are removed too, because podman 4.3 can fail to remove one that has exited.
+   * <p>Podman cannot run health probes without systemd, set variables from node fields, or accept
+   * ports for pods on the host network. Init containers are removed too, because podman 4.3 can
+   * fail to remove one that has exited.
    *
    * @param node the directory that acts as the root of the node's file system
    */
@@ -90,7 +94,8 @@ final class Podman implements AutoCloseable {
   }
 
   /**
-   * Runs podman and returns its standard output and standard error. Throws an exception if podman fails.
+   * Runs podman and returns its standard output and standard error. Throws an exception if podman
+   * fails.
    */
   String run(String... arguments) throws Exception {
     Tool.Result result = result(arguments);
@@ -100,9 +105,7 @@ final class Podman implements AutoCloseable {
     return result.output().strip();
   }
 
-  /**
-   * Runs podman and returns its output and exit status, even if it fails.
-   */
+  /** Runs podman and returns its output and exit status, even if it fails. */
   Tool.Result result(String... arguments) throws Exception {
     List<String> command =
         new ArrayList<>(
@@ -120,9 +123,7 @@ final class Podman implements AutoCloseable {
     return Tool.run(process);
   }
 
-  /**
-   * Stops and removes all pods and containers.
-   */
+  /** Stops and removes all pods and containers. */
   void removeContainers() throws Exception {
     run("pod", "rm", "--all", "--force", "--time=0");
     run("rm", "--all", "--force", "--time=0");

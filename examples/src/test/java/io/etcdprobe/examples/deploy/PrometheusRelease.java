@@ -10,7 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A Prometheus installation on this machine. It is either on the PATH or in a directory listed in {@code ETCD_PROBE_PROMETHEUS_DIRS} (see docs/development/build.md).
+ * A Prometheus installation on this machine. It is either on the PATH or in a directory listed in
+ * {@code ETCD_PROBE_PROMETHEUS_DIRS} (see docs/development/build.md).
  *
  * @param version the version that Prometheus reports, such as 2.42.0
  * @param prometheus the server executable
@@ -21,20 +22,19 @@ public record PrometheusRelease(String version, String prometheus, String promto
   private static final String VARIABLE = "ETCD_PROBE_PROMETHEUS_DIRS";
   private static final Pattern VERSION = Pattern.compile("version (\\d+[.\\d]*)");
 
-  /**
-   * Returns all available Prometheus installations. At least one is required.
-   */
+  /** Returns all available Prometheus installations. At least one is required. */
   public static List<PrometheusRelease> all() throws Exception {
     List<PrometheusRelease> releases = new ArrayList<>();
     if (Require.onPath("prometheus") && Require.onPath("promtool")) {
       releases.add(of("prometheus", "promtool"));
     }
-    for (String folder : Optional.ofNullable(System.getenv(VARIABLE)).orElse("").split(":", -1)) {
-      if (folder.isEmpty()) {
+    for (String directory :
+        Optional.ofNullable(System.getenv(VARIABLE)).orElse("").split(":", -1)) {
+      if (directory.isEmpty()) {
         continue;
       }
       for (Path place :
-          List.of(Path.of(folder), Path.of(folder, "bin"), Path.of(folder, "usr/bin"))) {
+          List.of(Path.of(directory), Path.of(directory, "bin"), Path.of(directory, "usr/bin"))) {
         if (Files.isExecutable(place.resolve("prometheus"))
             && Files.isExecutable(place.resolve("promtool"))) {
           releases.add(

@@ -21,9 +21,7 @@ import java.util.function.BooleanSupplier;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 
-/**
- * Runs a real Prometheus server on a free port of the loopback interface.
- */
+/** Runs a real Prometheus server on a free port of the loopback interface. */
 public final class PrometheusServer implements AutoCloseable {
 
   private static final Duration START = Duration.ofSeconds(30);
@@ -65,24 +63,22 @@ public final class PrometheusServer implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the base URL of the server.
-   */
+  /** Returns the base URL of the server. */
   String url() {
     return url;
   }
 
   /** Polls until the condition is true. */
-  public void await(Duration patience, BooleanSupplier holds)
+  public void await(Duration timeout, BooleanSupplier holds)
       throws IOException, InterruptedException {
     try {
       Waits.await("Prometheus")
-          .atMost(patience)
+          .atMost(timeout)
           .pollInterval(Duration.ofMillis(POLL_MILLIS))
           .failFast("Prometheus exited", () -> !process.isAlive())
           .until(holds::getAsBoolean);
     } catch (ConditionTimeoutException | TerminalFailureException failed) {
-      throw new IOException("not within " + patience + "; " + Files.readString(log), failed);
+      throw new IOException("not within " + timeout + "; " + Files.readString(log), failed);
     }
   }
 
@@ -95,16 +91,15 @@ public final class PrometheusServer implements AutoCloseable {
   }
 
   /**
-   * Runs an instant query and returns the response. Its status is "error" if the expression is invalid.
+   * Runs an instant query and returns the response. Its status is "error" if the expression is
+   * invalid.
    */
   public JsonNode query(String expression) throws IOException {
-    return answer("/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8));
+    return getJson("/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8));
   }
 
-  /**
-   * Requests an API path and returns the JSON response.
-   */
-  public JsonNode answer(String path) throws IOException {
+  /** Requests an API path and returns the JSON response. */
+  public JsonNode getJson(String path) throws IOException {
     return mapper.readTree(get(path).body());
   }
 
@@ -122,6 +117,6 @@ public final class PrometheusServer implements AutoCloseable {
   @Override
   public void close() {
     http.close();
-    Cleanup.end(process);
+    Cleanup.terminate(process);
   }
 }

@@ -5,9 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Reads and tests the example Prometheus rule file.
- */
+/** Reads and tests the example Prometheus rule file. */
 final class Rules {
 
   static final Path DIRECTORY = Path.of("prometheus");
@@ -16,9 +14,7 @@ final class Rules {
 
   private Rules() {}
 
-  /**
-   * Returns the recording and alerting rules, in file order.
-   */
+  /** Returns the recording and alerting rules, in file order. */
   static List<JsonNode> all() {
     List<JsonNode> rules = new ArrayList<>();
     Yaml.read(ALERTS).path("groups").forEach(group -> group.path("rules").forEach(rules::add));
@@ -33,7 +29,8 @@ final class Rules {
   /**
    * Runs a promtool rule test file.
    *
-   * @param memory an in-memory directory for promtool's databases, so that their syncs do not wait for a busy disk
+   * @param memory an in-memory directory for promtool's databases, so that their syncs do not wait
+   *     for a busy disk
    */
   static Tool.Result test(PrometheusRelease release, Path tests, Path memory) throws Exception {
     ProcessBuilder builder =

@@ -9,13 +9,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the scripts that build and then run the lab and the benchmarks.
- */
+/** Tests the scripts that build and then run the lab and the benchmarks. */
 class RunScriptIT {
 
   /**
-   * A Maven stub that fails. Like the real Maven, it prints color codes even when its output is not a terminal.
+   * A Maven stub that fails. Like the real Maven, it prints color codes even when its output is not
+   * a terminal.
    */
   private static final String MAVEN =
       """
@@ -27,8 +26,8 @@ class RunScriptIT {
 
   @ParameterizedTest
   @CsvSource({"lab, --plays=1", "bench, fidelity"})
-  void reportsBuildFailureWithoutColorCodes(
-      String name, String argument, @TempDir Path clone) throws Exception {
+  void reportsBuildFailureWithoutColorCodes(String name, String argument, @TempDir Path clone)
+      throws Exception {
     Path script = clone.resolve("examples").resolve(name).resolve("run");
     Files.createDirectories(script.getParent());
     Files.copy(Path.of(name, "run"), script);

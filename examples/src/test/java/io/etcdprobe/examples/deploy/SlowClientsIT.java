@@ -32,19 +32,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the packaged sidecar, with its normal heap size, against slow clients that hold as many connections as they can.
+ * Tests the packaged sidecar, with its normal heap size, against slow clients that hold as many
+ * connections as they can.
  */
 class SlowClientsIT {
 
-  /**
-   * The maximum number of connections that the sidecar's HTTP server keeps open at one time.
-   */
+  /** The maximum number of connections that the sidecar's HTTP server keeps open at one time. */
   private static final int CONNECTIONS = 128;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   private final int port = FreePorts.one();
-  private final List<Socket> strangers = new ArrayList<>();
+  private final List<Socket> slowClients = new ArrayList<>();
 
   @Test
   void keepsEvaluatingAndRespondingWhileSlowClientsHoldConnections(@TempDir Path directory)
@@ -67,8 +66,8 @@ class SlowClientsIT {
         whileAlive(sidecar, "a judgement for a new client").until(() -> judgedAfter(late, again));
       }
     } finally {
-      for (Socket stranger : strangers) {
-        stranger.close();
+      for (Socket slowClient : slowClients) {
+        slowClient.close();
       }
       sidecar.destroy();
       sidecar.waitFor();
@@ -93,7 +92,8 @@ class SlowClientsIT {
   }
 
   /**
-   * Opens the maximum number of connections. Half stall during the TLS handshake, and half stall in the middle of a long header.
+   * Opens the maximum number of connections. Half stall during the TLS handshake, and half stall in
+   * the middle of a long header.
    */
   private void takeAllConnections(SSLContext tls) throws IOException {
     SSLEngine engine = tls.createSSLEngine();
@@ -102,14 +102,14 @@ class SlowClientsIT {
     engine.wrap(ByteBuffer.allocate(0), hello);
     for (int i = 0; i < CONNECTIONS; i++) {
       try {
-        Socket stranger = new Socket(InetAddress.getLoopbackAddress(), port);
-        strangers.add(stranger);
+        Socket slowClient = new Socket(InetAddress.getLoopbackAddress(), port);
+        slowClients.add(slowClient);
         if (i % 2 == 0) {
-          stranger.getOutputStream().write(hello.array(), 0, hello.position());
+          slowClient.getOutputStream().write(hello.array(), 0, hello.position());
         } else {
           SSLSocket greeted =
-              (SSLSocket) tls.getSocketFactory().createSocket(stranger, "localhost", port, true);
-          greeted.setSoTimeout((int) PATIENCE.toMillis());
+              (SSLSocket) tls.getSocketFactory().createSocket(slowClient, "localhost", port, true);
+          greeted.setSoTimeout((int) TIMEOUT.toMillis());
           greeted
               .getOutputStream()
               .write(
@@ -127,7 +127,7 @@ class SlowClientsIT {
     HttpResponse<String> status =
         client.send(
             HttpRequest.newBuilder(URI.create("https://localhost:" + port + "/api/v1/status"))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .build(),
             HttpResponse.BodyHandlers.ofString());
     return status.statusCode() == 200
@@ -152,7 +152,7 @@ class SlowClientsIT {
 
   private static ConditionFactory whileAlive(Process sidecar, String what) {
     return await(what)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .failFast("the sidecar exited", () -> !sidecar.isAlive())
         .ignoreExceptionsInstanceOf(IOException.class);
   }

@@ -22,7 +22,8 @@ class SystemdIT {
   private static final Path UNIT = Path.of("systemd/etcd-probe.service");
 
   /**
-   * The highest exposure score that "systemd-analyze security" may report, multiplied by ten. A unit without any protection scores 100.
+   * The highest exposure score that "systemd-analyze security" may report, multiplied by ten. A
+   * unit without any protection scores 100.
    */
   private static final int EXPOSURE_TENTHS = 20;
 
@@ -152,9 +153,7 @@ class SystemdIT {
     assertThat(unit).contains("StateDirectory=" + directory.substring("/var/lib/".length()) + "\n");
   }
 
-  /**
-   * Returns the system calls that the unit's filter allows.
-   */
+  /** Returns the system calls that the unit's filter allows. */
   private static Set<String> allowed() throws Exception {
     Map<String, List<String>> sets = sets();
     Set<String> allowed = new TreeSet<>();
@@ -173,9 +172,7 @@ class SystemdIT {
     return allowed;
   }
 
-  /**
-   * Returns systemd's named sets of system calls. A set may contain other sets.
-   */
+  /** Returns systemd's named sets of system calls. A set may contain other sets. */
   private static Map<String, List<String>> sets() throws Exception {
     Map<String, List<String>> sets = new TreeMap<>();
     List<String> current = new ArrayList<>();

@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs the external programs that tests use to check the shipped files.
- */
+/** Runs the external programs that tests use to check the shipped files. */
 public final class Tool {
 
   /**
-   * The last part of a test script. It waits until the most recently started sidecar logs to the file $3 that its disk probe is running. Then it stops the sidecar and prints the log and the exit status.
+   * The last part of a test script. It waits until the most recently started sidecar logs to the
+   * file $3 that its disk probe is running. Then it stops the sidecar and prints the log and the
+   * exit status.
    */
   static final String UNTIL_IT_RUNS =
       """
@@ -31,7 +31,7 @@ public final class Tool {
       echo "ended with $status"
       """;
 
-  private static final int PATIENCE_SECONDS = 120;
+  private static final int TIMEOUT_SECONDS = 120;
 
   private Tool() {}
 
@@ -43,9 +43,7 @@ public final class Tool {
    */
   public record Result(int status, String output) {}
 
-  /**
-   * Returns the distribution that the build created, which must exist.
-   */
+  /** Returns the distribution that the build created, which must exist. */
   public static Path distribution() throws IOException {
     Path current = Path.of("../probe-cli/target/dist/current");
     Require.that(Files.isDirectory(current), "the packaged distribution (run ./verify)");
@@ -65,7 +63,7 @@ public final class Tool {
     try {
       process.getOutputStream().close();
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         throw new IOException(command.command() + " does not end");
       }
       return new Result(process.exitValue(), output);

@@ -13,15 +13,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the messages of {@code ./verify} when it cannot do its work. Stub scripts replace Maven and the other helpers.
+ * Tests the messages of {@code ./verify} when it cannot do its work. Stub scripts replace Maven and
+ * the other helpers.
  */
 class VerifyIT {
 
   private static final Path SOURCE = Path.of("..").toAbsolutePath().normalize();
 
-  /**
-   * The system programs that {@code ./verify} needs before it starts Maven.
-   */
+  /** The system programs that {@code ./verify} needs before it starts Maven. */
   private static final List<String> PROGRAMS =
       List.of(
           "sh",
@@ -102,9 +101,7 @@ class VerifyIT {
     assertThat(result.status()).isEqualTo(3);
   }
 
-  /**
-   * The script installs nothing and continues without the tools.
-   */
+  /** The script installs nothing and continues without the tools. */
   @Test
   void listsMissingToolsInOneLine() throws Exception {
     Tool.Result result = verify();

@@ -9,9 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Parses YAML into Jackson trees.
- */
+/** Parses YAML into Jackson trees. */
 final class Yaml {
 
   private static final ObjectMapper MAPPER = new ObjectMapper(new YAMLFactory());
@@ -26,9 +24,7 @@ final class Yaml {
     }
   }
 
-  /**
-   * Parses all documents in a YAML text.
-   */
+  /** Parses all documents in a YAML text. */
   static List<JsonNode> documents(String text) throws IOException {
     return MAPPER.readerFor(JsonNode.class).<JsonNode>readValues(text).readAll();
   }

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs the packaged {@code watch} command alongside real API servers and controllers.
- */
+/** Runs the packaged {@code watch} command alongside real API servers and controllers. */
 class ControlPlaneIT {
 
   private static final String SCENARIO =

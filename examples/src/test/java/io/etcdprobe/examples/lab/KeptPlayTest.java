@@ -21,9 +21,7 @@ class KeptPlayTest {
 
   @TempDir Path folder;
 
-  /**
-   * Returns a run in which the disk of the leader, m3, is slow from 06:30:20 to 06:30:40.
-   */
+  /** Returns a run in which the disk of the leader, m3, is slow from 06:30:20 to 06:30:40. */
   private static KeptPlay play(String leaderChanges) throws IOException {
     return new KeptPlay(
         ScenarioFile.parse(
@@ -50,13 +48,13 @@ class KeptPlayTest {
     "m1, disk-stall, WRONG",
     "cluster, quota, WRONG"
   })
-  void ratesCulpritAgainstGroundTruth(String member, String cause, Fit fit)
-      throws IOException {
+  void ratesCulpritAgainstGroundTruth(String member, String cause, Fit fit) throws IOException {
     assertThat(play("").fit(member, cause)).isEqualTo(fit);
   }
 
   /**
-   * Slow-request warnings do not count, because etcd logs them for any request over 100ms, even in healthy runs.
+   * Slow-request warnings do not count, because etcd logs them for any request over 100ms, even in
+   * healthy runs.
    */
   @ParameterizedTest
   @CsvSource({
@@ -93,9 +91,9 @@ class KeptPlayTest {
   @Test
   void ignoresIncidentsBeforeTheFaults() throws IOException {
     JsonNode before = incidentUntil("06:30:02");
-    JsonNode meanwhile = incidentUntil("06:30:21");
+    JsonNode during = incidentUntil("06:30:21");
 
     assertThat(play("").covers(before)).isFalse();
-    assertThat(play("").covers(meanwhile)).isTrue();
+    assertThat(play("").covers(during)).isTrue();
   }
 }

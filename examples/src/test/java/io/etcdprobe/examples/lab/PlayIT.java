@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs a scenario on a real cluster, with a stub watchdog that always prints the same report.
- */
+/** Runs a scenario on a real cluster, with a stub watchdog that always prints the same report. */
 class PlayIT {
 
   private static final String SCENARIO =
@@ -34,8 +32,7 @@ class PlayIT {
 
   @Test
   @Timeout(value = 90, unit = TimeUnit.SECONDS)
-  void pausesLeaderRecordsElectionAndLeavesNothingBehind(@TempDir Path directory)
-      throws Exception {
+  void pausesLeaderRecordsElectionAndLeavesNothingBehind(@TempDir Path directory) throws Exception {
     Require.root();
     Require.programs("losetup", "mkfs.ext4", "mkfs.xfs", "strace", "fio", "openssl");
     Optional<String> missing = Lab.missing();
@@ -48,12 +45,12 @@ class PlayIT {
         line,
         "{\"status\":\"warning\",\"findings\":"
             + "[{\"member\":\"m1\",\"cause\":\"raft-stuck\",\"severity\":\"warning\"}]}\n");
-    Path talker = directory.resolve("talker");
-    Files.writeString(talker, "while :; do cat \"$1\"; sleep 0.5; done\n");
+    Path stubWatchdog = directory.resolve("talker");
+    Files.writeString(stubWatchdog, "while :; do cat \"$1\"; sleep 0.5; done\n");
     Play.Setting setting =
         new Play.Setting(
             build.etcd(),
-            "sh " + talker + " " + line + " {endpoints}",
+            "sh " + stubWatchdog + " " + line + " {endpoints}",
             "",
             1_000_000_000L,
             0,

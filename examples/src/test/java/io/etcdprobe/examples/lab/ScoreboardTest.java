@@ -110,7 +110,7 @@ class ScoreboardTest {
       throws IOException {
     Scenario scenario =
         all.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
-    return Lab.cannot(scenario, options).orElse("");
+    return Lab.skipReason(scenario, options).orElse("");
   }
 
   @Test

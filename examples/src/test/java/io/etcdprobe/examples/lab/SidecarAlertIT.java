@@ -30,12 +30,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests alerting end to end, with a real member on its own disk, the packaged sidecar and a real Prometheus. Prometheus scrapes the sidecar with TLS and a password, and evaluates the shipped rules at shorter intervals.
+ * Tests alerting end to end, with a real member on its own disk, the packaged sidecar and a real
+ * Prometheus. Prometheus scrapes the sidecar with TLS and a password, and evaluates the shipped
+ * rules at shorter intervals.
  */
 class SidecarAlertIT {
 
   private static final int DISK_MIB = 300;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final String LONG_STALL =
       "etcd_probe_disk_stalls_total{beyond='leadership_at_risk', origin='disk'} > 0";
@@ -100,18 +102,19 @@ class SidecarAlertIT {
   }
 
   /**
-   * Waits for a condition. On timeout, the error shows the stall counters, the scrape errors and the sidecar's log.
+   * Waits for a condition. On timeout, the error shows the stall counters, the scrape errors and
+   * the sidecar's log.
    */
   private static void await(PrometheusServer prometheus, Path directory, BooleanSupplier holds)
       throws IOException, InterruptedException {
     try {
-      prometheus.await(PATIENCE, holds);
+      prometheus.await(TIMEOUT, holds);
     } catch (IOException late) {
       throw new AssertionError(
           "%s%n%s%n%s"
               .formatted(
                   prometheus.query("etcd_probe_disk_stalls_total > 0"),
-                  prometheus.answer("/api/v1/targets").findValuesAsText("lastError"),
+                  prometheus.getJson("/api/v1/targets").findValuesAsText("lastError"),
                   Files.readString(directory.resolve("sidecar.log"))),
           late);
     }
@@ -137,9 +140,7 @@ class SidecarAlertIT {
     return member;
   }
 
-  /**
-   * Starts a sidecar that uses the member's disk and cgroups, as a real sidecar would.
-   */
+  /** Starts a sidecar that uses the member's disk and cgroups, as a real sidecar would. */
   private static void startSidecar(
       Cleanup cleanup, Path program, Path directory, Member member, int port) throws Exception {
     Certificates.make("etcd-probe", directory.resolve("tls.key"), directory.resolve("tls.crt"));
@@ -166,11 +167,12 @@ class SidecarAlertIT {
                 new ProcessBuilder()
                     .redirectErrorStream(true)
                     .redirectOutput(directory.resolve("sidecar.log").toFile()));
-    cleanup.own(() -> Cleanup.end(process));
+    cleanup.own(() -> Cleanup.terminate(process));
   }
 
   /**
-   * Starts a Prometheus that scrapes and evaluates every second, and fires critical alerts without the usual 30s delay.
+   * Starts a Prometheus that scrapes and evaluates every second, and fires critical alerts without
+   * the usual 30s delay.
    */
   private static PrometheusServer scraping(PrometheusRelease release, Path directory, int port)
       throws Exception {
@@ -205,7 +207,7 @@ class SidecarAlertIT {
 
   private static List<JsonNode> firing(PrometheusServer prometheus) throws IOException {
     List<JsonNode> firing = new ArrayList<>();
-    prometheus.answer("/api/v1/alerts").at("/data/alerts").forEach(firing::add);
+    prometheus.getJson("/api/v1/alerts").at("/data/alerts").forEach(firing::add);
     firing.removeIf(alert -> !alert.path("state").asText().equals("firing"));
     return firing;
   }

@@ -26,9 +26,7 @@ public final class Namespaces implements AutoCloseable {
   private final List<Process> processes = new ArrayList<>();
   private final List<String> names = new ArrayList<>();
 
-  /**
-   * Creates two hosts named a and b, and a router named r.
-   */
+  /** Creates two hosts named a and b, and a router named r. */
   public Namespaces() throws IOException, InterruptedException {
     this("a", "b");
   }
@@ -36,7 +34,8 @@ public final class Namespaces implements AutoCloseable {
   /**
    * Creates the given hosts and a router named r.
    *
-   * @param hosts the host names, each a single letter other than r. The first host is in subnet 1, the second in subnet 2, and so on.
+   * @param hosts the host names, each a single letter other than r. The first host is in subnet 1,
+   *     the second in subnet 2, and so on.
    */
   public Namespaces(String... hosts) throws IOException, InterruptedException {
     names.addAll(List.of(hosts));

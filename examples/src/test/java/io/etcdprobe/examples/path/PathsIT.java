@@ -24,21 +24,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Injects faults into real network paths between two listeners. Verifies that preflight reports each fault with its direction and reports no other problems.
+ * Injects faults into real network paths between two listeners. Verifies that preflight reports
+ * each fault with its direction and reports no other problems.
  */
 class PathsIT {
 
   /**
-   * The number of scenarios that run in parallel. They mostly wait, but each one starts three processes at once.
+   * The number of scenarios that run in parallel. They mostly wait, but each one starts three
+   * processes at once.
    */
-  private static final int AT_A_TIME = 3;
+  private static final int PARALLELISM = 3;
 
-  /**
-   * If this environment variable is set, all scenarios run, which takes several minutes.
-   */
+  /** If this environment variable is set, all scenarios run, which takes several minutes. */
   private static final String ALL = "ETCD_PROBE_ALL_PATHS";
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir private static Path scratch;
   private static Path relay;
@@ -61,26 +61,27 @@ class PathsIT {
 
   @Test
   void reportsEachFaultWithItsDirectionAndNoOtherProblems() throws Exception {
-    List<Play> plays = System.getenv(ALL) == null ? Plays.few() : Plays.all();
+    List<PathScenario> scenarios =
+        System.getenv(ALL) == null ? PathScenarios.few() : PathScenarios.all();
 
-    assertThat(plays).hasSizeGreaterThanOrEqualTo(8);
-    assertThat(wrong(plays.stream().filter(play -> !play.alone).toList(), AT_A_TIME)).isEmpty();
-    assertThat(wrong(plays.stream().filter(play -> play.alone).toList(), 1)).isEmpty();
+    assertThat(scenarios).hasSizeGreaterThanOrEqualTo(8);
+    assertThat(wrong(scenarios.stream().filter(play -> !play.alone).toList(), PARALLELISM))
+        .isEmpty();
+    assertThat(wrong(scenarios.stream().filter(play -> play.alone).toList(), 1)).isEmpty();
   }
 
-  /**
-   * Runs the scenarios and returns their failure messages, keyed by scenario name.
-   */
-  private static Map<String, List<String>> wrong(List<Play> plays, int atATime) throws Exception {
+  /** Runs the scenarios and returns their failure messages, keyed by scenario name. */
+  private static Map<String, List<String>> wrong(List<PathScenario> scenarios, int parallelism)
+      throws Exception {
     Map<String, List<String>> wrong = new ConcurrentHashMap<>();
     List<Future<?>> running = new ArrayList<>();
-    try (ExecutorService stage = Executors.newFixedThreadPool(atATime)) {
-      for (Play play : plays) {
+    try (ExecutorService executor = Executors.newFixedThreadPool(parallelism)) {
+      for (PathScenario play : scenarios) {
         running.add(
-            stage.submit(() -> {
-              List<String> complaints = complaints(play, play(play));
-              if (!complaints.isEmpty()) {
-                wrong.put(play.name, complaints);
+            executor.submit(() -> {
+              List<String> failures = failures(play, play(play));
+              if (!failures.isEmpty()) {
+                wrong.put(play.name, failures);
               }
               return null;
             }));
@@ -92,8 +93,8 @@ class PathsIT {
     return wrong;
   }
 
-  private static JsonNode play(Play play) throws Exception {
-    Path folder = Files.createTempDirectory(scratch, "play");
+  private static JsonNode play(PathScenario play) throws Exception {
+    Path directory = Files.createTempDirectory(scratch, "play");
     try (Namespaces net = new Namespaces()) {
       for (String line : play.lines) {
         String where = line.substring(0, 1);
@@ -101,19 +102,19 @@ class PathsIT {
         if (what.startsWith("RELAY ")) {
           List<String> words = new ArrayList<>(List.of(relay.toString()));
           words.addAll(List.of(what.substring(6).split(" ")));
-          net.start(where, folder.resolve("relay"), words);
+          net.start(where, directory.resolve("relay"), words);
         } else {
           net.in(where, what);
         }
       }
-      listen(net, "a", "token", folder);
+      listen(net, "a", "token", directory);
       if (!play.name.equals("nothing listens on b")) {
-        listen(net, "b", play.name.startsWith("another token") ? "other" : "token", folder);
+        listen(net, "b", play.name.startsWith("another token") ? "other" : "token", directory);
       }
       if (!play.flapping.isEmpty()) {
         net.start(
             "r",
-            folder.resolve("flapping"),
+            directory.resolve("flapping"),
             List.of(
                 "sh",
                 "-c",
@@ -121,7 +122,7 @@ class PathsIT {
                     + play.flapping
                     + "'; sleep 0.7; nft flush chain inet paths through; sleep 2.3; done"));
       }
-      Path json = folder.resolve("run.json");
+      Path json = directory.resolve("run.json");
       List<String> run =
           new ArrayList<>(
               List.of(
@@ -133,21 +134,21 @@ class PathsIT {
                   "--bulk=500ms",
                   "--output=" + json));
       run.addAll(play.options);
-      Process mesh = net.start("a", folder.resolve("run"), run);
+      Process mesh = net.start("a", directory.resolve("run"), run);
       if (!mesh.waitFor(5, TimeUnit.MINUTES)) {
         throw new IOException(
-            play.name + " did not end: " + Files.readString(folder.resolve("run")));
+            play.name + " did not end: " + Files.readString(directory.resolve("run")));
       }
       if (!Files.exists(json)) {
-        throw new IOException(play.name + ": " + Files.readString(folder.resolve("run")));
+        throw new IOException(play.name + ": " + Files.readString(directory.resolve("run")));
       }
       return new ObjectMapper().readTree(json.toFile());
     }
   }
 
-  private static void listen(Namespaces net, String name, String token, Path folder)
+  private static void listen(Namespaces net, String name, String token, Path directory)
       throws IOException {
-    Path log = folder.resolve("listen-" + name);
+    Path log = directory.resolve("listen-" + name);
     net.start(
         name,
         log,
@@ -158,14 +159,14 @@ class PathsIT {
             "--token-file=" + scratch.resolve(token),
             "--duration=10m"));
     await("it listens")
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(log).content().contains("listening on 2380 and 2379"));
   }
 
-  private static List<String> complaints(Play play, JsonNode report) {
-    List<String> complaints = new ArrayList<>();
+  private static List<String> failures(PathScenario play, JsonNode report) {
+    List<String> failures = new ArrayList<>();
     List<JsonNode> named = new ArrayList<>();
-    for (Play.Expected expected : play.expected) {
+    for (PathScenario.Expected expected : play.expected) {
       List<JsonNode> seen = new ArrayList<>();
       for (JsonNode pair : report.at("/pairs")) {
         for (JsonNode check : pair.at("/checks")) {
@@ -179,7 +180,7 @@ class PathsIT {
       List<JsonNode> found = seen.stream().filter(expected::matches).toList();
       named.addAll(found);
       if (found.isEmpty()) {
-        complaints.add("not found: " + expected + " in " + seen);
+        failures.add("not found: " + expected + " in " + seen);
       }
     }
     for (JsonNode pair : report.at("/pairs")) {
@@ -190,11 +191,11 @@ class PathsIT {
             && !named.contains(check)
             && !play.touched.contains(name)
             && !name.equals("host")) {
-          complaints.add(
+          failures.add(
               "blamed: " + pair.at("/from").asText() + ">" + pair.at("/to").asText() + " " + check);
         }
       }
     }
-    return complaints;
+    return failures;
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.examples.deploy.Tool;
-import io.etcdprobe.examples.path.PeerPlay.Role;
+import io.etcdprobe.examples.path.PeerScenario.Role;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.Require;
@@ -32,36 +32,36 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Injects faults into the network paths between real etcd members in network namespaces. Verifies that the sidecar next to the leader reports each fault and no other problems.
+ * Injects faults into the network paths between real etcd members in network namespaces. Verifies
+ * that the sidecar next to the leader reports each fault and no other problems.
  */
 class PeersIT {
 
-  /**
-   * The number of scenarios that run in parallel.
-   */
-  private static final int AT_A_TIME = 2;
+  /** The number of scenarios that run in parallel. */
+  private static final int PARALLELISM = 2;
 
   /**
-   * If this environment variable is set, its value is the number of times that every scenario runs on every etcd build. Unexpected findings then also fail the test, so the machine must be idle.
+   * If this environment variable is set, its value is the number of times that every scenario runs
+   * on every etcd build. Unexpected findings then also fail the test, so the machine must be idle.
    */
   private static final String ALL = "ETCD_PROBE_ALL_PATHS";
 
   private static final List<String> FEW =
       List.of("large packets to one follower vanish", "one follower is cut off from the leader");
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /**
-   * How long the sidecar monitors all members before the fault starts.
-   */
-  private static final Duration BEFORE = Duration.ofSeconds(12);
+  /** How long the sidecar monitors all members before the fault starts. */
+  private static final Duration WARMUP = Duration.ofSeconds(12);
 
   private static final Pattern REACHABLE = Pattern.compile("\"reachable\": ?true");
 
   private static final List<String> HOSTS = List.of("a", "b", "c");
 
   /**
-   * A script that puts an 8 KB value about six times per second through the HTTP gateway at a given address. It does not start a process per request, because that would use a third of a CPU. The key and the value are both valid Base64.
+   * A script that puts an 8 KB value about six times per second through the HTTP gateway at a given
+   * address. It does not start a process per request, because that would use a third of a CPU. The
+   * key and the value are both valid Base64.
    */
   private static final String LOAD =
       """
@@ -80,7 +80,7 @@ class PeersIT {
   @TempDir private static Path scratch;
   private static String program;
 
-  private record Took(String name, double seconds, List<String> complaints) {}
+  private record RunResult(String name, double seconds, List<String> complaints) {}
 
   @BeforeAll
   static void prepare() throws Exception {
@@ -97,28 +97,28 @@ class PeersIT {
     Map<String, List<String>> wrong = new ConcurrentHashMap<>();
     Map<String, List<Double>> seconds = new ConcurrentHashMap<>();
     List<Future<?>> running = new ArrayList<>();
-    int played = 0;
-    try (ExecutorService stage = Executors.newFixedThreadPool(AT_A_TIME)) {
+    int runCount = 0;
+    try (ExecutorService executor = Executors.newFixedThreadPool(PARALLELISM)) {
       for (int round = 0; round < (rounds == null ? 1 : Integer.parseInt(rounds)); round++) {
         for (EtcdBuild build : builds(rounds != null)) {
-          for (PeerPlay play : PeerPlay.all()) {
+          for (PeerScenario play : PeerScenario.all()) {
             if (rounds == null && !FEW.contains(play.name)) {
               continue;
             }
-            played++;
+            runCount++;
             String title =
                 build + ": " + play.name + (rounds != null ? " (" + (round + 1) + ")" : "");
             running.add(
-                stage.submit(() -> {
-                  Took took = play(build, play);
-                  if (!took.complaints.isEmpty()) {
-                    wrong.put(title, took.complaints);
+                executor.submit(() -> {
+                  RunResult result = play(build, play);
+                  if (!result.complaints.isEmpty()) {
+                    wrong.put(title, result.complaints);
                   }
                   seconds
                       .computeIfAbsent(
                           build + ": " + play.name,
                           absent -> new java.util.concurrent.CopyOnWriteArrayList<>())
-                      .add(took.seconds);
+                      .add(result.seconds);
                   return null;
                 }));
           }
@@ -131,7 +131,7 @@ class PeersIT {
     new TreeMap<>(seconds)
         .forEach((name, times) -> System.out.println(name + ": found after " + times + "s"));
 
-    assertThat(played).isGreaterThanOrEqualTo(FEW.size());
+    assertThat(runCount).isGreaterThanOrEqualTo(FEW.size());
     assertThat(wrong).isEmpty();
   }
 
@@ -143,14 +143,14 @@ class PeersIT {
     return all ? builds : builds.subList(builds.size() - 1, builds.size());
   }
 
-  private static Took play(EtcdBuild build, PeerPlay play) throws Exception {
+  private static RunResult play(EtcdBuild build, PeerScenario play) throws Exception {
     // Keep etcd's data in memory so that the host's disk does not affect the scenario.
     Path data = Files.createTempDirectory(Path.of("/dev/shm"), "etcd-probe-peers");
-    Path folder = Files.createTempDirectory(scratch, "play");
+    Path directory = Files.createTempDirectory(scratch, "play");
     try (Namespaces net = new Namespaces("a", "b", "c")) {
       Map<String, Process> members = new TreeMap<>();
       for (String host : HOSTS) {
-        members.put(host, member(net, build, host, data, folder, "new"));
+        members.put(host, member(net, build, host, data, directory, "new"));
       }
       Map<Role, String> roles = roles(net);
       for (String line : play.before) {
@@ -158,7 +158,7 @@ class PeersIT {
       }
       net.start(
           roles.get(Role.LEADER),
-          folder.resolve("load"),
+          directory.resolve("load"),
           List.of("bash", scratch.resolve("load").toString(), address(roles.get(Role.LEADER))));
       if (play.replaces) {
         net.in(
@@ -172,20 +172,20 @@ class PeersIT {
                 + scratch.resolve("large")
                 + " >/dev/null; done");
       }
-      Path events = folder.resolve("events");
+      Path events = directory.resolve("events");
       Process sidecar =
           net.start(
               roles.get(Role.LEADER),
-              folder.resolve("sidecar"),
+              directory.resolve("sidecar"),
               List.of(
                   program,
                   "sidecar",
                   "--endpoints=" + client(roles.get(Role.LEADER)),
                   "--listen=" + address(roles.get(Role.LEADER)) + ":9579",
                   "--events=" + events));
-      awaitMembers(net, roles.get(Role.LEADER), folder);
-      long due = System.nanoTime() + BEFORE.toNanos();
-      List<String> complaints = unseen(net, roles);
+      awaitMembers(net, roles.get(Role.LEADER), directory);
+      long due = System.nanoTime() + WARMUP.toNanos();
+      List<String> complaints = checkPeerPaths(net, roles);
       TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
       Instant began = Instant.now();
       for (String rule : play.rules) {
@@ -194,7 +194,7 @@ class PeersIT {
       if (play.slowsDisk) {
         net.start(
             roles.get(Role.ONE),
-            folder.resolve("strace"),
+            directory.resolve("strace"),
             List.of(
                 "strace",
                 "-f",
@@ -209,26 +209,28 @@ class PeersIT {
                 Long.toString(etcd(members.get(roles.get(Role.ONE))))));
       }
       if (play.replaces) {
-        replace(net, build, roles, members, data, folder);
+        replace(net, build, roles, members, data, directory);
       }
       Thread.sleep(play.lasts);
       if (!sidecar.isAlive()) {
-        throw new IOException("the sidecar ended: " + Files.readString(folder.resolve("sidecar")));
+        throw new IOException(
+            "the sidecar ended: " + Files.readString(directory.resolve("sidecar")));
       }
-      Took took = judged(play, roles, began, events, folder, complaints);
-      if (!took.complaints.isEmpty()) {
-        took.complaints.add("at the end it says: " + verdict(net, roles.get(Role.LEADER)));
+      RunResult result = judged(play, roles, began, events, directory, complaints);
+      if (!result.complaints.isEmpty()) {
+        result.complaints.add("at the end it says: " + verdict(net, roles.get(Role.LEADER)));
       }
-      return took;
+      return result;
     } finally {
       Tool.run("rm", "-rf", data.toString());
     }
   }
 
   /**
-   * Waits until the sidecar can reach all members. The sidecar takes several seconds to start on a slow machine.
+   * Waits until the sidecar can reach all members. The sidecar takes several seconds to start on a
+   * slow machine.
    */
-  private static void awaitMembers(Namespaces net, String leader, Path folder) throws Exception {
+  private static void awaitMembers(Namespaces net, String leader, Path directory) throws Exception {
     String get =
         "bash -c '{ printf \"GET /api/v1/status HTTP/1.0\\r\\n\\r\\n\" >&3; cat <&3; }"
             + " 3<>/dev/tcp/%s/9579' || :".formatted(address(leader));
@@ -236,16 +238,18 @@ class PeersIT {
         .pollInterval(Duration.ofMillis(500))
         .untilAsserted(() ->
             assertThat(REACHABLE.matcher(net.in(leader, get)).results().count())
-                .as(Files.readString(folder.resolve("sidecar")))
+                .as(Files.readString(directory.resolve("sidecar")))
                 .isGreaterThanOrEqualTo(HOSTS.size()));
   }
 
   /**
-   * Runs {@code check} on the leader's host, and returns a failure message for any missing data about the network paths to the other members.
+   * Runs {@code check} on the leader's host, and returns a failure message for any missing data
+   * about the network paths to the other members.
    */
-  private static List<String> unseen(Namespaces net, Map<Role, String> roles) throws Exception {
+  private static List<String> checkPeerPaths(Namespaces net, Map<Role, String> roles)
+      throws Exception {
     String leader = roles.get(Role.LEADER);
-    String said =
+    String output =
         net.in(
             leader,
             program
@@ -253,13 +257,13 @@ class PeersIT {
                 + client(leader)
                 + " || :");
     List<String> complaints = new ArrayList<>();
-    if (!said.startsWith("{")) {
-      complaints.add("the watch gave no report: " + said);
+    if (!output.startsWith("{")) {
+      complaints.add("the watch gave no report: " + output);
       return complaints;
     }
-    JsonNode paths = new ObjectMapper().readTree(said).at("/watch/peers/paths");
+    JsonNode paths = new ObjectMapper().readTree(output).at("/watch/peers/paths");
     if (paths.size() != HOSTS.size() - 1) {
-      complaints.add("the watch shows other paths than expected: " + said);
+      complaints.add("the watch shows other paths than expected: " + output);
     }
     for (JsonNode path : paths) {
       if (path.at("/round_trip_ns").asLong() <= 0 || path.at("/sent_segments").asLong() <= 0) {
@@ -288,7 +292,7 @@ class PeersIT {
   }
 
   private static Process member(
-      Namespaces net, EtcdBuild build, String host, Path data, Path folder, String state)
+      Namespaces net, EtcdBuild build, String host, Path data, Path directory, String state)
       throws IOException {
     List<String> cluster = new ArrayList<>();
     for (String each : HOSTS) {
@@ -310,7 +314,7 @@ class PeersIT {
             "--initial-cluster-state=" + state,
             // A member receives a snapshot when it lags by more than this count plus 5,000 entries.
             "--snapshot-count=1000"));
-    return net.start(host, folder.resolve("etcd-" + host + "-" + state), command);
+    return net.start(host, directory.resolve("etcd-" + host + "-" + state), command);
   }
 
   /**
@@ -345,7 +349,7 @@ class PeersIT {
       Map<Role, String> roles,
       Map<String, Process> members,
       Path data,
-      Path folder)
+      Path directory)
       throws Exception {
     String one = roles.get(Role.ONE);
     String ctl = "etcdctl --endpoints=" + client(roles.get(Role.LEADER)) + " member ";
@@ -363,7 +367,7 @@ class PeersIT {
     net.in(
         roles.get(Role.LEADER),
         ctl + "add m" + one + " --peer-urls=http://" + address(one) + ":2380");
-    members.put(one, member(net, build, one, data, folder, "existing"));
+    members.put(one, member(net, build, one, data, directory, "existing"));
   }
 
   private static String filled(String text, Map<Role, String> roles) {
@@ -382,12 +386,12 @@ class PeersIT {
     return named;
   }
 
-  private static Took judged(
-      PeerPlay play,
+  private static RunResult judged(
+      PeerScenario play,
       Map<Role, String> roles,
       Instant began,
       Path events,
-      Path folder,
+      Path directory,
       List<String> earlier)
       throws IOException {
     List<String> complaints = new ArrayList<>(earlier);
@@ -430,9 +434,9 @@ class PeersIT {
               + " of "
               + blamed(play.blamed, roles)
               + "; the sidecar said: "
-              + Files.readString(folder.resolve("sidecar")));
+              + Files.readString(directory.resolve("sidecar")));
     }
-    return new Took(play.name, seconds, complaints);
+    return new RunResult(play.name, seconds, complaints);
   }
 
   private static String blamed(Role role, Map<Role, String> roles) {

@@ -11,18 +11,18 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
 
 /**
- * Writes an HdrHistogram interval log in format version 1.3. The log has one line per interval and phase, tagged with the phase's key. Values are in nanoseconds. HistogramLogAnalyzer, HistogramLogProcessor and the HdrHistogram ports for other languages can read the log.
+ * Writes an HdrHistogram interval log in format version 1.3. The log has one line per interval and
+ * phase, tagged with the phase's key. Values are in nanoseconds. HistogramLogAnalyzer,
+ * HistogramLogProcessor and the HdrHistogram ports for other languages can read the log.
  */
 public final class HistogramLog implements DiskObserver, AutoCloseable {
 
-  /**
-   * A scale factor of 1, so that values are written in nanoseconds.
-   */
+  /** A scale factor of 1, so that values are written in nanoseconds. */
   private static final double NANOS = 1;
 
   private final PrintStream out;
   private final HistogramLogWriter writer;
-  private boolean begun;
+  private boolean started;
   private long baseMillis;
 
   /**
@@ -48,12 +48,10 @@ public final class HistogramLog implements DiskObserver, AutoCloseable {
     interval(phase.key(), start, end, histogram);
   }
 
-  /**
-   * Writes the histogram of one interval as a line. The tag identifies the measured phase.
-   */
+  /** Writes the histogram of one interval as a line. The tag identifies the measured phase. */
   public void interval(String tag, Instant start, Instant end, Histogram histogram) {
-    if (!begun) {
-      begun = true;
+    if (!started) {
+      started = true;
       baseMillis = start.toEpochMilli();
       writer.outputStartTime(baseMillis);
       writer.outputBaseTime(baseMillis);

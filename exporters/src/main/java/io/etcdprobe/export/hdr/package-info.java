@@ -1,6 +1,4 @@
-/**
- * Exports results as an interval log that the HdrHistogram tools can read.
- */
+/** Exports results as an interval log that the HdrHistogram tools can read. */
 @NullMarked
 package io.etcdprobe.export.hdr;
 

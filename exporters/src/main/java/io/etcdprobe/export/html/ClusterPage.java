@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The view model of {@code watch/cluster.jte}, the page of one cluster in a fleet.
  *
- * @param heatmap the members' fdatasync latencies over the last 24 hours, or null if the cluster is not monitored yet
+ * @param heatmap the members' fdatasync latencies over the last 24 hours, or null if the cluster is
+ *     not monitored yet
  * @param history the latencies of the last few minutes
  * @param now the current time, used to compute the report's age
  */

@@ -30,9 +30,7 @@ public record ClusterRow(ClusterState cluster) {
         .collect(Collectors.joining(", "));
   }
 
-  /**
-   * Returns the leader's name, or a dash if no leader is known.
-   */
+  /** Returns the leader's name, or a dash if no leader is known. */
   public String leader() {
     WatchReport report = cluster.report();
     return report == null || report.cluster().leader().isEmpty()
@@ -40,38 +38,30 @@ public record ClusterRow(ClusterState cluster) {
         : report.cluster().leader();
   }
 
-  /**
-   * Returns how many members respond, such as {@code 2 of 3}, or a dash if there is no report.
-   */
+  /** Returns how many members respond, such as {@code 2 of 3}, or a dash if there is no report. */
   public String responding() {
     WatchReport report = cluster.report();
-    return report == null ? Formats.UNKNOWN : report.answering() + " of " + report.known();
+    return report == null ? Formats.UNKNOWN : report.respondingCount() + " of " + report.known();
   }
 
-  /**
-   * Returns the most urgent finding, or empty if the cluster is healthy or unreachable.
-   */
+  /** Returns the most urgent finding, or empty if the cluster is healthy or unreachable. */
   public Optional<Finding> lead() {
     WatchReport report = cluster.report();
-    return report == null || report.answering() == 0
+    return report == null || report.respondingCount() == 0
         ? Optional.empty()
         : Headline.of(report).finding();
   }
 
-  /**
-   * Returns a short summary of the cluster's state.
-   */
+  /** Returns a short summary of the cluster's state. */
   public String headline() {
     WatchReport report = cluster.report();
     if (report == null) {
       return cluster.trouble().isEmpty() ? "No report yet" : "Not monitored";
     }
-    return report.answering() == 0 ? "No member responds" : Headline.of(report).title();
+    return report.respondingCount() == 0 ? "No member responds" : Headline.of(report).title();
   }
 
-  /**
-   * Counts the warnings and critical findings, excluding the finding in the headline.
-   */
+  /** Counts the warnings and critical findings, excluding the finding in the headline. */
   public long otherFindings() {
     WatchReport report = cluster.report();
     return report == null || lead().isEmpty()

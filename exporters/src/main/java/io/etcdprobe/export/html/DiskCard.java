@@ -8,13 +8,12 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * The view model of {@code watch/disk.jte}, which shows the latencies measured by the sidecar's disk probe.
+ * The view model of {@code watch/disk.jte}, which shows the latencies measured by the sidecar's
+ * disk probe.
  */
 public record DiskCard(DiskProbeReport probe, ElectionTiming timing) {
 
-  /**
-   * Returns the display text for the probe's state.
-   */
+  /** Returns the display text for the probe's state. */
   public String state() {
     return switch (probe.state()) {
       case STARTING -> "starting";

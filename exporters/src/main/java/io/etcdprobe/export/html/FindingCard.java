@@ -23,9 +23,7 @@ public record FindingCard(Finding finding, Instant now) {
     return StatusStyle.of(finding.severity());
   }
 
-  /**
-   * Returns the title, which names the finding's member and cause.
-   */
+  /** Returns the title, which names the finding's member and cause. */
   public String title() {
     return Headline.title(finding);
   }
@@ -46,14 +44,16 @@ public record FindingCard(Finding finding, Instant now) {
   }
 
   /**
-   * Returns a display name for the evidence. The unit suffix of the key is removed because the unit is shown with the value.
+   * Returns a display name for the evidence. The unit suffix of the key is removed because the unit
+   * is shown with the value.
    */
   public static String name(Evidence evidence) {
     return evidence.key().replaceFirst("_(seconds|bytes|ratio)$", "").replace('_', ' ');
   }
 
   /**
-   * Formats the evidence's value in the unit given by the suffix of its key, such as {@code _seconds}.
+   * Formats the evidence's value in the unit given by the suffix of its key, such as {@code
+   * _seconds}.
    */
   public static String value(Evidence evidence) {
     double value = evidence.value();

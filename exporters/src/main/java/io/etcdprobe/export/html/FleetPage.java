@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  * The view model of {@code watch/fleet.jte}, which lists many clusters, worst first.
  *
  * @param histories returns the history of a cluster, given its name
- * @param search space-separated words that must all occur in a cluster's name, labels, members or findings. An empty search matches all clusters.
+ * @param search space-separated words that must all occur in a cluster's name, labels, members or
+ *     findings. An empty search matches all clusters.
  * @param now the current time
  */
 public record FleetPage(
@@ -28,9 +29,7 @@ public record FleetPage(
   /** The {@code Content-Security-Policy} that the page must be served with. */
   public static final String CONTENT_SECURITY_POLICY = STYLE.livePolicy();
 
-  /**
-   * The statuses, in the order in which the page shows their counts.
-   */
+  /** The statuses, in the order in which the page shows their counts. */
   public static final List<WatchStatus> STATUSES =
       List.of(WatchStatus.CRITICAL, WatchStatus.WARNING, WatchStatus.UNKNOWN, WatchStatus.OK);
 
@@ -54,7 +53,8 @@ public record FleetPage(
   }
 
   /**
-   * Returns a headline that names the most urgent cluster and its problem, or says that all clusters are healthy.
+   * Returns a headline that names the most urgent cluster and its problem, or says that all
+   * clusters are healthy.
    */
   public String headline() {
     int count = report.clusters().size();
@@ -67,9 +67,7 @@ public record FleetPage(
         : first.name() + ", " + new ClusterRow(first).headline();
   }
 
-  /**
-   * Returns the colored strip that shows a cluster's status over time.
-   */
+  /** Returns the colored strip that shows a cluster's status over time. */
   public StatusStrip strip(ClusterRow row) {
     return new StatusStrip(histories.apply(row.cluster().name()).statuses());
   }

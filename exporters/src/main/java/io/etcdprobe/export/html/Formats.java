@@ -19,16 +19,12 @@ public final class Formats {
 
   private Formats() {}
 
-  /**
-   * Formats a time with a precision of one second, such as {@code 2026-01-02 03:04:05 UTC}.
-   */
+  /** Formats a time with a precision of one second, such as {@code 2026-01-02 03:04:05 UTC}. */
   public static String utc(Instant time) {
     return UTC.format(time);
   }
 
-  /**
-   * Formats a number with thousands separators, such as {@code 12,400,000}.
-   */
+  /** Formats a number with thousands separators, such as {@code 12,400,000}. */
   public static String grouped(long number) {
     return String.format(Locale.ROOT, "%,d", number);
   }

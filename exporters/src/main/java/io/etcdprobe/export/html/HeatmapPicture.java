@@ -15,41 +15,37 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Draws a heat map of fdatasync latency, with time on the x-axis and latency on the y-axis. A cell's color shows the fraction of calls with that latency. Horizontal lines mark the heartbeat interval and the latency that can trigger an election. Numbered flags mark findings.
+ * Draws a heat map of fdatasync latency, with time on the x-axis and latency on the y-axis. A
+ * cell's color shows the fraction of calls with that latency. Horizontal lines mark the heartbeat
+ * interval and the latency that can trigger an election. Numbered flags mark findings.
  */
 public final class HeatmapPicture {
 
-  /**
-   * The maximum number of findings that the legend lists. It shows only a count for the rest.
-   */
+  /** The maximum number of findings that the legend lists. It shows only a count for the rest. */
   private static final int LISTED_FINDINGS = 8;
 
   private static final int ROW = 14;
 
-  /**
-   * The space above the cells for the numbers of the findings, in pixels.
-   */
+  /** The space above the cells for the numbers of the findings, in pixels. */
   private static final int TOP = 22;
 
-  /**
-   * The length of the line from a finding's number down to the cells, in pixels.
-   */
+  /** The length of the line from a finding's number down to the cells, in pixels. */
   private static final int FLAG = 6;
 
-  /**
-   * The space below the cells for the time labels, in pixels.
-   */
+  /** The space below the cells for the time labels, in pixels. */
   private static final int AXIS = 20;
 
   /**
-   * The minimum vertical distance between two labels that keeps them from touching, in pixels. {@code NUMBER} is the horizontal equivalent, in percent of the width.
+   * The minimum vertical distance between two labels that keeps them from touching, in pixels.
+   * {@code NUMBER} is the horizontal equivalent, in percent of the width.
    */
   private static final int TEXT = 12;
 
   private static final double NUMBER = 2.5;
 
   /**
-   * Maps each possible time span, in hours, to the interval between time labels. The heat map uses the shortest span that covers the data.
+   * Maps each possible time span, in hours, to the interval between time labels. The heat map uses
+   * the shortest span that covers the data.
    */
   private static final Map<Integer, Duration> HOURS =
       new TreeMap<>(
@@ -60,9 +56,7 @@ public final class HeatmapPicture {
               12, Duration.ofHours(3),
               24, Duration.ofHours(6)));
 
-  /**
-   * The thresholds between color shades, as fractions of the fdatasync calls in a column.
-   */
+  /** The thresholds between color shades, as fractions of the fdatasync calls in a column. */
   private static final double[] SHADES = {0.01, 0.1, 0.5};
 
   private final Heatmap map;
@@ -83,7 +77,7 @@ public final class HeatmapPicture {
     Instant oldest = map.columns().isEmpty() ? map.time() : map.columns().getFirst().start();
     hours =
         HOURS.keySet().stream()
-            .filter(most -> !oldest.isBefore(end.minus(Duration.ofHours(most))))
+            .filter(spanHours -> !oldest.isBefore(end.minus(Duration.ofHours(spanHours))))
             .findFirst()
             .orElse((int) Heatmap.DAY.toHours());
     start = end.minus(Duration.ofHours(hours));
@@ -93,10 +87,10 @@ public final class HeatmapPicture {
     bottomRow =
         Math.min(
             row(map.timing().heartbeatNanos()) - 1,
-            map.columns().stream().mapToInt(HeatmapPicture::quickestRow).min().orElse(0));
+            map.columns().stream().mapToInt(HeatmapPicture::fastestRow).min().orElse(0));
   }
 
-  private static int quickestRow(Column column) {
+  private static int fastestRow(Column column) {
     int row = 0;
     while (column.counts().get(row) == 0) {
       row++;
@@ -104,9 +98,7 @@ public final class HeatmapPicture {
     return row;
   }
 
-  /**
-   * Returns the index of the row that contains the given latency.
-   */
+  /** Returns the index of the row that contains the given latency. */
   private static int row(long nanos) {
     return (int) Heatmap.BOUNDS.stream().filter(bound -> bound < nanos).count();
   }
@@ -159,7 +151,8 @@ public final class HeatmapPicture {
   }
 
   /**
-   * Returns the y coordinate of a latency. The scale is logarithmic, so the latency doubles with each row.
+   * Returns the y coordinate of a latency. The scale is logarithmic, so the latency doubles with
+   * each row.
    */
   private double y(double nanos) {
     double rows = 1 + Math.log(nanos / Heatmap.BOUNDS.getFirst()) / Math.log(2);
@@ -187,7 +180,8 @@ public final class HeatmapPicture {
   }
 
   /**
-   * Returns the SVG path data for each color. Adjacent cells of the same color are merged into one line to keep the page small.
+   * Returns the SVG path data for each color. Adjacent cells of the same color are merged into one
+   * line to keep the page small.
    */
   private Map<String, String> runs() {
     Map<String, StringBuilder> runs = new TreeMap<>();
@@ -225,7 +219,8 @@ public final class HeatmapPicture {
   }
 
   /**
-   * Returns the CSS class for a cell's color, or an empty string if the cell has no fdatasync calls.
+   * Returns the CSS class for a cell's color, or an empty string if the cell has no fdatasync
+   * calls.
    */
   private String style(Column column, int row) {
     if (column.counts().get(row) == 0) {

@@ -9,7 +9,9 @@ import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
 /**
- * Computes the geometry for {@code watch/latency.jte}, a latency histogram with a logarithmic axis and markers for the cluster's timing limits. Bar heights are logarithmic too, so that a single stall among thousands of samples is visible. Coordinates are in SVG view box units.
+ * Computes the geometry for {@code watch/latency.jte}, a latency histogram with a logarithmic axis
+ * and markers for the cluster's timing limits. Bar heights are logarithmic too, so that a single
+ * stall among thousands of samples is visible. Coordinates are in SVG view box units.
  */
 public final class LatencyPicture {
 
@@ -26,32 +28,24 @@ public final class LatencyPicture {
   /** A vertical line from {@code top} to the axis, and its label. */
   public record Marker(String style, double x, double top, Label label) {}
 
-  /**
-   * A text label with its position and SVG {@code text-anchor}.
-   */
+  /** A text label with its position and SVG {@code text-anchor}. */
   public record Label(String text, double x, double y, String anchor) {}
 
-  /**
-   * A histogram bar that rises from the horizontal axis.
-   */
+  /** A histogram bar that rises from the horizontal axis. */
   public record Bar(String style, double x, double width, double height) {}
 
   private final LatencyProfile profile;
   private final ElectionTiming timing;
   private final Axis axis;
 
-  /**
-   * Lays out the histogram of a latency profile, which must have at least one sample.
-   */
+  /** Lays out the histogram of a latency profile, which must have at least one sample. */
   public LatencyPicture(LatencyProfile profile, ElectionTiming timing) {
     this.profile = profile;
     this.timing = timing;
     axis = Axis.of(profile, timing);
   }
 
-  /**
-   * The latency axis. It ranges from 10^first to 10^last nanoseconds.
-   */
+  /** The latency axis. It ranges from 10^first to 10^last nanoseconds. */
   private record Axis(int first, int last) {
 
     static Axis of(LatencyProfile profile, ElectionTiming timing) {
@@ -66,9 +60,7 @@ public final class LatencyPicture {
       return LEFT + Math.clamp(share, 0, 1) * (RIGHT - LEFT);
     }
 
-    /**
-     * Returns the latency at the lower edge of a bar, in nanoseconds.
-     */
+    /** Returns the latency at the lower edge of a bar, in nanoseconds. */
     double edge(int bar) {
       return Math.pow(10, first + bar / (double) BARS_PER_DECADE);
     }
@@ -115,17 +107,17 @@ public final class LatencyPicture {
   public List<Bar> bars() {
     Histogram histogram = profile.histogram();
     long[] counts = new long[axis.bars()];
-    long most = 1;
+    long maxCount = 1;
     for (int bar = 0; bar < counts.length; bar++) {
       long low = (long) Math.ceil(axis.edge(bar));
       long high = Math.max(low, (long) Math.ceil(axis.edge(bar + 1)) - 1);
       counts[bar] = histogram.getCountBetweenValues(low, high);
-      most = Math.max(most, counts[bar]);
+      maxCount = Math.max(maxCount, counts[bar]);
     }
     List<Bar> bars = new ArrayList<>();
     for (int bar = 0; bar < counts.length; bar++) {
       if (counts[bar] > 0) {
-        bars.add(bar(bar, Math.log1p(counts[bar]) / Math.log1p(most)));
+        bars.add(bar(bar, Math.log1p(counts[bar]) / Math.log1p(maxCount)));
       }
     }
     return bars;
@@ -139,7 +131,8 @@ public final class LatencyPicture {
   }
 
   /**
-   * Returns the CSS class for a bar's color. The bar's upper edge determines the color, because a bar that extends past a limit may contain a sample above that limit.
+   * Returns the CSS class for a bar's color. The bar's upper edge determines the color, because a
+   * bar that extends past a limit may contain a sample above that limit.
    */
   private String look(double nanos) {
     return nanos > timing.leadershipAtRiskNanos()
@@ -148,7 +141,8 @@ public final class LatencyPicture {
   }
 
   /**
-   * Returns the markers for the heartbeat and election limits. The labels go on the side with more space, in separate rows so that no line crosses a label.
+   * Returns the markers for the heartbeat and election limits. The labels go on the side with more
+   * space, in separate rows so that no line crosses a label.
    */
   public List<Marker> limits() {
     boolean left = axis.x(timing.leadershipAtRiskNanos()) > (LEFT + RIGHT) / 2.0;

@@ -8,14 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The view model of {@code watch/machine.jte}, which shows the host of the local member.
- */
+/** The view model of {@code watch/machine.jte}, which shows the host of the local member. */
 public record MachineCard(HostReading host) {
 
-  /**
-   * Returns the fraction of the volume that is in use. The volume's size must be known.
-   */
+  /** Returns the fraction of the volume that is in use. The volume's size must be known. */
   public double volumeUsed() {
     return 1 - (double) host.volume().freeBytes() / host.volume().sizeBytes();
   }

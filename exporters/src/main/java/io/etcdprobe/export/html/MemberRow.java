@@ -6,7 +6,8 @@ import io.etcdprobe.export.text.Quantity;
 import java.util.List;
 
 /**
- * The view model of one member in {@code watch/members.jte}. No values are shown for a member that does not respond, because its last values are out of date.
+ * The view model of one member in {@code watch/members.jte}. No values are shown for a member that
+ * does not respond, because its last values are out of date.
  */
 public record MemberRow(MemberReport member, WatchReport report) {
 
@@ -15,9 +16,7 @@ public record MemberRow(MemberReport member, WatchReport report) {
     return StatusStyle.of(report.of(member.name()).status());
   }
 
-  /**
-   * Returns the member's role, or "not responding" if the member is unreachable.
-   */
+  /** Returns the member's role, or "not responding" if the member is unreachable. */
   public String role() {
     return member.reachable() ? member.role() : "not responding";
   }
@@ -28,7 +27,8 @@ public record MemberRow(MemberReport member, WatchReport report) {
   }
 
   /**
-   * Formats the latency of a measurement such as {@code put}, or returns "failed" if its request failed.
+   * Formats the latency of a measurement such as {@code put}, or returns "failed" if its request
+   * failed.
    */
   public String latency(String source) {
     if (!member.reachable()) {
@@ -38,7 +38,8 @@ public record MemberRow(MemberReport member, WatchReport report) {
   }
 
   /**
-   * Returns whether the given request failed even though the member is reachable and should serve it.
+   * Returns whether the given request failed even though the member is reachable and should serve
+   * it.
    */
   public boolean failed(String source) {
     return member.reachable()

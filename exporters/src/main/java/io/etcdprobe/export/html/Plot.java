@@ -14,19 +14,13 @@ import java.util.stream.Collectors;
  */
 public final class Plot {
 
-  /**
-   * The horizontal gap between a label and its anchor point, in pixels.
-   */
+  /** The horizontal gap between a label and its anchor point, in pixels. */
   private static final int GAP = 4;
 
-  /**
-   * A position, with x in percent from the left edge and y in pixels from the top.
-   */
+  /** A position, with x in percent from the left edge and y in pixels from the top. */
   public record Spot(double x, double y) {}
 
-  /**
-   * The horizontal alignment of a label relative to its position.
-   */
+  /** The horizontal alignment of a label relative to its position. */
   public enum Anchor {
     START(GAP),
     MIDDLE(0),
@@ -49,9 +43,7 @@ public final class Plot {
     }
   }
 
-  /**
-   * A shape in the chart. The template has one branch for each type of shape.
-   */
+  /** A shape in the chart. The template has one branch for each type of shape. */
   public sealed interface Shape {}
 
   public record Line(String style, Spot from, Spot to) implements Shape {}
@@ -121,16 +113,12 @@ public final class Plot {
     shapes.add(new Dot(style, center));
   }
 
-  /**
-   * Adds a text label.
-   */
+  /** Adds a text label. */
   public void text(String style, Spot at, Anchor anchor, String text) {
     shapes.add(new Text(style, at, anchor, text));
   }
 
-  /**
-   * Adds a line that connects the given positions.
-   */
+  /** Adds a line that connects the given positions. */
   public void curve(String style, List<Spot> spots) {
     shapes.add(new Polyline(style, points(spots), false));
   }
@@ -143,7 +131,8 @@ public final class Plot {
   /**
    * Adds a grid of equally sized cells that fills the chart's width.
    *
-   * @param paths the SVG path data for each style, with one line for each sequence of adjacent cells in a row. A cell is one unit wide and one unit high.
+   * @param paths the SVG path data for each style, with one line for each sequence of adjacent
+   *     cells in a row. A cell is one unit wide and one unit high.
    */
   public void cells(int top, int tall, int columns, int rows, Map<String, String> paths) {
     shapes.add(new Cells(top, tall, columns, rows, paths));

@@ -10,7 +10,8 @@ import java.util.Locale;
 public record RatioBar(double ratio) {
 
   /**
-   * The fraction of the database quota at which etcd-probe warns. At 95%, the finding becomes critical.
+   * The fraction of the database quota at which etcd-probe warns. At 95%, the finding becomes
+   * critical.
    */
   private static final double WARNING = 0.8;
 

@@ -12,9 +12,7 @@ import io.etcdprobe.core.watch.history.ClusterHistory;
  */
 public record RecordingPage(String description, WatchReport report, ClusterHistory history) {
 
-  /**
-   * Renders the page, which must be served with {@link StatusPage#CONTENT_SECURITY_POLICY}.
-   */
+  /** Renders the page, which must be served with {@link StatusPage#CONTENT_SECURITY_POLICY}. */
   public String render() {
     return Templates.render("watch/recording.jte", this);
   }

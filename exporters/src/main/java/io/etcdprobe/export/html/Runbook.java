@@ -20,14 +20,13 @@ public record Runbook(List<Block> blocks) {
   public static final String CONTENT_SECURITY_POLICY =
       StatusPage.STYLE.policy() + "; frame-ancestors 'none'";
 
-  /**
-   * Matches either a fenced code block or the text up to the next blank line.
-   */
+  /** Matches either a fenced code block or the text up to the next blank line. */
   private static final Pattern BLOCK =
       Pattern.compile("(?s)```[a-z]*\n(.*?)\n```|(\\S.*?)(?=\n\n|\\Z)");
 
   /**
-   * A block of the page, such as a heading or a paragraph. The template has one branch for each type of block.
+   * A block of the page, such as a heading or a paragraph. The template has one branch for each
+   * type of block.
    */
   public sealed interface Block {}
 

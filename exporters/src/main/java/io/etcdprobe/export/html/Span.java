@@ -12,9 +12,7 @@ import java.util.regex.Pattern;
  */
 public record Span(Kind kind, String text, String anchor) {
 
-  /**
-   * The display style of a span.
-   */
+  /** The display style of a span. */
   public enum Kind {
     TEXT,
     CODE,
@@ -26,7 +24,8 @@ public record Span(Kind kind, String text, String anchor) {
   private static final Pattern MARKUP = Pattern.compile("`([^`]+)`|\\[([^\\]]+)]\\(([^)]+)\\)");
 
   /**
-   * Splits a finding's advice into spans. Text in backticks is treated as a command if it follows a colon.
+   * Splits a finding's advice into spans. Text in backticks is treated as a command if it follows a
+   * colon.
    */
   public static List<Span> ofAdvice(String advice) {
     List<Span> spans = new ArrayList<>();
@@ -47,7 +46,8 @@ public record Span(Kind kind, String text, String anchor) {
   }
 
   /**
-   * Splits a line of Markdown into spans. Links to other files become plain text because those files are not served.
+   * Splits a line of Markdown into spans. Links to other files become plain text because those
+   * files are not served.
    */
   static List<Span> ofMarkdown(String line) {
     List<Span> spans = new ArrayList<>();

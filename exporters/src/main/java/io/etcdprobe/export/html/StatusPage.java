@@ -26,19 +26,16 @@ public record StatusPage(
     Instant now,
     Map<String, String> links) {
 
-  /**
-   * The interval at which the browser refreshes the page, in seconds.
-   */
+  /** The interval at which the browser refreshes the page, in seconds. */
   public static final int REFRESH_SECONDS = 5;
 
   /**
-   * The script that refreshes a page in place. The page must contain it unchanged, because the Content-Security-Policy allows it by its hash.
+   * The script that refreshes a page in place. The page must contain it unchanged, because the
+   * Content-Security-Policy allows it by its hash.
    */
   public static final String SCRIPT = StyleSheet.read(StatusPage.class, "refresh.js");
 
-  /**
-   * A report that is older than this counts as stale.
-   */
+  /** A report that is older than this counts as stale. */
   private static final Duration STALE = Duration.ofSeconds(15);
 
   /** The page's CSS. */
@@ -72,9 +69,7 @@ public record StatusPage(
         + (report == null ? "Waiting for the first report" : Headline.of(report.watch()).title());
   }
 
-  /**
-   * Returns the report's age, or zero if there is no report.
-   */
+  /** Returns the report's age, or zero if there is no report. */
   public Duration age() {
     return report == null ? Duration.ZERO : Duration.between(report.watch().time(), now);
   }

@@ -9,17 +9,17 @@ import java.util.stream.Collectors;
 /**
  * The view model of {@code watch/strip.jte}, which shows a cluster's status over time.
  *
- * @param minutes the worst status of each minute, oldest first. An entry is empty if there was no report in that minute.
+ * @param minutes the worst status of each minute, oldest first. An entry is empty if there was no
+ *     report in that minute.
  */
 public record StatusStrip(List<Optional<WatchStatus>> minutes) {
 
-  /**
-   * A sequence of consecutive minutes with the same status.
-   */
+  /** A sequence of consecutive minutes with the same status. */
   public record Run(StatusStyle look, int from, int length) {}
 
   /**
-   * Groups consecutive minutes with the same status, oldest first. Minutes without a report are omitted.
+   * Groups consecutive minutes with the same status, oldest first. Minutes without a report are
+   * omitted.
    */
   public List<Run> runs() {
     List<Run> runs = new ArrayList<>();

@@ -17,13 +17,13 @@ public enum StatusStyle {
   private final String style;
   private final String sign;
   private final String word;
-  private final String colour;
+  private final String color;
 
-  StatusStyle(String style, String sign, String word, String colour) {
+  StatusStyle(String style, String sign, String word, String color) {
     this.style = style;
     this.sign = sign;
     this.word = word;
-    this.colour = colour;
+    this.color = color;
   }
 
   /** Returns the style of a cluster's status. */
@@ -36,9 +36,7 @@ public enum StatusStyle {
     };
   }
 
-  /**
-   * Returns the style that corresponds to the given status.
-   */
+  /** Returns the style that corresponds to the given status. */
   public static StatusStyle of(Status status) {
     return switch (status) {
       case OK -> GOOD;
@@ -57,16 +55,12 @@ public enum StatusStyle {
     };
   }
 
-  /**
-   * Returns the CSS class.
-   */
+  /** Returns the CSS class. */
   public String style() {
     return style;
   }
 
-  /**
-   * Returns the one-character symbol for the status.
-   */
+  /** Returns the one-character symbol for the status. */
   public String sign() {
     return sign;
   }
@@ -80,7 +74,7 @@ public enum StatusStyle {
   public String icon() {
     return "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E"
         + "%3Ccircle cx='8' cy='8' r='7' fill='%23"
-        + colour
+        + color
         + "'/%3E%3C/svg%3E";
   }
 }

@@ -30,14 +30,16 @@ public final class StyleSheet {
   }
 
   /**
-   * Loads the style sheet of a page that refreshes itself, including the additional common rules for such pages.
+   * Loads the style sheet of a page that refreshes itself, including the additional common rules
+   * for such pages.
    */
   static StyleSheet live(String name) {
     return new StyleSheet(of(StyleSheet.class, "live.css").text + read(StyleSheet.class, name));
   }
 
   /**
-   * Returns the CSS. The page must contain it unchanged, because the Content-Security-Policy allows it by its hash.
+   * Returns the CSS. The page must contain it unchanged, because the Content-Security-Policy allows
+   * it by its hash.
    */
   public String text() {
     return text;
@@ -51,7 +53,8 @@ public final class StyleSheet {
   }
 
   /**
-   * Returns the Content-Security-Policy for a page that refreshes itself. It also allows the refresh script by its hash, and requests and form submissions to the page's own server.
+   * Returns the Content-Security-Policy for a page that refreshes itself. It also allows the
+   * refresh script by its hash, and requests and form submissions to the page's own server.
    */
   String livePolicy() {
     return policy("'self'")

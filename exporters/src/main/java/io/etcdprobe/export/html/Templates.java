@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Renders the jte templates in {@code src/main/jte}, which the build compiles to classes.
  *
- * <p>jte escapes every value. Templates should also wrap external text, such as a member's name, in {@code <bdi>}, so that it cannot change the writing direction of the text that follows.
+ * <p>jte escapes every value. Templates should also wrap external text, such as a member's name, in
+ * {@code <bdi>}, so that it cannot change the writing direction of the text that follows.
  */
 public final class Templates {
 
@@ -37,20 +38,20 @@ public final class Templates {
   }
 
   /**
-   * Returns a template as content to embed in another template. Use this when the template's name is known only at run time.
+   * Returns a template as content to embed in another template. Use this when the template's name
+   * is known only at run time.
    */
   public static Content include(String name, Map<String, Object> parameters) {
     return output -> ENGINE.render(name, parameters, output);
   }
 
   /**
-   * Replaces characters that are not allowed in HTML even when escaped, because jte passes them through unchanged.
+   * Replaces characters that are not allowed in HTML even when escaped, because jte passes them
+   * through unchanged.
    */
   private static final class ValidCharacterOutput extends OwaspHtmlTemplateOutput {
 
-    /**
-     * Matches unpaired surrogates and all control characters except newline and tab.
-     */
+    /** Matches unpaired surrogates and all control characters except newline and tab. */
     private static final Pattern FORBIDDEN = Pattern.compile("[\\p{Cc}\\p{Cs}&&[^\\n\\t]]");
 
     ValidCharacterOutput(TemplateOutput output) {

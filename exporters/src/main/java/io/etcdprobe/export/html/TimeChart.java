@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The view model of {@code watch/chart.jte}, which draws one latency line per member on a logarithmic scale. The time axis grows with the data, so the chart is readable after only a few seconds.
+ * The view model of {@code watch/chart.jte}, which draws one latency line per member on a
+ * logarithmic scale. The time axis grows with the data, so the chart is readable after only a few
+ * seconds.
  */
 public final class TimeChart {
 
@@ -26,10 +28,11 @@ public final class TimeChart {
   /** The number of member colors in the style sheet. */
   private static final int COLORS = 7;
 
-  private static final int MOST_TICKS = 5;
+  private static final int MAX_TICKS = 5;
 
   /**
-   * Points that are further apart than this are not connected. The limit exceeds the 96s interval at which an idle sidecar polls its peers.
+   * Points that are further apart than this are not connected. The limit exceeds the 96s interval
+   * at which an idle sidecar polls its peers.
    */
   private static final Duration GAP = Duration.ofMinutes(2);
 
@@ -51,9 +54,7 @@ public final class TimeChart {
    */
   private final int top;
 
-  /**
-   * The latency axis ranges from 10^low to 10^high nanoseconds.
-   */
+  /** The latency axis ranges from 10^low to 10^high nanoseconds. */
   private final int low;
 
   private final int high;
@@ -75,7 +76,8 @@ public final class TimeChart {
   }
 
   /**
-   * Returns one chart for test request latency and one for fsync latency, both with the same time axis.
+   * Returns one chart for test request latency and one for fsync latency, both with the same time
+   * axis.
    */
   public static List<TimeChart> of(ClusterHistory history) {
     List<LatencySeries> requests = history.requests();
@@ -107,9 +109,7 @@ public final class TimeChart {
         .summaryStatistics();
   }
 
-  /**
-   * Returns the chart's title, such as "Write latency".
-   */
+  /** Returns the chart's title, such as "Write latency". */
   public String subject() {
     return subject;
   }
@@ -127,7 +127,7 @@ public final class TimeChart {
   /** Draws the chart. */
   public Plot plot() {
     Plot plot = new Plot(subject, description(), BOTTOM + AXIS);
-    int step = Math.ceilDiv(high - low, MOST_TICKS);
+    int step = Math.ceilDiv(high - low, MAX_TICKS);
     for (int power = high; power >= low; power -= step) {
       double nanos = Math.pow(10, power);
       plot.across("grid", y(nanos));
@@ -177,7 +177,8 @@ public final class TimeChart {
   }
 
   /**
-   * Draws a bar at the top of the chart for each sequence of consecutive failed requests. Each member has its own row.
+   * Draws a bar at the top of the chart for each sequence of consecutive failed requests. Each
+   * member has its own row.
    */
   private void markFailures(Plot plot, List<Point> points, int index) {
     int y = TOP - FAILURE_ROW + FAILURE_ROW * (index % COLORS);

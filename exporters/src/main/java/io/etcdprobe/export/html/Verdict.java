@@ -9,18 +9,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view model of {@code watch/banner.jte}, which shows a cluster's main problem and the recommended action.
+ * The view model of {@code watch/banner.jte}, which shows a cluster's main problem and the
+ * recommended action.
  */
 public record Verdict(WatchReport report) {
 
-  /**
-   * The maximum number of findings that the banner lists in addition to the main finding.
-   */
+  /** The maximum number of findings that the banner lists in addition to the main finding. */
   private static final int NAMED = 3;
 
-  /**
-   * Returns the banner's title, which names the affected member and the problem.
-   */
+  /** Returns the banner's title, which names the affected member and the problem. */
   public String title() {
     return Headline.of(report).title();
   }
@@ -33,9 +30,7 @@ public record Verdict(WatchReport report) {
         .orElse(null);
   }
 
-  /**
-   * Returns the first few warnings and critical findings other than the main finding.
-   */
+  /** Returns the first few warnings and critical findings other than the main finding. */
   public List<FindingCard> others() {
     return rest().limit(NAMED).map(finding -> new FindingCard(finding, report.time())).toList();
   }
@@ -52,7 +47,8 @@ public record Verdict(WatchReport report) {
   }
 
   /**
-   * Returns the first request error, to explain an unknown status, or an empty string if there is none.
+   * Returns the first request error, to explain an unknown status, or an empty string if there is
+   * none.
    */
   public String firstError() {
     return report.members().stream()

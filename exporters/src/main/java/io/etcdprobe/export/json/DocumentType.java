@@ -30,7 +30,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Defines a type of JSON document whose keys are the components of a record. The file {@code NAME-VERSION.schema.json} in this package and the tables in docs/reference/json.md are generated from the same record. Within one version, keys are never removed and never change their meaning.
+ * Defines a type of JSON document whose keys are the components of a record. The file {@code
+ * NAME-VERSION.schema.json} in this package and the tables in docs/reference/json.md are generated
+ * from the same record. Within one version, keys are never removed and never change their meaning.
  *
  * @param name the name of the document type, which is usually the command that writes it
  * @param type the record class
@@ -60,56 +62,38 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   public static final DocumentType<Explanation> EXPLAIN =
       new DocumentType<>("explain", Explanation.class);
 
-  /**
-   * One line of the output of {@code etcd-probe watch}.
-   */
+  /** One line of the output of {@code etcd-probe watch}. */
   public static final DocumentType<WatchReport> WATCH =
       new DocumentType<>("watch", WatchReport.class);
 
-  /**
-   * The summary of a fleet of clusters.
-   */
+  /** The summary of a fleet of clusters. */
   public static final DocumentType<FleetSummary> FLEET =
       new DocumentType<>("fleet", FleetSummary.class);
 
-  /**
-   * The full status of a sidecar.
-   */
+  /** The full status of a sidecar. */
   public static final DocumentType<SidecarStatus> SIDECAR =
       new DocumentType<>("sidecar", SidecarStatus.class);
 
-  /**
-   * The current findings of a sidecar.
-   */
+  /** The current findings of a sidecar. */
   public static final DocumentType<FindingsSummary> FINDINGS =
       new DocumentType<>("findings", FindingsSummary.class);
 
-  /**
-   * A sidecar's heat map of fdatasync latencies over the last 24 hours.
-   */
+  /** A sidecar's heat map of fdatasync latencies over the last 24 hours. */
   public static final DocumentType<Heatmap> HEATMAP = new DocumentType<>("heatmap", Heatmap.class);
 
-  /**
-   * The result of {@code etcd-probe can-stop}.
-   */
+  /** The result of {@code etcd-probe can-stop}. */
   public static final DocumentType<StopAnswer> CAN_STOP =
       new DocumentType<>("can-stop", StopAnswer.class);
 
-  /**
-   * One line of a sidecar's event log that reports a change in a finding.
-   */
+  /** One line of a sidecar's event log that reports a change in a finding. */
   public static final DocumentType<FindingEvent> EVENT =
       new DocumentType<>("event", FindingEvent.class);
 
-  /**
-   * One line of a sidecar's event log that reports a decision of {@code --protect}.
-   */
+  /** One line of a sidecar's event log that reports a decision of {@code --protect}. */
   public static final DocumentType<ProtectionEvent> PROTECTION =
       new DocumentType<>("protection", ProtectionEvent.class);
 
-  /**
-   * All document types.
-   */
+  /** All document types. */
   public static final List<DocumentType<?>> ALL =
       List.of(
           CHECK,
@@ -127,9 +111,7 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
           PROTECTION,
           CAN_STOP);
 
-  /**
-   * Returns the name and version of the format, such as {@code etcd-probe/disk/v1}.
-   */
+  /** Returns the name and version of the format, such as {@code etcd-probe/disk/v1}. */
   public String schema() {
     return "etcd-probe/" + name + "/v1";
   }
@@ -146,7 +128,8 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   }
 
   /**
-   * Writes {@link #line} and a newline in a single call, so that a reader of the file or pipe gets complete lines. Flushes the stream and leaves it open.
+   * Writes {@link #line} and a newline in a single call, so that a reader of the file or pipe gets
+   * complete lines. Flushes the stream and leaves it open.
    *
    * @throws IOException if the stream cannot be written
    */
@@ -166,14 +149,10 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
     out.flush();
   }
 
-  /**
-   * Wraps a result so that the {@code schema} key is written before the result's own keys.
-   */
+  /** Wraps a result so that the {@code schema} key is written before the result's own keys. */
   record Document(String schema, @JsonUnwrapped Object result) {}
 
-  /**
-   * Returns the document as a single line of JSON. Newlines in names and texts are escaped.
-   */
+  /** Returns the document as a single line of JSON. Newlines in names and texts are escaped. */
   public String line(R result) {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     try {
@@ -185,7 +164,8 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   }
 
   /**
-   * Reads a document that was written by {@link #write}. Writing the result again produces the same document.
+   * Reads a document that was written by {@link #write}. Writing the result again produces the same
+   * document.
    *
    * @throws ResultException if the document is of another type, or if a value is missing or invalid
    */

@@ -25,7 +25,9 @@ import org.HdrHistogram.HistogramIterationValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes results in ioping's JSON format, which is one array with an object for each request and for each set of statistics. The keys that etcd-probe adds ({@code percentiles}, {@code histogram} and {@code verdict}) appear only if the user requested them.
+ * Writes results in ioping's JSON format, which is one array with an object for each request and
+ * for each set of statistics. The keys that etcd-probe adds ({@code percentiles}, {@code histogram}
+ * and {@code verdict}) appear only if the user requested them.
  *
  * @param <T> the type of the output, which accepts text and can be flushed
  */
@@ -39,7 +41,7 @@ public final class IopingJson<T extends Appendable & Flushable> implements Reque
   private final boolean histogram;
   private final Supplier<Instant> clock;
   private final Function<Instant, String> localTime;
-  private String where = "";
+  private String targetJson = "";
   private boolean first = true;
 
   /**
@@ -74,7 +76,7 @@ public final class IopingJson<T extends Appendable & Flushable> implements Reque
     field(text, "fstype", quoted(target.fileSystem()), ",");
     field(text, "device", quoted(target.device()), ",");
     field(text, "device_size", target.deviceBytes(), "");
-    where = text.append("  },\n").toString();
+    targetJson = text.append("  },\n").toString();
     print("[");
   }
 
@@ -103,9 +105,7 @@ public final class IopingJson<T extends Appendable & Flushable> implements Reque
     }
   }
 
-  /**
-   * Writes the statistics of the whole run and closes the JSON array.
-   */
+  /** Writes the statistics of the whole run and closes the JSON array. */
   public void end(RequestReport report) {
     StringBuilder text = statistics(report.statistics(), report.latencies());
     if (report.verdict() != null) {
@@ -123,7 +123,7 @@ public final class IopingJson<T extends Appendable & Flushable> implements Reque
     double seconds = now.getEpochSecond() + now.getNano() / 1e9;
     text.append("  \"timestamp\": ").append(IopingQuantity.fixed(seconds, 6)).append(",\n");
     text.append("  \"localtime\": ").append(quoted(localTime.apply(now))).append(",\n");
-    return text.append(where);
+    return text.append(targetJson);
   }
 
   private StringBuilder statistics(RequestStatistics all, @Nullable LatencyProfile latencies) {
@@ -140,7 +140,7 @@ public final class IopingJson<T extends Appendable & Flushable> implements Reque
     boolean more = latencies != null && (percentiles || histogram);
     field(text, "mdev", IopingQuantity.fixed(all.deviationNanos(), 0), more ? "," : "");
     if (latencies != null) {
-      beyond(text, all, latencies);
+      appendExtraStatistics(text, all, latencies);
     }
     text.append("  },\n  \"load\": {\n");
     field(text, "count", all.count(), ",");
@@ -151,7 +151,8 @@ public final class IopingJson<T extends Appendable & Flushable> implements Reque
     return text.append("  }");
   }
 
-  private void beyond(StringBuilder text, RequestStatistics all, LatencyProfile latencies) {
+  private void appendExtraStatistics(
+      StringBuilder text, RequestStatistics all, LatencyProfile latencies) {
     if (percentiles) {
       StringBuilder values = new StringBuilder("{");
       String separator = "";
@@ -171,7 +172,8 @@ public final class IopingJson<T extends Appendable & Flushable> implements Reque
   }
 
   /**
-   * Formats the histogram as a JSON array of [latency, request count] pairs. Latencies are in nanoseconds, with three significant digits.
+   * Formats the histogram as a JSON array of [latency, request count] pairs. Latencies are in
+   * nanoseconds, with three significant digits.
    */
   private static String buckets(Histogram histogram) {
     StringBuilder text = new StringBuilder("[");

@@ -12,30 +12,33 @@ import java.io.IOException;
 import java.util.Objects;
 
 /**
- * A parsed JSON document from an external source. {@link DocumentType#read} converts it to a record.
+ * A parsed JSON document from an external source. {@link DocumentType#read} converts it to a
+ * record.
  */
 public final class ResultObject {
 
-  private static final int DEEPEST = 50;
+  private static final int MAX_DEPTH = 50;
 
   /**
-   * The maximum number of JSON tokens in a document. A disk result or a preflight result for seven members has about 10,000 tokens.
+   * The maximum number of JSON tokens in a document. A disk result or a preflight result for seven
+   * members has about 10,000 tokens.
    */
-  private static final long MOST_TOKENS = 500_000;
+  private static final long MAX_TOKENS = 500_000;
 
   private static final JsonFactory FACTORY =
       JsonFactory.builder()
           .streamReadConstraints(
               StreamReadConstraints.builder()
-                  .maxNestingDepth(DEEPEST)
-                  .maxTokenCount(MOST_TOKENS)
+                  .maxNestingDepth(MAX_DEPTH)
+                  .maxTokenCount(MAX_TOKENS)
                   .build())
           .build();
 
   /**
-   * A syntax error within this many bytes of the end is treated as truncation, because it is a cut-off literal such as {@code fals}.
+   * A syntax error within this many bytes of the end is treated as truncation, because it is a
+   * cut-off literal such as {@code fals}.
    */
-  private static final int LONGEST_WORD = 6;
+  private static final int MAX_LITERAL_LENGTH = 6;
 
   private final JsonNode tree;
 
@@ -63,7 +66,7 @@ public final class ResultObject {
     } catch (JsonProcessingException malformed) {
       throw new ResultException(
           document[0] == '{'
-                  && malformed.getLocation().getByteOffset() > document.length - LONGEST_WORD
+                  && malformed.getLocation().getByteOffset() > document.length - MAX_LITERAL_LENGTH
               ? "it is truncated"
               : "it is not JSON");
     } catch (IOException undecodable) {
@@ -76,7 +79,8 @@ public final class ResultObject {
   }
 
   /**
-   * Returns the format that the document declares, such as {@code etcd-probe/disk/v1}, or an empty string if it declares none.
+   * Returns the format that the document declares, such as {@code etcd-probe/disk/v1}, or an empty
+   * string if it declares none.
    */
   public String schema() {
     return Objects.requireNonNullElse(tree.path("schema").textValue(), "");

@@ -1,6 +1,4 @@
-/**
- * Writes results as JSON with a documented schema, and reads them back.
- */
+/** Writes results as JSON with a documented schema, and reads them back. */
 @NullMarked
 package io.etcdprobe.export.json;
 

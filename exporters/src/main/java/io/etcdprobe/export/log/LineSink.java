@@ -22,23 +22,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes lines on a dedicated thread, so that a full disk or a pipe without a reader never blocks the caller. The thread exits when it has been idle for a while. A line is dropped and counted if the queue is full or the write fails.
+ * Writes lines on a dedicated thread, so that a full disk or a pipe without a reader never blocks
+ * the caller. The thread exits when it has been idle for a while. A line is dropped and counted if
+ * the queue is full or the write fails.
  */
 public final class LineSink implements AutoCloseable {
 
-  private static final int QUEUED = 256;
+  private static final int QUEUE_CAPACITY = 256;
   private static final long RETRY_NANOS = 5_000_000_000L;
   private static final long FLUSH_MILLIS = 500;
   private static final long IDLE_SECONDS = 2;
 
-  /**
-   * An empty queue entry that wakes up the writer thread. Real lines are never empty.
-   */
-  private static final String NUDGE = "";
+  /** An empty queue entry that wakes up the writer thread. Real lines are never empty. */
+  private static final String WAKE_UP = "";
 
-  /**
-   * Opens the output channel.
-   */
+  /** Opens the output channel. */
   private interface Outlet {
     FileChannel open() throws IOException;
 
@@ -69,9 +67,9 @@ public final class LineSink implements AutoCloseable {
   }
 
   private final @Nullable Outlet outlet;
-  private final boolean ours;
+  private final boolean ownsChannel;
   private final Consumer<String> notices;
-  private final BlockingQueue<String> queue = new ArrayBlockingQueue<>(QUEUED);
+  private final BlockingQueue<String> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
   private final AtomicLong dropped = new AtomicLong();
   private final String name;
   private volatile boolean reopen;
@@ -83,12 +81,13 @@ public final class LineSink implements AutoCloseable {
   // thread.
   private @Nullable FileChannel channel;
   private boolean broken;
-  private boolean torn;
+  private boolean midLine;
   private long retryAt;
 
-  private LineSink(String name, @Nullable Outlet outlet, boolean ours, Consumer<String> notices) {
+  private LineSink(
+      String name, @Nullable Outlet outlet, boolean ownsChannel, Consumer<String> notices) {
     this.outlet = outlet;
-    this.ours = ours;
+    this.ownsChannel = ownsChannel;
     this.notices = notices;
     this.name = name;
   }
@@ -117,7 +116,7 @@ public final class LineSink implements AutoCloseable {
     LineSink sink = new LineSink(name, file, true, notices);
     try {
       sink.channel = file.open();
-      sink.torn = file.endsMidLine();
+      sink.midLine = file.endsMidLine();
     } catch (IOException refused) {
       throw new IOException("cannot append to " + path + ": " + why(refused));
     }
@@ -125,19 +124,21 @@ public final class LineSink implements AutoCloseable {
   }
 
   /**
-   * Returns a sink that appends to a file, for use in a long-running process. The file's directory may be missing, because it may be on a volume that is mounted later. Lines are dropped and counted until the directory exists.
+   * Returns a sink that appends to a file, for use in a long-running process. The file's directory
+   * may be missing, because it may be on a volume that is mounted later. Lines are dropped and
+   * counted until the directory exists.
    *
    * @param notices receives a message when writing fails and when it works again
    * @throws IOException if the file cannot be opened for any other reason
    */
   public static LineSink appendLater(String name, Path path, Consumer<String> notices)
       throws IOException {
-    Path folder = path.toAbsolutePath().getParent();
-    if (folder == null || !Files.notExists(folder)) {
+    Path directory = path.toAbsolutePath().getParent();
+    if (directory == null || !Files.notExists(directory)) {
       return append(name, path, notices);
     }
     LineSink sink = new LineSink(name, new FileOutlet(path), true, notices);
-    sink.failed(new NoSuchFileException(path.toString(), null, folder + " does not exist"));
+    sink.failed(new NoSuchFileException(path.toString(), null, directory + " does not exist"));
     return sink;
   }
 
@@ -147,14 +148,14 @@ public final class LineSink implements AutoCloseable {
    * @throws IOException if the file could not be opened. The message is meant for the user.
    */
   public static void check(Path path) throws IOException {
-    Path folder = path.toAbsolutePath().getParent();
-    boolean there = Files.exists(path, LinkOption.NOFOLLOW_LINKS);
+    Path directory = path.toAbsolutePath().getParent();
+    boolean exists = Files.exists(path, LinkOption.NOFOLLOW_LINKS);
     String fault =
-        there && !Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
+        exists && !Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
             ? "it is not a regular file"
-            : !there && (folder == null || !Files.isDirectory(folder))
+            : !exists && (directory == null || !Files.isDirectory(directory))
                 ? "its directory does not exist"
-                : !Files.isWritable(there || folder == null ? path : folder)
+                : !Files.isWritable(exists || directory == null ? path : directory)
                     ? "it is not writable by this user"
                     : null;
     if (fault != null) {
@@ -162,9 +163,7 @@ public final class LineSink implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns a sink that discards all lines without counting them as dropped.
-   */
+  /** Returns a sink that discards all lines without counting them as dropped. */
   public static LineSink nowhere() {
     return new LineSink("nowhere", null, false, ignored -> {});
   }
@@ -195,7 +194,8 @@ public final class LineSink implements AutoCloseable {
   }
 
   /**
-   * Queues a line, which must not include the trailing newline. Drops the line if the queue is full.
+   * Queues a line, which must not include the trailing newline. Drops the line if the queue is
+   * full.
    */
   public void offer(String line) {
     if (outlet == null) {
@@ -207,9 +207,7 @@ public final class LineSink implements AutoCloseable {
     ensureWriter();
   }
 
-  /**
-   * Starts a writer thread if lines are queued and no writer is running.
-   */
+  /** Starts a writer thread if lines are queued and no writer is running. */
   private synchronized @Nullable Thread ensureWriter() {
     if (writer == null && !queue.isEmpty()) {
       writer = Thread.ofPlatform().daemon().name(name).start(this::run);
@@ -218,9 +216,10 @@ public final class LineSink implements AutoCloseable {
   }
 
   /**
-   * Unregisters the writer thread if the queue is empty, and returns whether the thread should exit.
+   * Unregisters the writer thread if the queue is empty, and returns whether the thread should
+   * exit.
    */
-  private synchronized boolean ends() {
+  private synchronized boolean retireIfIdle() {
     if (!queue.isEmpty()) {
       return false;
     }
@@ -228,19 +227,15 @@ public final class LineSink implements AutoCloseable {
     return true;
   }
 
-  /**
-   * Returns the number of lines that were dropped.
-   */
+  /** Returns the number of lines that were dropped. */
   public long dropped() {
     return dropped.get();
   }
 
-  /**
-   * Reopens the file, because it may have been rotated.
-   */
+  /** Reopens the file, because it may have been rotated. */
   public void reopen() {
-    reopen = ours;
-    queue.offer(NUDGE);
+    reopen = ownsChannel;
+    queue.offer(WAKE_UP);
     ensureWriter();
   }
 
@@ -249,14 +244,14 @@ public final class LineSink implements AutoCloseable {
       while (!closing || !queue.isEmpty()) {
         String line = queue.poll(IDLE_SECONDS, TimeUnit.SECONDS);
         if (line == null) {
-          if (ends()) {
+          if (retireIfIdle()) {
             return;
           }
           continue;
         }
         if (reopen) {
           reopen = false;
-          shut();
+          closeChannel();
           retryAt = System.nanoTime();
         }
         if (channel == null && System.nanoTime() - retryAt >= 0) {
@@ -269,7 +264,7 @@ public final class LineSink implements AutoCloseable {
     } catch (InterruptedException ended) {
       // The thread was interrupted while it was waiting for a line, so it exits.
     }
-    shut();
+    closeChannel();
   }
 
   private void tryOpen() {
@@ -278,7 +273,7 @@ public final class LineSink implements AutoCloseable {
     }
     try {
       channel = outlet.open();
-      torn |= outlet.endsMidLine();
+      midLine |= outlet.endsMidLine();
     } catch (IOException refused) {
       failed(refused);
     }
@@ -290,26 +285,26 @@ public final class LineSink implements AutoCloseable {
       dropped.incrementAndGet();
       return;
     }
-    ByteBuffer bytes = StandardCharsets.UTF_8.encode((torn ? "\n" : "") + line + "\n");
+    ByteBuffer bytes = StandardCharsets.UTF_8.encode((midLine ? "\n" : "") + line + "\n");
     try {
       while (bytes.hasRemaining()) {
         open.write(bytes);
       }
-      torn = false;
+      midLine = false;
       if (broken) {
         broken = false;
         notices.accept(
             "can be written again. " + dropped.get() + " lines were lost since the start");
       }
     } catch (IOException refused) {
-      torn |= bytes.position() > 0;
+      midLine |= bytes.position() > 0;
       dropped.incrementAndGet();
       failed(refused);
     }
   }
 
   private void failed(IOException refused) {
-    shut();
+    closeChannel();
     // Retry immediately if the directory is missing, because that check is cheap and the next line
     // may be important.
     retryAt = System.nanoTime() + (refused instanceof NoSuchFileException ? 0 : RETRY_NANOS);
@@ -319,10 +314,10 @@ public final class LineSink implements AutoCloseable {
     }
   }
 
-  private void shut() {
+  private void closeChannel() {
     FileChannel open = channel;
     channel = null;
-    if (open != null && ours) {
+    if (open != null && ownsChannel) {
       try {
         open.close();
       } catch (IOException ignored) {
@@ -331,22 +326,20 @@ public final class LineSink implements AutoCloseable {
     }
   }
 
-  /**
-   * Closes the sink, waiting up to 500ms for queued lines to be written.
-   */
+  /** Closes the sink, waiting up to 500ms for queued lines to be written. */
   @Override
   public void close() {
     if (outlet == null) {
       return;
     }
     closing = true;
-    queue.offer(NUDGE);
+    queue.offer(WAKE_UP);
     try {
       Thread last = ensureWriter();
       if (last != null) {
         last.join(FLUSH_MILLIS);
       }
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }

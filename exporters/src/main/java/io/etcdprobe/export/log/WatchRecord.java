@@ -17,28 +17,29 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves watch reports to a file for later use by {@code etcd-probe explain}. A report is saved when the cluster's state changes, every 10s while the status is not OK, and every 5 minutes otherwise. Each line is a {@link DocumentType#WATCH} document.
+ * Saves watch reports to a file for later use by {@code etcd-probe explain}. A report is saved when
+ * the cluster's state changes, every 10s while the status is not OK, and every 5 minutes otherwise.
+ * Each line is a {@link DocumentType#WATCH} document.
  *
- * <p>Two limits restrict disk usage. The file grows by at most {@link #DAILY_BYTES} per member per day on average. When it reaches {@link #FILE_BYTES}, it is renamed to {@code FILE.1}, which replaces the previous file of that name.
+ * <p>Two limits restrict disk usage. The file grows by at most {@link #DAILY_BYTES} per member per
+ * day on average. When it reaches {@link #FILE_BYTES}, it is renamed to {@code FILE.1}, which
+ * replaces the previous file of that name.
  *
  * <p>Writing never blocks the caller. This class is not thread-safe.
  */
 public final class WatchRecord implements AutoCloseable {
 
-  /**
-   * The number of bytes that may be written per member per day, averaged over several days.
-   */
+  /** The number of bytes that may be written per member per day, averaged over several days. */
   public static final long DAILY_BYTES = 2_000_000;
 
-  /**
-   * The size at which the file is rotated.
-   */
+  /** The size at which the file is rotated. */
   public static final long FILE_BYTES = 8_000_000;
 
   /**
-   * The maximum write budget that can accumulate for use during an incident. It covers about 400 reports of a three-member cluster.
+   * The maximum write budget that can accumulate for use during an incident. It covers about 400
+   * reports of a three-member cluster.
    */
-  private static final double MOST_SAVED_BYTES = 1_000_000;
+  private static final double MAX_BUDGET_BYTES = 1_000_000;
 
   private static final Duration QUIET = Duration.ofMinutes(5);
   private static final Duration TROUBLED = Duration.ofSeconds(10);
@@ -48,14 +49,15 @@ public final class WatchRecord implements AutoCloseable {
   private final Consumer<String> notices;
   private final LineSink sink;
   private long fileBytes;
-  private double savedBytes = MOST_SAVED_BYTES;
+  private double budgetBytes = MAX_BUDGET_BYTES;
 
   /**
-   * The length of the last line that exceeded the write budget. No JSON is generated until the budget has grown to this size.
+   * The length of the last line that exceeded the write budget. No JSON is generated until the
+   * budget has grown to this size.
    */
   private double neededBytes;
 
-  private @Nullable Instant lookedAt;
+  private @Nullable Instant lastReportTime;
   private @Nullable WatchReport written;
 
   private WatchRecord(
@@ -78,56 +80,56 @@ public final class WatchRecord implements AutoCloseable {
   }
 
   /**
-   * Opens a record file for a long-running process. The file's directory may not exist yet, as described in {@link LineSink#appendLater}.
+   * Opens a record file for a long-running process. The file's directory may not exist yet, as
+   * described in {@link LineSink#appendLater}.
    */
   public static WatchRecord appendLater(Path file, Consumer<String> notices) throws IOException {
     LineSink sink = LineSink.appendLater("record", file, notices);
     return new WatchRecord(file, Files.exists(file) ? Files.size(file) : 0, sink, notices);
   }
 
-  /**
-   * Returns an instance that discards all reports.
-   */
+  /** Returns an instance that discards all reports. */
   public static WatchRecord nowhere() {
     return new WatchRecord(null, 0, LineSink.nowhere(), ignored -> {});
   }
 
   /**
-   * Saves the report if the cluster's state has changed or a periodic report is due, provided that the write budget allows it.
+   * Saves the report if the cluster's state has changed or a periodic report is due, provided that
+   * the write budget allows it.
    */
   public void take(WatchReport report) {
     if (file == null) {
       return;
     }
     Instant now = report.time();
-    Instant before = lookedAt == null ? now : lookedAt;
-    lookedAt = now;
+    Instant before = lastReportTime == null ? now : lastReportTime;
+    lastReportTime = now;
     double seconds = Math.max(0, Duration.between(before, now).toNanos() / 1e9);
-    savedBytes =
+    budgetBytes =
         Math.min(
-            MOST_SAVED_BYTES,
-            savedBytes + seconds * Math.max(1, report.known()) * DAILY_BYTES / DAY_SECONDS);
-    if (savedBytes < neededBytes || !due(report)) {
+            MAX_BUDGET_BYTES,
+            budgetBytes + seconds * Math.max(1, report.known()) * DAILY_BYTES / DAY_SECONDS);
+    if (budgetBytes < neededBytes || !due(report)) {
       return;
     }
     String line = DocumentType.WATCH.line(report);
-    if (line.length() > savedBytes) {
-      neededBytes = Math.min(MOST_SAVED_BYTES, line.length());
+    if (line.length() > budgetBytes) {
+      neededBytes = Math.min(MAX_BUDGET_BYTES, line.length());
       return;
     }
     neededBytes = 0;
     if (fileBytes > FILE_BYTES) {
-      begin(file);
+      rotate(file);
     }
     sink.offer(line);
-    savedBytes -= line.length();
+    budgetBytes -= line.length();
     fileBytes += line.length() + 1;
     written = report;
   }
 
   private boolean due(WatchReport report) {
     WatchReport last = written;
-    if (last == null || !story(last).equals(story(report))) {
+    if (last == null || !significantState(last).equals(significantState(report))) {
       return true;
     }
     Duration since = Duration.between(last.time(), report.time());
@@ -135,10 +137,8 @@ public final class WatchRecord implements AutoCloseable {
         || since.isNegative();
   }
 
-  /**
-   * Returns the parts of a report that are compared to detect a change in the cluster's state.
-   */
-  private static List<Object> story(WatchReport report) {
+  /** Returns the parts of a report that are compared to detect a change in the cluster's state. */
+  private static List<Object> significantState(WatchReport report) {
     return List.of(
         report.cluster().leader(),
         report.cluster().term(),
@@ -152,7 +152,7 @@ public final class WatchRecord implements AutoCloseable {
     return List.of(finding.member(), finding.cause(), finding.severity());
   }
 
-  private void begin(Path full) {
+  private void rotate(Path full) {
     try {
       Files.move(
           full,

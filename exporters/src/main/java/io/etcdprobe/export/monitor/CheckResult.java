@@ -12,30 +12,25 @@ import java.util.List;
  * Holds a report in the form that a monitoring system needs.
  *
  * @param status the status, with the names that the Monitoring Plugins define
- * @param brief a short description of the problem. The most important words come first because the text may be truncated.
+ * @param brief a short description of the problem. The most important words come first because the
+ *     text may be truncated.
  * @param text the full description, including the reasons and the recommended action
  * @param figures the performance data to graph, in a stable order
  */
 public record CheckResult(
     WatchStatus status, String brief, String text, List<PerformanceData> figures) {
 
-  /**
-   * Copies the performance data and omits entries with unknown values.
-   */
+  /** Copies the performance data and omits entries with unknown values. */
   public CheckResult {
     figures = figures.stream().filter(PerformanceData::known).toList();
   }
 
-  /**
-   * Returns an UNKNOWN result for use when no report is available.
-   */
+  /** Returns an UNKNOWN result for use when no report is available. */
   public static CheckResult unknown(String reason) {
     return new CheckResult(WatchStatus.UNKNOWN, reason, reason, List.of());
   }
 
-  /**
-   * Converts a report of the {@code check} command.
-   */
+  /** Converts a report of the {@code check} command. */
   public static CheckResult of(CheckReport report) {
     WatchReport watch = report.watch();
     return watch != null
@@ -47,30 +42,22 @@ public record CheckResult(
             List.of());
   }
 
-  /**
-   * Converts a report of the {@code disk} command.
-   */
+  /** Converts a report of the {@code disk} command. */
   public static CheckResult of(DiskReport report) {
     return DiskCheck.of(report);
   }
 
-  /**
-   * Converts a report of the {@code watch} command.
-   */
+  /** Converts a report of the {@code watch} command. */
   public static CheckResult of(WatchReport report) {
     return new WatchCheck(report).result();
   }
 
-  /**
-   * Converts a report of the {@code preflight run} command.
-   */
+  /** Converts a report of the {@code preflight run} command. */
   public static CheckResult of(PreflightReport report) {
     return new PreflightCheck(report).result();
   }
 
-  /**
-   * Converts a result of the {@code explain} command.
-   */
+  /** Converts a result of the {@code explain} command. */
   public static CheckResult of(Explanation explanation) {
     return ExplainCheck.of(explanation);
   }

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Converts a disk report into a monitoring check result, with the verdict and the metrics on which it is based.
+ * Converts a disk report into a monitoring check result, with the verdict and the metrics on which
+ * it is based.
  */
 final class DiskCheck {
 
@@ -24,17 +25,17 @@ final class DiskCheck {
         verdict.summary(),
         verdict.summary()
             + (verdict.status() == Status.OK ? "" : ". Next: " + DiskAdvice.next(report)),
-        figures(verdict.reasons()));
+        performanceData(verdict.reasons()));
   }
 
-  private static List<PerformanceData> figures(List<Reason> reasons) {
+  private static List<PerformanceData> performanceData(List<Reason> reasons) {
     return reasons.stream()
         .sorted(Comparator.comparing(Reason::bound))
-        .flatMap(DiskCheck::figure)
+        .flatMap(DiskCheck::toPerformanceData)
         .toList();
   }
 
-  private static Stream<PerformanceData> figure(Reason reason) {
+  private static Stream<PerformanceData> toPerformanceData(Reason reason) {
     Reason.Decision decision = reason.decision();
     if (decision == null) {
       return Stream.empty();

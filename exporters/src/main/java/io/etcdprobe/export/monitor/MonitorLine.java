@@ -4,7 +4,8 @@ import java.io.PrintStream;
 import java.util.stream.Collectors;
 
 /**
- * Prints check results as single lines for monitoring systems. The output is ASCII only, because monitoring systems run commands without a locale and names may contain any character.
+ * Prints check results as single lines for monitoring systems. The output is ASCII only, because
+ * monitoring systems run commands without a locale and names may contain any character.
  */
 public final class MonitorLine {
 
@@ -18,19 +19,19 @@ public final class MonitorLine {
   private MonitorLine() {}
 
   /**
-   * Prints a result as {@code STATUS: text | performance data} for Nagios, Icinga and compatible systems. The format follows the Monitoring Plugins guidelines.
+   * Prints a result as {@code STATUS: text | performance data} for Nagios, Icinga and compatible
+   * systems. The format follows the Monitoring Plugins guidelines.
    */
   public static void plugin(CheckResult result, PrintStream out) {
     String figures =
         result.figures().stream().map(PerformanceData::toString).collect(Collectors.joining(" "));
-    out.println(begin(result) + plain(result.text()) + (figures.isEmpty() ? "" : " | " + figures));
+    out.println(
+        statusPrefix(result) + plain(result.text()) + (figures.isEmpty() ? "" : " | " + figures));
   }
 
-  /**
-   * Prints a result of at most {@value #SHORT} characters for node-problem-detector.
-   */
+  /** Prints a result of at most {@value #SHORT} characters for node-problem-detector. */
   public static void brief(CheckResult result, PrintStream out) {
-    String line = begin(result) + plain(result.brief());
+    String line = statusPrefix(result) + plain(result.brief());
     if (line.length() > SHORT) {
       // Truncate at a space, because a partial word or number could be misread as a different one.
       int blank = line.lastIndexOf(' ', SHORT - CUT.length());
@@ -39,12 +40,13 @@ public final class MonitorLine {
     out.println(line);
   }
 
-  private static String begin(CheckResult result) {
+  private static String statusPrefix(CheckResult result) {
     return result.status() + ": ";
   }
 
   /**
-   * Converts text to a single ASCII line. Replaces {@code |}, because that character starts the performance data.
+   * Converts text to a single ASCII line. Replaces {@code |}, because that character starts the
+   * performance data.
    */
   private static String plain(String text) {
     return text.replace('µ', 'u')

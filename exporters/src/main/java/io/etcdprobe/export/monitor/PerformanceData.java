@@ -6,12 +6,14 @@ import java.math.MathContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value to graph, formatted as {@code 'label'=value[UOM];warn;crit;min} according to the Monitoring Plugins guidelines.
+ * A value to graph, formatted as {@code 'label'=value[UOM];warn;crit;min} according to the
+ * Monitoring Plugins guidelines.
  *
  * @param label the name of the value
  * @param value the value in seconds, in percent or as a plain number, depending on the unit
  * @param unit {@code s}, {@code %}, or empty for a plain number
- * @param limits the warning (soft) and critical (hard) limits in the same unit, or null if there are none
+ * @param limits the warning (soft) and critical (hard) limits in the same unit, or null if there
+ *     are none
  * @param lessIsWorse whether values below a limit violate it, instead of values above it
  */
 record PerformanceData(
@@ -42,7 +44,8 @@ record PerformanceData(
   }
 
   /**
-   * Returns whether the value is known. The guidelines define a symbol for unknown values, but Icinga 2 complains about it.
+   * Returns whether the value is known. The guidelines define a symbol for unknown values, but
+   * Icinga 2 complains about it.
    */
   boolean known() {
     return Double.isFinite(value);
@@ -54,7 +57,9 @@ record PerformanceData(
   }
 
   /**
-   * Returns the label with only the characters that all graphing tools accept. A quote or an equals sign would end the label, Icinga 2 splits labels at a double colon, and Graphite treats dots as path separators.
+   * Returns the label with only the characters that all graphing tools accept. A quote or an equals
+   * sign would end the label, Icinga 2 splits labels at a double colon, and Graphite treats dots as
+   * path separators.
    */
   private String name() {
     return label.replaceAll("[^A-Za-z0-9_-]", "_");
@@ -69,9 +74,7 @@ record PerformanceData(
     return plain(limits.soft()) + colon + ";" + plain(limits.hard()) + colon;
   }
 
-  /**
-   * Formats a number in plain decimal notation, without an exponent.
-   */
+  /** Formats a number in plain decimal notation, without an exponent. */
   private static String plain(double number) {
     BigDecimal exact = new BigDecimal(number);
     BigDecimal shown =

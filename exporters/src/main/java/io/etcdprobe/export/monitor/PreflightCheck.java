@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Converts a preflight report into a monitoring check result, with the worst network path and the worst measured values.
+ * Converts a preflight report into a monitoring check result, with the worst network path and the
+ * worst measured values.
  */
 final class PreflightCheck {
 
@@ -38,7 +39,8 @@ final class PreflightCheck {
   }
 
   /**
-   * Returns the maximum of a value across all paths that deliver UDP packets, or NaN if no path does.
+   * Returns the maximum of a value across all paths that deliver UDP packets, or NaN if no path
+   * does.
    */
   private double worst(ToDoubleFunction<DatagramResult> value) {
     return report.pairs().stream()

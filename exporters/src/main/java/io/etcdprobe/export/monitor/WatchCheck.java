@@ -15,13 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Converts a watch report into a monitoring check result. The result contains the worst finding with its advice, the titles of the other findings, and the member metrics to graph.
+ * Converts a watch report into a monitoring check result. The result contains the worst finding
+ * with its advice, the titles of the other findings, and the member metrics to graph.
  */
 record WatchCheck(WatchReport report) {
 
-  /**
-   * The latencies that are graphed for each member, identified by their keys in the report.
-   */
+  /** The latencies that are graphed for each member, identified by their keys in the report. */
   private static final List<String> LATENCIES = List.of("put", "linearizable-read", "fsync-p99");
 
   CheckResult result() {
@@ -29,21 +28,21 @@ record WatchCheck(WatchReport report) {
     Finding lead = headline.finding().orElse(null);
     if (lead == null) {
       String text = report.status() == WatchStatus.UNKNOWN ? unknown() : healthy(headline);
-      return new CheckResult(report.status(), text, text, figures());
+      return new CheckResult(report.status(), text, text, performanceData());
     }
     String brief = headline.title() + " - " + lead.text();
     String text =
         Stream.of(brief + ".", lead.impact(), lead.advice(), others(lead))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(" "));
-    return new CheckResult(report.status(), brief, text, figures());
+    return new CheckResult(report.status(), brief, text, performanceData());
   }
 
   private String healthy(Headline headline) {
     WatchReport.Cluster cluster = report.cluster();
     // A report that is limited to the local member omits the other members on purpose.
     String title =
-        report.known() == 1 && report.answering() == 1
+        report.known() == 1 && report.respondingCount() == 1
             ? report.members().getFirst().name() + " is healthy"
             : headline.title();
     long unseen = report.members().stream().filter(MemberReport::diskUnseen).count();
@@ -57,7 +56,8 @@ record WatchCheck(WatchReport report) {
   }
 
   /**
-   * Returns the reason why the status is unknown. If no member responds, the reason is the first member's error.
+   * Returns the reason why the status is unknown. If no member responds, the reason is the first
+   * member's error.
    */
   private String unknown() {
     if (report.members().stream().anyMatch(member -> member.latency().containsKey("status"))) {
@@ -84,26 +84,26 @@ record WatchCheck(WatchReport report) {
     return others.isEmpty() ? "" : "Also " + others;
   }
 
-  private List<PerformanceData> figures() {
-    List<PerformanceData> figures = new ArrayList<>();
-    figures.add(PerformanceData.number("critical", count(Severity.CRITICAL)));
-    figures.add(PerformanceData.number("warning", count(Severity.WARNING)));
-    figures.add(
+  private List<PerformanceData> performanceData() {
+    List<PerformanceData> performanceData = new ArrayList<>();
+    performanceData.add(PerformanceData.number("critical", count(Severity.CRITICAL)));
+    performanceData.add(PerformanceData.number("warning", count(Severity.WARNING)));
+    performanceData.add(
         PerformanceData.number(
             "term", report.cluster().term() == 0 ? Double.NaN : report.cluster().term()));
-    figures.add(PerformanceData.number("leader_changes", report.cluster().leaderChanges()));
+    performanceData.add(PerformanceData.number("leader_changes", report.cluster().leaderChanges()));
     report.members().stream()
         .sorted(Comparator.comparing(MemberReport::name))
         .forEach(member -> {
           for (String source : LATENCIES) {
             Long nanos = member.latency().get(source);
-            figures.add(
+            performanceData.add(
                 PerformanceData.time(
                     member.name() + "_" + source.replace('-', '_'),
                     nanos == null ? Double.NaN : nanos));
           }
         });
-    return figures;
+    return performanceData;
   }
 
   private long count(Severity severity) {

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Exports the state of many clusters as {@link MetricCatalog} metrics with a {@code cluster} label. A three-member cluster without findings has about 40 series. No cluster has more than 150, because only the first nine members and the twenty worst findings are exported.
+ * Exports the state of many clusters as {@link MetricCatalog} metrics with a {@code cluster} label.
+ * A three-member cluster without findings has about 40 series. No cluster has more than 150,
+ * because only the first nine members and the twenty worst findings are exported.
  */
 public final class FleetMetrics {
 
@@ -43,16 +45,12 @@ public final class FleetMetrics {
         });
   }
 
-  /**
-   * Returns the registry that the metrics endpoint serves.
-   */
+  /** Returns the registry that the metrics endpoint serves. */
   public CollectorRegistry registry() {
     return registry;
   }
 
-  /**
-   * Returns a registry with the metrics of one cluster, without the {@code cluster} label.
-   */
+  /** Returns a registry with the metrics of one cluster, without the {@code cluster} label. */
   public static CollectorRegistry of(ClusterState cluster) {
     CollectorRegistry registry = new CollectorRegistry();
     registry.register(

@@ -9,12 +9,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Counts latencies in histogram buckets. Recording is thread-safe, lock-free and allocates no memory.
+ * Counts latencies in histogram buckets. Recording is thread-safe, lock-free and allocates no
+ * memory.
  */
 final class LatencyHistogram {
 
   /**
-   * The fixed upper bounds of the buckets in nanoseconds, from the latency of a good NVMe drive to the worst latency seen in practice. The {@code etcd-probe disk} command uses 10ms and 50ms as its fdatasync limits, and 25ms and 100ms as its commit limits. 16ms is the bound of the etcd histogram bucket above which watch counts calls as slow.
+   * The fixed upper bounds of the buckets in nanoseconds, from the latency of a good NVMe drive to
+   * the worst latency seen in practice. The {@code etcd-probe disk} command uses 10ms and 50ms as
+   * its fdatasync limits, and 25ms and 100ms as its commit limits. 16ms is the bound of the etcd
+   * histogram bucket above which watch counts calls as slow.
    */
   private static final long[] FIXED = {
     50_000,
@@ -47,7 +51,8 @@ final class LatencyHistogram {
   }
 
   /**
-   * Returns the upper bounds of the buckets in nanoseconds, in ascending order. They include the fixed bounds and the exact limits of the given election timing.
+   * Returns the upper bounds of the buckets in nanoseconds, in ascending order. They include the
+   * fixed bounds and the exact limits of the given election timing.
    */
   static long[] bounds(ElectionTiming timing) {
     TreeSet<Long> bounds = new TreeSet<>();
@@ -64,7 +69,8 @@ final class LatencyHistogram {
   }
 
   /**
-   * Returns the values of the {@code le} label in seconds, such as {@code 0.00005}, {@code 0.9} and {@code 1.0}. The last value is +Inf.
+   * Returns the values of the {@code le} label in seconds, such as {@code 0.00005}, {@code 0.9} and
+   * {@code 1.0}. The last value is +Inf.
    */
   static List<String> labels(long[] boundsNanos) {
     List<String> labels = new ArrayList<>();
@@ -87,7 +93,8 @@ final class LatencyHistogram {
   }
 
   /**
-   * Returns the cumulative count for each bucket, including +Inf. Each count is the number of latencies at or below the bucket's upper bound.
+   * Returns the cumulative count for each bucket, including +Inf. Each count is the number of
+   * latencies at or below the bucket's upper bound.
    */
   long[] cumulative() {
     long[] cumulative = new long[counts.length()];
@@ -99,9 +106,7 @@ final class LatencyHistogram {
     return cumulative;
   }
 
-  /**
-   * Returns the sum of all latencies in nanoseconds.
-   */
+  /** Returns the sum of all latencies in nanoseconds. */
   long sumNanos() {
     return sumNanos.get();
   }

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Lists every metric that a sidecar exports, in output order. Scrapes and the documentation contain no other metrics. While a value is unknown, its series is omitted instead of being reported as 0.
+ * Lists every metric that a sidecar exports, in output order. Scrapes and the documentation contain
+ * no other metrics. While a value is unknown, its series is omitted instead of being reported as 0.
  */
 public enum MetricCatalog {
   DISK_FSYNC_DURATION(
@@ -329,7 +330,7 @@ public enum MetricCatalog {
   private static final String TOTAL = "_total";
 
   /** Suffixes of a histogram's series. */
-  private static final List<String> OF_HISTOGRAM = List.of("_bucket", "_count", "_sum");
+  private static final List<String> HISTOGRAM_SUFFIXES = List.of("_bucket", "_count", "_sum");
 
   private final String metric;
   private final Collector.Type type;
@@ -345,44 +346,32 @@ public enum MetricCatalog {
     this.labels = List.of(labels);
   }
 
-  /**
-   * Returns the metric name, including any {@code _total} suffix.
-   */
+  /** Returns the metric name, including any {@code _total} suffix. */
   public String metric() {
     return metric;
   }
 
-  /**
-   * Returns the metric type, such as counter or gauge.
-   */
+  /** Returns the metric type, such as counter or gauge. */
   public Collector.Type type() {
     return type;
   }
 
-  /**
-   * Returns the help text, which describes the metric and its unit.
-   */
+  /** Returns the help text, which describes the metric and its unit. */
   public String help() {
     return help;
   }
 
-  /**
-   * Returns the label names, excluding the {@code le} label of histograms.
-   */
+  /** Returns the label names, excluding the {@code le} label of histograms. */
   public List<String> labels() {
     return labels;
   }
 
-  /**
-   * Returns the OpenMetrics family name, which is the metric name without {@code _total}.
-   */
+  /** Returns the OpenMetrics family name, which is the metric name without {@code _total}. */
   String family() {
     return metric.endsWith(TOTAL) ? metric.substring(0, metric.length() - TOTAL.length()) : metric;
   }
 
-  /**
-   * Returns the OpenMetrics unit, which is "seconds", "bytes" or an empty string.
-   */
+  /** Returns the OpenMetrics unit, which is "seconds", "bytes" or an empty string. */
   String unit() {
     for (String unit : List.of("seconds", "bytes")) {
       if (family().endsWith("_" + unit)) {
@@ -393,7 +382,8 @@ public enum MetricCatalog {
   }
 
   /**
-   * Expands metric names to series names. The name of a histogram expands to its bucket, count and sum series.
+   * Expands metric names to series names. The name of a histogram expands to its bucket, count and
+   * sum series.
    */
   public static List<String> series(List<String> names) {
     return names.stream().flatMap(MetricCatalog::series).distinct().toList();
@@ -403,6 +393,6 @@ public enum MetricCatalog {
     boolean histogram =
         Arrays.stream(values())
             .anyMatch(known -> known.type == HISTOGRAM && known.metric.equals(name));
-    return histogram ? OF_HISTOGRAM.stream().map(name::concat) : Stream.of(name);
+    return histogram ? HISTOGRAM_SUFFIXES.stream().map(name::concat) : Stream.of(name);
   }
 }

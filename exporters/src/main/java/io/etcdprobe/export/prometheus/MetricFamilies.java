@@ -20,13 +20,12 @@ final class MetricFamilies {
   private final Map<MetricCatalog, List<Sample>> samples = new EnumMap<>(MetricCatalog.class);
 
   /**
-   * The value of the {@code cluster} label for the series that are added next. It is empty if no such label is needed.
+   * The value of the {@code cluster} label for the series that are added next. It is empty if no
+   * such label is needed.
    */
   private String cluster = "";
 
-  /**
-   * Sets the {@code cluster} label for all series that are added after this call.
-   */
+  /** Sets the {@code cluster} label for all series that are added after this call. */
   void of(String name) {
     cluster = name;
   }
@@ -35,9 +34,7 @@ final class MetricFamilies {
     put(metric, value, List.of(labels));
   }
 
-  /**
-   * Adds a series unless its value is unknown. Trailing labels may be omitted.
-   */
+  /** Adds a series unless its value is unknown. Trailing labels may be omitted. */
   void put(MetricCatalog metric, @Nullable Number value, List<String> labels) {
     if (value != null && Double.isFinite(value.doubleValue())) {
       add(
@@ -49,9 +46,7 @@ final class MetricFamilies {
     }
   }
 
-  /**
-   * Adds a series with the value 1 that carries the user-defined labels.
-   */
+  /** Adds a series with the value 1 that carries the user-defined labels. */
   void putLabels(MetricCatalog metric, Map<String, String> labels) {
     Map<String, String> named = new TreeMap<>();
     labels.forEach((name, value) ->
@@ -96,9 +91,7 @@ final class MetricFamilies {
     return all;
   }
 
-  /**
-   * Returns the metric families in catalog order. Metrics without any series are omitted.
-   */
+  /** Returns the metric families in catalog order. Metrics without any series are omitted. */
   List<MetricFamilySamples> list() {
     List<MetricFamilySamples> families = new ArrayList<>(samples.size());
     samples.forEach((metric, series) -> families.add(family(metric, series)));

@@ -5,7 +5,8 @@ import io.etcdprobe.core.watch.sidecar.DiskSample;
 import java.util.List;
 
 /**
- * Holds the disk probe's fsync, write and response histograms, with buckets for a given election timing.
+ * Holds the disk probe's fsync, write and response histograms, with buckets for a given election
+ * timing.
  */
 final class ProbeHistograms {
 
@@ -34,9 +35,7 @@ final class ProbeHistograms {
     return timing;
   }
 
-  /**
-   * Returns the values of the {@code le} label.
-   */
+  /** Returns the values of the {@code le} label. */
   List<String> labels() {
     return labels;
   }

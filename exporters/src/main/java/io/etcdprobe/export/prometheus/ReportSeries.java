@@ -12,9 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts a sidecar report into Prometheus series.
- */
+/** Converts a sidecar report into Prometheus series. */
 record ReportSeries(MetricFamilies families, SidecarReport report) {
 
   void put() {
@@ -77,7 +75,8 @@ record ReportSeries(MetricFamilies families, SidecarReport report) {
   }
 
   /**
-   * Adds the series for one of the member's volumes and adds its device to the map. Skips the volume that the disk probe uses, because it is exported separately.
+   * Adds the series for one of the member's volumes and adds its device to the map. Skips the
+   * volume that the disk probe uses, because it is exported separately.
    */
   private void storage(
       String name, MemberVolumes.Storage storage, Map<String, HostReading.Device> devices) {

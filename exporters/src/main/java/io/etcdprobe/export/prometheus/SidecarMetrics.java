@@ -16,11 +16,17 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports the sidecar's results as {@link MetricCatalog} metrics. Disk samples are counted immediately, and all other values come from the latest report. Before the first report, only the disk sample metrics are exported.
+ * Exports the sidecar's results as {@link MetricCatalog} metrics. Disk samples are counted
+ * immediately, and all other values come from the latest report. Before the first report, only the
+ * disk sample metrics are exported.
  *
- * <p>The limits of the member's election timing are exact bucket bounds of the histograms. When the timing changes, the histograms reset to 0, which Prometheus treats like a process restart. The stall counters do not reset, and each stall is counted against the timing that applied when it occurred.
+ * <p>The limits of the member's election timing are exact bucket bounds of the histograms. When the
+ * timing changes, the histograms reset to 0, which Prometheus treats like a process restart. The
+ * stall counters do not reset, and each stall is counted against the timing that applied when it
+ * occurred.
  *
- * <p>Series use memory only during a scrape, and recording a sample allocates none. This class is thread-safe.
+ * <p>Series use memory only during a scrape, and recording a sample allocates none. This class is
+ * thread-safe.
  */
 public final class SidecarMetrics {
 
@@ -49,9 +55,7 @@ public final class SidecarMetrics {
     registry.register(new Page());
   }
 
-  /**
-   * Records one sample of the disk probe.
-   */
+  /** Records one sample of the disk probe. */
   public void observe(DiskSample sample) {
     ProbeHistograms current = series;
     current.record(sample);
@@ -71,16 +75,12 @@ public final class SidecarMetrics {
     latest = report;
   }
 
-  /**
-   * Returns the registry that the metrics endpoint serves.
-   */
+  /** Returns the registry that the metrics endpoint serves. */
   public CollectorRegistry registry() {
     return registry;
   }
 
-  /**
-   * Collects the metric families for one scrape.
-   */
+  /** Collects the metric families for one scrape. */
   private final class Page extends Collector implements Collector.Describable {
 
     @Override
@@ -103,7 +103,8 @@ public final class SidecarMetrics {
   }
 
   /**
-   * Adds the disk probe's metrics. Adds nothing if the probe is off, because zero values would look like a perfect disk.
+   * Adds the disk probe's metrics. Adds nothing if the probe is off, because zero values would look
+   * like a perfect disk.
    */
   private void disk(MetricFamilies families, @Nullable SidecarReport report) {
     if (report != null && report.probe().state() == ProbeState.OFF) {
@@ -115,9 +116,9 @@ public final class SidecarMetrics {
     families.putHistogram(
         MetricCatalog.DISK_RESPONSE_DURATION, current.response(), current.labels());
     long now = clockNanos.getAsLong();
-    long underWay = report == null ? 0 : report.probe().underWayNanos();
+    long inFlightNanos = report == null ? 0 : report.probe().underWayNanos();
     maxima.forEach((window, maximum) -> {
-      long largest = Math.max(maximum.largest(now), underWay);
+      long largest = Math.max(maximum.largest(now), inFlightNanos);
       families.putSeconds(
           MetricCatalog.DISK_SERVICE_MAX, largest > 0 ? (Long) largest : null, window);
     });

@@ -10,9 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Counts stalls by exceeded limit and by origin. This class is thread-safe.
- */
+/** Counts stalls by exceeded limit and by origin. This class is thread-safe. */
 final class StallCounts {
 
   /** The limits that a stall can exceed. */

@@ -26,24 +26,22 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts a report on a cluster and its members into Prometheus series.
- */
+/** Converts a report on a cluster and its members into Prometheus series. */
 final class WatchSeries {
 
   /**
-   * The maximum number of members that are exported per cluster in a fleet. Members with the worst findings come first.
+   * The maximum number of members that are exported per cluster in a fleet. Members with the worst
+   * findings come first.
    */
-  private static final int MEMBERS = 9;
+  private static final int MAX_MEMBERS = 9;
 
   /**
-   * The maximum number of findings that are exported per cluster in a fleet. The worst findings come first.
+   * The maximum number of findings that are exported per cluster in a fleet. The worst findings
+   * come first.
    */
-  private static final int FINDINGS = 20;
+  private static final int MAX_FINDINGS = 20;
 
-  /**
-   * The event types that indicate a completed leadership transfer.
-   */
+  /** The event types that indicate a completed leadership transfer. */
   private static final Set<ProtectionEvent.Kind> MOVES =
       Set.of(
           ProtectionEvent.Kind.MOVED,
@@ -54,7 +52,8 @@ final class WatchSeries {
   private final WatchReport report;
 
   /**
-   * The members, keyed by the label value of their name. If two members have the same label value, only the first is exported.
+   * The members, keyed by the label value of their name. If two members have the same label value,
+   * only the first is exported.
    */
   private final Map<String, MemberReport> members = new LinkedHashMap<>();
 
@@ -79,13 +78,11 @@ final class WatchSeries {
     }
   }
 
-  /**
-   * Adds a minimal set of series, for a cluster that is part of a fleet.
-   */
+  /** Adds a minimal set of series, for a cluster that is part of a fleet. */
   void putBriefly() {
     Map<List<String>, Integer> worst = new LinkedHashMap<>();
     report.findings().stream()
-        .limit(FINDINGS)
+        .limit(MAX_FINDINGS)
         .forEach(finding ->
             worst.merge(
                 List.of(LabelText.of(finding.member()), finding.cause().key()),
@@ -93,16 +90,17 @@ final class WatchSeries {
                 Math::max));
     worst.forEach(
         (labels, severity) -> families.put(MetricCatalog.FINDING_SEVERITY, severity, labels));
-    cluster(MEMBERS);
+    cluster(MAX_MEMBERS);
     members.entrySet().stream()
-        .limit(MEMBERS)
+        .limit(MAX_MEMBERS)
         .forEach(member -> member(member.getKey(), member.getValue()));
-    certificates(2 * MEMBERS + 2);
+    certificates(2 * MAX_MEMBERS + 2);
     canStop();
   }
 
   /**
-   * Adds the protection metrics. Event counters are exported even when they are 0, so that {@code increase} detects the first event.
+   * Adds the protection metrics. Event counters are exported even when they are 0, so that {@code
+   * increase} detects the first event.
    */
   private void protection(Protection protection) {
     for (Protection.Mode mode : List.of(Protection.Mode.DRY_RUN, Protection.Mode.ON)) {
@@ -134,13 +132,14 @@ final class WatchSeries {
   }
 
   /**
-   * Adds the certificate metrics. If two certificates have the same labels, only the one that expires first is exported.
+   * Adds the certificate metrics. If two certificates have the same labels, only the one that
+   * expires first is exported.
    */
-  private void certificates(int most) {
+  private void certificates(int maxCount) {
     Map<List<String>, CertificateExpiry> first = new LinkedHashMap<>();
     report.certificates().stream()
         .sorted(Comparator.comparing(CertificateExpiry::expires))
-        .limit(most)
+        .limit(maxCount)
         .forEach(each ->
             first.putIfAbsent(
                 List.of(LabelText.of(each.member()), LabelText.of(each.use())), each));
@@ -153,7 +152,7 @@ final class WatchSeries {
   private void canStop() {
     Map<String, StopVerdict> verdicts = new LinkedHashMap<>();
     StopJudge.all(report.time(), report.availability(), StopPurpose.RESTART).stream()
-        .limit(MEMBERS)
+        .limit(MAX_MEMBERS)
         .forEach(answer ->
             verdicts.merge(
                 LabelText.of(answer.member()),
@@ -169,7 +168,8 @@ final class WatchSeries {
   }
 
   /**
-   * Adds the severity of each finding. Also exports 0 for every other known member and cause, so that alert rules detect when a finding starts.
+   * Adds the severity of each finding. Also exports 0 for every other known member and cause, so
+   * that alert rules detect when a finding starts.
    */
   private void findings(Collection<Finding> findings) {
     Map<String, Map<Cause, Integer>> severities = new LinkedHashMap<>();
@@ -189,7 +189,8 @@ final class WatchSeries {
   }
 
   /**
-   * Adds the resource usage of each process that contributes to a finding. Contributors with the same labels are summed into one series.
+   * Adds the resource usage of each process that contributes to a finding. Contributors with the
+   * same labels are summed into one series.
    */
   private void contributors(Finding finding) {
     Map<List<String>, Double> shares = new LinkedHashMap<>();
@@ -228,9 +229,9 @@ final class WatchSeries {
   /**
    * Adds the cluster-level metrics.
    *
-   * @param most the maximum number of series for members that are not monitored
+   * @param maxCount the maximum number of series for members that are not monitored
    */
-  private void cluster(int most) {
+  private void cluster(int maxCount) {
     Cluster cluster = report.cluster();
     families.put(MetricCatalog.LAST_JUDGEMENT, report.time().toEpochMilli() / 1e3);
     for (WatchStatus status : WatchStatus.values()) {
@@ -242,7 +243,7 @@ final class WatchSeries {
     families.put(MetricCatalog.CLUSTER_QUORUM, known(cluster.quorum()));
     Map<String, UnwatchedMember> unwatched = new LinkedHashMap<>();
     report.unwatched().stream()
-        .limit(most)
+        .limit(maxCount)
         .forEach(missing -> unwatched.putIfAbsent(LabelText.of(missing.name()), missing));
     unwatched.forEach((name, missing) ->
         families.put(MetricCatalog.MEMBER_UNWATCHED, 1, name, missing.kind().key()));
@@ -250,7 +251,7 @@ final class WatchSeries {
     families.put(MetricCatalog.CLUSTER_LEADER_MOVES, cluster.leaderMoves());
     families.putSeconds(MetricCatalog.CLUSTER_COMMIT_STALL, cluster.longestCommitStallNanos());
     String leader = LabelText.of(cluster.leader());
-    if (!leader.isEmpty() && members.keySet().stream().limit(most).noneMatch(leader::equals)) {
+    if (!leader.isEmpty() && members.keySet().stream().limit(maxCount).noneMatch(leader::equals)) {
       // Export the leader even if it is not monitored, so that the cluster does not appear to have
       // no leader.
       families.put(MetricCatalog.MEMBER_IS_LEADER, 1, leader);
@@ -270,7 +271,8 @@ final class WatchSeries {
   }
 
   /**
-   * Returns 1 if the member is the leader and 0 if it is not. If the report names no leader, uses the role that the member itself reports, and returns null if that role is unknown.
+   * Returns 1 if the member is the leader and 0 if it is not. If the report names no leader, uses
+   * the role that the member itself reports, and returns null if that role is unknown.
    */
   private @Nullable Integer leads(MemberReport member) {
     String leader = report.cluster().leader();

@@ -3,13 +3,13 @@ package io.etcdprobe.export.prometheus;
 import java.util.Arrays;
 
 /**
- * Tracks the maximum value in a sliding time window. The window moves in steps of 1/60 of its length. The maxima of 61 steps are kept, so the result covers the window plus at most one step. This class is thread-safe.
+ * Tracks the maximum value in a sliding time window. The window moves in steps of 1/60 of its
+ * length. The maxima of 61 steps are kept, so the result covers the window plus at most one step.
+ * This class is thread-safe.
  */
 final class WindowMaximum {
 
-  /**
-   * The value that is returned if nothing was recorded within the window.
-   */
+  /** The value that is returned if nothing was recorded within the window. */
   static final long NONE = -1;
 
   private static final int STEPS = 60;
@@ -17,7 +17,7 @@ final class WindowMaximum {
   private final long stepNanos;
   private final long[] maxima = new long[STEPS + 1];
   private long newest;
-  private boolean begun;
+  private boolean started;
 
   WindowMaximum(long windowNanos) {
     this.stepNanos = windowNanos / STEPS;
@@ -31,13 +31,11 @@ final class WindowMaximum {
    */
   synchronized void record(long value, long nowNanos) {
     advance(nowNanos);
-    int place = place(newest);
-    maxima[place] = Math.max(maxima[place], value);
+    int slot = slot(newest);
+    maxima[slot] = Math.max(maxima[slot], value);
   }
 
-  /**
-   * Returns the largest value in the window, or {@link #NONE} if the window is empty.
-   */
+  /** Returns the largest value in the window, or {@link #NONE} if the window is empty. */
   synchronized long largest(long nowNanos) {
     advance(nowNanos);
     long largest = NONE;
@@ -48,22 +46,23 @@ final class WindowMaximum {
   }
 
   /**
-   * Moves the window forward by clearing the slots of all steps that started since the last call. A time before the newest step has no effect.
+   * Moves the window forward by clearing the slots of all steps that started since the last call. A
+   * time before the newest step has no effect.
    */
   private void advance(long nowNanos) {
     long step = Math.floorDiv(nowNanos, stepNanos);
-    if (!begun) {
-      begun = true;
+    if (!started) {
+      started = true;
       newest = step;
     }
     long passed = Math.min(step - newest, maxima.length);
     for (long i = 1; i <= passed; i++) {
-      maxima[place(step - passed + i)] = NONE;
+      maxima[slot(step - passed + i)] = NONE;
     }
     newest = Math.max(newest, step);
   }
 
-  private int place(long step) {
+  private int slot(long step) {
     return (int) Math.floorMod(step, (long) maxima.length);
   }
 }

@@ -18,7 +18,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The report chapter for a result of {@code etcd-probe check} or a single report of {@code etcd-probe watch}.
+ * The report chapter for a result of {@code etcd-probe check} or a single report of {@code
+ * etcd-probe watch}.
  */
 public record CheckChapter(CheckReport result) implements Chapter {
 
@@ -48,9 +49,7 @@ public record CheckChapter(CheckReport result) implements Chapter {
     return "report/check.jte";
   }
 
-  /**
-   * Returns the members sorted by name, or an empty list if the machine does not run etcd.
-   */
+  /** Returns the members sorted by name, or an empty list if the machine does not run etcd. */
   public List<MemberReport> members() {
     WatchReport watch = result.watch();
     return watch == null
@@ -58,9 +57,7 @@ public record CheckChapter(CheckReport result) implements Chapter {
         : watch.members().stream().sorted(Comparator.comparing(MemberReport::name)).toList();
   }
 
-  /**
-   * Returns the findings whose advice is not already shown as the result's next step.
-   */
+  /** Returns the findings whose advice is not already shown as the result's next step. */
   public List<Finding> otherFindings() {
     WatchReport watch = result.watch();
     return watch == null
@@ -68,9 +65,7 @@ public record CheckChapter(CheckReport result) implements Chapter {
         : watch.findings().stream().filter(found -> !found.advice().equals(result.next())).toList();
   }
 
-  /**
-   * Returns the title of a finding, which names its member and cause.
-   */
+  /** Returns the title of a finding, which names its member and cause. */
   public static String title(Finding finding) {
     return io.etcdprobe.core.finding.Headline.title(finding);
   }

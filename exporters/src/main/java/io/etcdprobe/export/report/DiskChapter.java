@@ -30,15 +30,14 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The report chapter for a result of {@code etcd-probe disk}.
- */
+/** The report chapter for a result of {@code etcd-probe disk}. */
 public record DiskChapter(DiskReport report) implements Chapter {
 
   private static final int SHOWN_STALLS = 10;
 
   /**
-   * The minimum number of samples for a percentile chart. Fewer samples are not enough to estimate the 90th percentile, so the chart would be nearly empty.
+   * The minimum number of samples for a percentile chart. Fewer samples are not enough to estimate
+   * the 90th percentile, so the chart would be nearly empty.
    */
   private static final int MIN_CHART_SAMPLES = 30;
 
@@ -138,16 +137,15 @@ public record DiskChapter(DiskReport report) implements Chapter {
   }
 
   /**
-   * Returns the measured values behind a reason, or null if it has none or they are based on zero samples.
+   * Returns the measured values behind a reason, or null if it has none or they are based on zero
+   * samples.
    */
   private static Reason.@Nullable Decision measured(Reason reason) {
     Reason.Decision decision = reason.decision();
     return decision == null || decision.samples() == 0 ? null : decision;
   }
 
-  /**
-   * Returns the display name of a limit, as used in charts and tables.
-   */
+  /** Returns the display name of a limit, as used in charts and tables. */
   private static String name(Bound bound) {
     return switch (bound) {
       case WAL_FSYNC_P99 -> "fsync p99";
@@ -169,7 +167,8 @@ public record DiskChapter(DiskReport report) implements Chapter {
   }
 
   /**
-   * Returns the percentile charts for fsyncs and commits, on a common scale. Omits a chart that has too few samples.
+   * Returns the percentile charts for fsyncs and commits, on a common scale. Omits a chart that has
+   * too few samples.
    */
   public List<Percentiles> percentiles() {
     LatencyProfile fsync = report.latency(Phase.WAL_FSYNC);
@@ -212,9 +211,7 @@ public record DiskChapter(DiskReport report) implements Chapter {
         .toList();
   }
 
-  /**
-   * Draws the timeline chart of the run. The result must have a timeline.
-   */
+  /** Draws the timeline chart of the run. The result must have a timeline. */
   public Plot timeline() {
     return TimePicture.plot(report);
   }

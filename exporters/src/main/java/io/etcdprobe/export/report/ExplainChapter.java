@@ -20,9 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/**
- * The report chapter for a result of {@code etcd-probe explain}.
- */
+/** The report chapter for a result of {@code etcd-probe explain}. */
 public record ExplainChapter(Explanation result) implements Chapter {
 
   private static final int SHOWN_INCIDENTS = 10;
@@ -69,9 +67,7 @@ public record ExplainChapter(Explanation result) implements Chapter {
     return "report/explain.jte";
   }
 
-  /**
-   * Returns the names of the sources that provided usable data, separated by commas.
-   */
+  /** Returns the names of the sources that provided usable data, separated by commas. */
   public String sources() {
     return result.sources().stream()
         .filter(SourceFacts::useful)

@@ -34,9 +34,7 @@ public record IncidentCard(Explanation result, Incident incident) {
             : IncidentSummary.effect(incident).map(effect -> ", " + effect).orElse(""));
   }
 
-  /**
-   * Describes the incident's impact on the cluster and its clients, in full sentences.
-   */
+  /** Describes the incident's impact on the cluster and its clients, in full sentences. */
   public String impact() {
     return String.join(" ", new ImpactText(result, incident).sentences());
   }
@@ -46,17 +44,13 @@ public record IncidentCard(Explanation result, Incident incident) {
     return incident.culprit().orElse(null);
   }
 
-  /**
-   * Returns the first few events that are evidence against the member that caused the incident.
-   */
+  /** Returns the first few events that are evidence against the member that caused the incident. */
   public List<Event> evidence() {
     Culprit culprit = culprit();
     return culprit == null ? List.of() : culprit.evidence().stream().limit(SHOWN_EVIDENCE).toList();
   }
 
-  /**
-   * Returns the possible causes other than the one that is blamed for the incident.
-   */
+  /** Returns the possible causes other than the one that is blamed for the incident. */
   public List<Suspect> otherSuspects() {
     Culprit culprit = culprit();
     return incident.suspects().stream()
@@ -65,7 +59,8 @@ public record IncidentCard(Explanation result, Incident incident) {
   }
 
   /**
-   * Returns a label that says how likely one of the {@link #otherSuspects} is, such as "Less likely".
+   * Returns a label that says how likely one of the {@link #otherSuspects} is, such as "Less
+   * likely".
    */
   public String likelihood(Suspect suspect) {
     if (culprit() == null) {

@@ -10,14 +10,13 @@ import java.util.stream.Collectors;
  * A type of result that a report can show.
  *
  * @param schema the format name that results of this type declare
- * @param command the command that writes this type with {@code --output}, or empty if the result comes from a sidecar endpoint
+ * @param command the command that writes this type with {@code --output}, or empty if the result
+ *     comes from a sidecar endpoint
  * @param reader converts a result of this type into a chapter
  */
 record Kind(String schema, String command, Reader reader) {
 
-  /**
-   * All supported result types.
-   */
+  /** All supported result types. */
   static final List<Kind> ALL =
       List.of(
           new Kind(DocumentType.CHECK.schema(), "check", CheckChapter::read),
@@ -27,9 +26,7 @@ record Kind(String schema, String command, Reader reader) {
           new Kind(DocumentType.EXPLAIN.schema(), "explain", ExplainChapter::read),
           new Kind(DocumentType.HEATMAP.schema(), "", HeatmapChapter::read));
 
-  /**
-   * Converts a result into a report chapter.
-   */
+  /** Converts a result into a report chapter. */
   interface Reader {
     Chapter read(ResultObject result) throws ResultException;
   }

@@ -8,7 +8,9 @@ import io.etcdprobe.export.html.Plot.Spot;
 import java.util.Locale;
 
 /**
- * Draws a measured value and its confidence interval on a strip with three zones for OK, warning and critical. The zones have the same position for every limit, regardless of its unit and of whether higher is better or worse. This lets a reader assess a disk at a glance.
+ * Draws a measured value and its confidence interval on a strip with three zones for OK, warning
+ * and critical. The zones have the same position for every limit, regardless of its unit and of
+ * whether higher is better or worse. This lets a reader assess a disk at a glance.
  */
 final class LimitStrip {
 
@@ -18,9 +20,10 @@ final class LimitStrip {
   private static final double HARD_AT = 76;
 
   /**
-   * The range of the strip, as a factor. The left end is this many times better than the soft limit, and the right end is this many times worse than the hard limit.
+   * The range of the strip, as a factor. The left end is this many times better than the soft
+   * limit, and the right end is this many times worse than the hard limit.
    */
-  private static final double REACH = 100;
+  private static final double RANGE_FACTOR = 100;
 
   private LimitStrip() {}
 
@@ -35,13 +38,13 @@ final class LimitStrip {
     plot.box("field good", new Spot(0, 0), SOFT_AT, FIELD);
     plot.box("field warning", new Spot(SOFT_AT, 0), HARD_AT - SOFT_AT, FIELD);
     plot.box("field critical", new Spot(HARD_AT, 0), 100 - HARD_AT, FIELD);
-    double low = place(moreIsWorse ? decision.low() : decision.high(), decision, moreIsWorse);
-    double high = place(moreIsWorse ? decision.high() : decision.low(), decision, moreIsWorse);
+    double low = position(moreIsWorse ? decision.low() : decision.high(), decision, moreIsWorse);
+    double high = position(moreIsWorse ? decision.high() : decision.low(), decision, moreIsWorse);
     double middle = FIELD / 2.0;
     plot.line("interval", new Spot(low, middle), new Spot(high, middle));
     plot.line("cap", new Spot(low, middle - 5), new Spot(low, middle + 5));
     plot.line("cap", new Spot(high, middle - 5), new Spot(high, middle + 5));
-    plot.dot("value", new Spot(place(decision.measured(), decision, moreIsWorse), middle));
+    plot.dot("value", new Spot(position(decision.measured(), decision, moreIsWorse), middle));
     double words = FIELD + 16;
     plot.text("tick", new Spot(SOFT_AT / 2, words), Anchor.MIDDLE, "OK");
     plot.text("limit", new Spot(SOFT_AT, words), Anchor.MIDDLE, of(soft(decision), unit));
@@ -72,7 +75,8 @@ final class LimitStrip {
   }
 
   /**
-   * Formats a value with its unit. Returns {@code unknown} if the value is not finite, which happens when there are too few samples to estimate it.
+   * Formats a value with its unit. Returns {@code unknown} if the value is not finite, which
+   * happens when there are too few samples to estimate it.
    */
   static String of(double value, String unit) {
     if (!Double.isFinite(value)) {
@@ -84,21 +88,22 @@ final class LimitStrip {
   }
 
   /**
-   * Returns the position of a value in percent from the left edge. The scale is logarithmic within each zone.
+   * Returns the position of a value in percent from the left edge. The scale is logarithmic within
+   * each zone.
    */
-  private static double place(double value, Decision decision, boolean moreIsWorse) {
+  private static double position(double value, Decision decision, boolean moreIsWorse) {
     double soft = soft(decision);
     double hard = hard(decision);
     double beyondSoft = moreIsWorse ? value / soft : soft / value;
     double beyondHard = moreIsWorse ? value / hard : hard / value;
-    if (!(beyondSoft > 1 / REACH)) {
+    if (!(beyondSoft > 1 / RANGE_FACTOR)) {
       return SOFT_AT / 50;
     }
     if (beyondSoft < 1) {
-      return SOFT_AT * Math.max(0.02, 1 + Math.log(beyondSoft) / Math.log(REACH));
+      return SOFT_AT * Math.max(0.02, 1 + Math.log(beyondSoft) / Math.log(RANGE_FACTOR));
     }
     if (beyondHard >= 1) {
-      return HARD_AT + (99 - HARD_AT) * Math.min(1, Math.log(beyondHard) / Math.log(REACH));
+      return HARD_AT + (99 - HARD_AT) * Math.min(1, Math.log(beyondHard) / Math.log(RANGE_FACTOR));
     }
     return SOFT_AT
         + (HARD_AT - SOFT_AT) * Math.log(beyondSoft) / Math.log(Math.max(soft / hard, hard / soft));

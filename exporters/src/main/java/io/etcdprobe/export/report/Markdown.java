@@ -7,37 +7,36 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Writes GitHub-flavored Markdown. The writing methods expect text that is already Markdown. Use {@link #text} and {@link #code} to escape any other text.
+ * Writes GitHub-flavored Markdown. The writing methods expect text that is already Markdown. Use
+ * {@link #text} and {@link #code} to escape any other text.
  */
 public final class Markdown {
 
   /**
-   * Matches control characters, bidirectional formatting characters, unpaired surrogates and line separators.
+   * Matches control characters, bidirectional formatting characters, unpaired surrogates and line
+   * separators.
    */
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
-  /**
-   * Matches the characters that can start inline markup, an HTML entity or a math formula.
-   */
+  /** Matches the characters that can start inline markup, an HTML entity or a math formula. */
   private static final Pattern SPECIAL = Pattern.compile("[\\\\`*_\\[\\]<>|~&$]");
 
   /**
-   * Matches text that GitHub turns into a link or a notification, such as a URL, a mention or an issue number. Inserting a zero-width space prevents that.
+   * Matches text that GitHub turns into a link or a notification, such as a URL, a mention or an
+   * issue number. Inserting a zero-width space prevents that.
    */
-  private static final Pattern CALLING = Pattern.compile("(?i)(@|#(?=\\d)|:(?=//)|www(?=\\.))");
+  private static final Pattern AUTOLINK = Pattern.compile("(?i)(@|#(?=\\d)|:(?=//)|www(?=\\.))");
 
   private static final Pattern BACKTICKS = Pattern.compile("`+");
   private static final Pattern BARE_PIPE = Pattern.compile("(?<!\\\\)\\|");
 
   private final StringBuilder out = new StringBuilder();
-  private boolean listing;
+  private boolean inList;
 
-  /**
-   * Escapes text so that it is displayed literally.
-   */
+  /** Escapes text so that it is displayed literally. */
   static String text(String text) {
     String special = SPECIAL.matcher(printable(text)).replaceAll("\\\\$0");
-    return CALLING.matcher(special).replaceAll("$1\u200b");
+    return AUTOLINK.matcher(special).replaceAll("$1\u200b");
   }
 
   /**
@@ -54,7 +53,8 @@ public final class Markdown {
   }
 
   /**
-   * Returns a sequence of at least {@code least} backticks that is longer than any such sequence in the content.
+   * Returns a sequence of at least {@code least} backticks that is longer than any such sequence in
+   * the content.
    */
   private static String fence(String content, int least) {
     int longest = least - 1;
@@ -73,13 +73,14 @@ public final class Markdown {
   }
 
   Markdown paragraph(String markdown) {
-    apart();
+    startBlock();
     out.append(markdown).append('\n');
     return this;
   }
 
   /**
-   * Writes a paragraph of advice with a bold label, and formats commands in backticks as code. Writes nothing if the advice is empty.
+   * Writes a paragraph of advice with a bold label, and formats commands in backticks as code.
+   * Writes nothing if the advice is empty.
    */
   Markdown advice(String label, String advice) {
     if (advice.isEmpty()) {
@@ -97,32 +98,26 @@ public final class Markdown {
         .collect(Collectors.joining(" "));
   }
 
-  /**
-   * Writes a list item. Consecutive items form one list.
-   */
+  /** Writes a list item. Consecutive items form one list. */
   Markdown item(String markdown) {
-    if (!listing) {
-      apart();
+    if (!inList) {
+      startBlock();
     }
-    listing = true;
+    inList = true;
     out.append("- ").append(markdown).append('\n');
     return this;
   }
 
-  /**
-   * Writes a command as a fenced code block, so that it can be copied.
-   */
+  /** Writes a command as a fenced code block, so that it can be copied. */
   Markdown block(String text) {
     String content = printable(text);
     String fence = fence(content, 3);
     return paragraph(fence + "sh\n" + content + "\n" + fence);
   }
 
-  /**
-   * Starts a table with the given column titles.
-   */
+  /** Starts a table with the given column titles. */
   Markdown table(String... titles) {
-    apart();
+    startBlock();
     String[] rule = titles.clone();
     Arrays.fill(rule, "---");
     return row(titles).row(rule);
@@ -137,8 +132,8 @@ public final class Markdown {
     return this;
   }
 
-  private void apart() {
-    listing = false;
+  private void startBlock() {
+    inList = false;
     if (!out.isEmpty()) {
       out.append('\n');
     }

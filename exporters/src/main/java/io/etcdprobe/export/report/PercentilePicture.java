@@ -12,7 +12,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws an HdrHistogram-style percentile chart with a logarithmic latency scale. It shows the latency at the 99th, 99.9th and 99.99th percentiles and so on. The limit lines apply to the 99th percentile. The curve ends at the highest percentile that can be estimated from the samples.
+ * Draws an HdrHistogram-style percentile chart with a logarithmic latency scale. It shows the
+ * latency at the 99th, 99.9th and 99.99th percentiles and so on. The limit lines apply to the 99th
+ * percentile. The curve ends at the highest percentile that can be estimated from the samples.
  */
 final class PercentilePicture {
 
@@ -21,48 +23,47 @@ final class PercentilePicture {
   private static final int BOTTOM = 226;
   private static final double P99 = 2;
   private static final double STEPS_PER_NINE = 40;
-  private static final double LEAST_NINES = 2.4;
+  private static final double MIN_NINES = 2.4;
 
   /**
-   * If the axis spans more nines than this, only every second percentile is labeled, so that the labels fit on a phone screen.
+   * If the axis spans more nines than this, only every second percentile is labeled, so that the
+   * labels fit on a phone screen.
    */
-  private static final double MOST_NAMED = 4.4;
+  private static final double MAX_FULLY_LABELED_NINES = 4.4;
 
-  /**
-   * The vertical space that one line of label text needs, in pixels.
-   */
+  /** The vertical space that one line of label text needs, in pixels. */
   private static final int LINE = 15;
 
   /**
-   * The x position of the limit labels, in percent. It lies between the axis labels and the p99 marker.
+   * The x position of the limit labels, in percent. It lies between the axis labels and the p99
+   * marker.
    */
   private static final double LABEL_AT = 18;
 
   private PercentilePicture() {}
 
-  /**
-   * Returns a common latency scale, so that several charts can be compared.
-   */
+  /** Returns a common latency scale, so that several charts can be compared. */
   static LatencyScale scale(double... nanos) {
     return LatencyScale.around(TOP, BOTTOM, nanos);
   }
 
   /**
-   * Returns the highest percentile that can be estimated from the given number of samples, as a number of nines (2 means 99%). By the rule of three, at least one sample exceeds this percentile with 95% probability.
+   * Returns the highest percentile that can be estimated from the given number of samples, as a
+   * number of nines (2 means 99%). By the rule of three, at least one sample exceeds this
+   * percentile with 95% probability.
    */
   static double nines(long samples) {
     return samples <= 3 ? 0 : Math.log10(samples / 3.0);
   }
 
-  /**
-   * Returns whether there are enough samples to estimate the given quantile.
-   */
-  static boolean carry(long samples, double quantile) {
+  /** Returns whether there are enough samples to estimate the given quantile. */
+  static boolean canEstimate(long samples, double quantile) {
     return samples * (1 - quantile) >= 3 - 1e-6;
   }
 
   /**
-   * Formats a number of nines as a percentile, such as {@code 99.9%} or {@code 99.97%}. Rounds down, because the samples do not support a higher percentile.
+   * Formats a number of nines as a percentile, such as {@code 99.9%} or {@code 99.97%}. Rounds
+   * down, because the samples do not support a higher percentile.
    */
   static String percentile(double nines) {
     int digits = Math.max(0, (int) Math.ceil(nines - 1e-9) - 2);
@@ -75,12 +76,13 @@ final class PercentilePicture {
    * Draws the percentile chart.
    *
    * @param name the plural name of the measured operation, such as "fsyncs"
-   * @param decision the result of checking the 99th percentile against its limits, or null if it was not checked
+   * @param decision the result of checking the 99th percentile against its limits, or null if it
+   *     was not checked
    */
   static Plot plot(
       String name, LatencyProfile profile, @Nullable Decision decision, LatencyScale scale) {
     double end = nines(profile.count());
-    double last = Math.max(LEAST_NINES, Math.log10(Math.max(1, profile.count())) + 0.2);
+    double last = Math.max(MIN_NINES, Math.log10(Math.max(1, profile.count())) + 0.2);
     Plot plot = new Plot("Percentiles of " + name, described(profile, decision), HEIGHT);
     plot.box("unseen", new Spot(x(end, last), TOP), 100 - x(end, last), BOTTOM - TOP);
     grid(plot, scale, last);
@@ -107,7 +109,7 @@ final class PercentilePicture {
     }
     plot.across("base", BOTTOM);
     plot.text("tick", new Spot(x(Math.log10(2), last), BOTTOM + 16), Anchor.MIDDLE, "50%");
-    int named = last > MOST_NAMED ? 2 : 1;
+    int named = last > MAX_FULLY_LABELED_NINES ? 2 : 1;
     for (int nines = 1; nines < last - 0.1; nines++) {
       double x = x(nines, last);
       plot.line("grid", new Spot(x, TOP), new Spot(x, BOTTOM + 4));
@@ -155,7 +157,8 @@ final class PercentilePicture {
   }
 
   /**
-   * Draws the measured p99 with a vertical line for its confidence interval. If the interval has no upper bound, the line extends to the top.
+   * Draws the measured p99 with a vertical line for its confidence interval. If the interval has no
+   * upper bound, the line extends to the top.
    */
   private static void interval(Plot plot, Decision decision, LatencyScale scale, double x) {
     double high = Double.isFinite(decision.high()) ? scale.y(decision.high()) : TOP;
@@ -163,9 +166,7 @@ final class PercentilePicture {
     plot.dot("value", new Spot(x, scale.y(decision.measured())));
   }
 
-  /**
-   * Describes the chart's key values in one sentence, without a final period.
-   */
+  /** Describes the chart's key values in one sentence, without a final period. */
   private static String described(LatencyProfile profile, @Nullable Decision decision) {
     return "Half took at most "
         + LatencyText.of(profile.quantileNanos(0.5))

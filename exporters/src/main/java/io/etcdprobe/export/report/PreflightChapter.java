@@ -18,14 +18,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The report chapter for a result of {@code etcd-probe preflight run}.
- */
+/** The report chapter for a result of {@code etcd-probe preflight run}. */
 public record PreflightChapter(PreflightReport result) implements Chapter {
 
-  /**
-   * The default ports of {@code preflight run}, which are etcd's peer and client ports.
-   */
+  /** The default ports of {@code preflight run}, which are etcd's peer and client ports. */
   private static final String DEFAULT_PORTS = "2380,2379";
 
   static Chapter read(ResultObject result) throws ResultException {
@@ -99,9 +95,7 @@ public record PreflightChapter(PreflightReport result) implements Chapter {
         : "Set these flags on all members, because " + advice.reason();
   }
 
-  /**
-   * Formats a heartbeat interval and election timeout as etcd command-line flags.
-   */
+  /** Formats a heartbeat interval and election timeout as etcd command-line flags. */
   public static String flags(ElectionTiming timing) {
     return CommandText.etcdFlags(timing);
   }

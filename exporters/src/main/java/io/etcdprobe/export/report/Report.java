@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Combines results into a report for readers who did not see the runs. The verdicts come first, followed by the supporting data.
+ * Combines results into a report for readers who did not see the runs. The verdicts come first,
+ * followed by the supporting data.
  *
- * <p>The HTML report is a single file. It loads no resources and runs no scripts, and its Content-Security-Policy forbids both. All external text is escaped.
+ * <p>The HTML report is a single file. It loads no resources and runs no scripts, and its
+ * Content-Security-Policy forbids both. All external text is escaped.
  */
 public final class Report {
 
@@ -36,9 +38,7 @@ public final class Report {
       return chapter.headline();
     }
 
-    /**
-     * Returns the HTML content that follows the headline.
-     */
+    /** Returns the HTML content that follows the headline. */
     public Content body() {
       return Templates.include(chapter.template(), Map.of("chapter", chapter, "id", id));
     }
@@ -63,9 +63,7 @@ public final class Report {
     return this;
   }
 
-  /**
-   * Returns the start time of the most recent result.
-   */
+  /** Returns the start time of the most recent result. */
   public Instant latest() {
     return parts.stream()
         .map(part -> part.headline().start())
@@ -73,9 +71,7 @@ public final class Report {
         .orElse(Instant.EPOCH);
   }
 
-  /**
-   * Renders the report as an HTML page.
-   */
+  /** Renders the report as an HTML page. */
   public String html() {
     return Templates.render("report/report.jte", this);
   }
@@ -98,9 +94,7 @@ public final class Report {
     return parts.size() > 1 ? StatusStyle.INFO : parts.getFirst().headline().look();
   }
 
-  /**
-   * Renders the report as GitHub-flavored Markdown.
-   */
+  /** Renders the report as GitHub-flavored Markdown. */
   public String markdown() {
     Markdown text = new Markdown();
     for (Part part : parts) {

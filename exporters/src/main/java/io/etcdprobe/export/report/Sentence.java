@@ -2,9 +2,7 @@ package io.etcdprobe.export.report;
 
 import java.util.Locale;
 
-/**
- * Turns text fragments from a result into sentences.
- */
+/** Turns text fragments from a result into sentences. */
 public final class Sentence {
 
   private Sentence() {}

@@ -23,7 +23,8 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Draws the timeline of a disk run. Latencies, segment cuts, stalls and host activity appear in stacked lanes that share one time axis, so simultaneous events line up vertically.
+ * Draws the timeline of a disk run. Latencies, segment cuts, stalls and host activity appear in
+ * stacked lanes that share one time axis, so simultaneous events line up vertically.
  */
 final class TimePicture {
 
@@ -37,16 +38,14 @@ final class TimePicture {
   /**
    * The minimum width of a mark in percent, so that it is visible even in a run that lasts hours.
    */
-  private static final double HAIR = 0.5;
+  private static final double MIN_MARK_WIDTH = 0.5;
 
-  /**
-   * The possible tick intervals of the time axis, in seconds.
-   */
+  /** The possible tick intervals of the time axis, in seconds. */
   private static final long[] STEPS = {
     1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 14_400, 21_600, 43_200, 86_400
   };
 
-  private static final int MOST_STEPS = 4;
+  private static final int MAX_STEPS = 4;
 
   private final DiskReport report;
   private final RunTimeline timeline;
@@ -54,14 +53,10 @@ final class TimePicture {
   private final LatencyScale scale;
   private final List<Lane> lanes = new ArrayList<>();
 
-  /**
-   * A horizontal section of the chart with its own title.
-   */
+  /** A horizontal section of the chart with its own title. */
   private record Lane(String title, int height, Drawing drawing) {}
 
-  /**
-   * Draws the content of a lane between a top and a bottom y coordinate.
-   */
+  /** Draws the content of a lane between a top and a bottom y coordinate. */
   private interface Drawing {
     void draw(Plot plot, int top, int bottom);
   }
@@ -74,19 +69,19 @@ final class TimePicture {
     double slowest = timing.heartbeatNanos();
     // The label of the heartbeat interval is drawn below its line, so it needs space above the
     // axis.
-    double quickest = slowest / 3;
+    double fastest = slowest / 3;
     for (Point point : timeline.points()) {
       for (Latencies each : List.of(point.walFsync(), point.backendCommit())) {
         if (each.count() > 0) {
           slowest = Math.max(slowest, each.max());
-          quickest = Math.min(quickest, Math.max(1, each.p50()));
+          fastest = Math.min(fastest, Math.max(1, each.p50()));
         }
       }
     }
     if (slowest > timing.lateHeartbeatNanos()) {
       slowest = Math.max(slowest, timing.leadershipAtRiskNanos());
     }
-    scale = LatencyScale.around(0, LANE, quickest, slowest);
+    scale = LatencyScale.around(0, LANE, fastest, slowest);
   }
 
   /**
@@ -169,9 +164,9 @@ final class TimePicture {
   private void axis(Plot plot, int bottom) {
     long step =
         Arrays.stream(STEPS)
-            .filter(seconds -> span / 1e9 / seconds <= MOST_STEPS)
+            .filter(seconds -> span / 1e9 / seconds <= MAX_STEPS)
             .findFirst()
-            .orElse(Math.max(1, (long) (span / 1e9 / MOST_STEPS)));
+            .orElse(Math.max(1, (long) (span / 1e9 / MAX_STEPS)));
     for (long seconds = 0; seconds * 1e9 <= span; seconds += step) {
       double x = x(seconds * 1e9);
       plot.line("grid", new Spot(x, 0), new Spot(x, bottom));
@@ -225,7 +220,8 @@ final class TimePicture {
   }
 
   /**
-   * Groups consecutive points in which at least one operation completed. The gaps between the groups are times when the disk was blocked.
+   * Groups consecutive points in which at least one operation completed. The gaps between the
+   * groups are times when the disk was blocked.
    */
   private List<List<Point>> unbroken(Function<Point, Latencies> phase) {
     List<List<Point>> runs = new ArrayList<>();
@@ -257,7 +253,7 @@ final class TimePicture {
     plot.across("base", bottom);
     for (Point point : timeline.points()) {
       if (point.segmentCut().count() > 0) {
-        plot.box("mark", new Spot(x(point.endNanos()) - HAIR, top), HAIR, ROW);
+        plot.box("mark", new Spot(x(point.endNanos()) - MIN_MARK_WIDTH, top), MIN_MARK_WIDTH, ROW);
       }
     }
   }
@@ -272,7 +268,7 @@ final class TimePicture {
       plot.box(
           "mark " + (origin == StallOrigin.DISK ? "critical" : "unknown"),
           new Spot(x(began), top),
-          Math.max(HAIR, x(began + stall.nanos()) - x(began)),
+          Math.max(MIN_MARK_WIDTH, x(began + stall.nanos()) - x(began)),
           ROW);
     }
   }
@@ -285,9 +281,7 @@ final class TimePicture {
     plot.across("base", bottom);
   }
 
-  /**
-   * Draws a bar for each point, with a height that is the given fraction of the lane's height.
-   */
+  /** Draws a bar for each point, with a height that is the given fraction of the lane's height. */
   private void bars(Plot plot, int top, int bottom, ToDoubleFunction<Point> share) {
     List<Spot> around = new ArrayList<>();
     around.add(new Spot(0, bottom));

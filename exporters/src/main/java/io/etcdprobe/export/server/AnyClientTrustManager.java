@@ -8,7 +8,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts any client certificate, as needed for the RequestClientCert and RequireAnyClientCert modes. Rejects all server certificates.
+ * Accepts any client certificate, as needed for the RequestClientCert and RequireAnyClientCert
+ * modes. Rejects all server certificates.
  */
 final class AnyClientTrustManager extends X509ExtendedTrustManager {
 

@@ -5,9 +5,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Holds the user name and password that a client sent with HTTP Basic authentication.
- */
+/** Holds the user name and password that a client sent with HTTP Basic authentication. */
 final class BasicCredentials {
 
   private static final String SCHEME = "basic ";
@@ -21,7 +19,8 @@ final class BasicCredentials {
   }
 
   /**
-   * Parses an {@code Authorization} header. Returns null if the header is missing, malformed, or does not use the Basic scheme.
+   * Parses an {@code Authorization} header. Returns null if the header is missing, malformed, or
+   * does not use the Basic scheme.
    */
   static @Nullable BasicCredentials of(@Nullable String header) {
     if (header == null || !header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
@@ -49,9 +48,7 @@ final class BasicCredentials {
     return name;
   }
 
-  /**
-   * Returns the password bytes without copying the array.
-   */
+  /** Returns the password bytes without copying the array. */
   byte[] password() {
     return password;
   }

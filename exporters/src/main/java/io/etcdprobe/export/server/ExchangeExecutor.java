@@ -8,30 +8,40 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Runs each exchange of the JDK's HTTP server on a virtual thread, and limits the number of concurrent exchanges to protect the heap. An exchange starts with the first byte of a connection, or of the next request on that connection.
+ * Runs each exchange of the JDK's HTTP server on a virtual thread, and limits the number of
+ * concurrent exchanges to protect the heap. An exchange starts with the first byte of a connection,
+ * or of the next request on that connection.
  *
- * <p>When the limit is reached, an exchange that is waiting for its client is canceled, so that unfinished requests cannot block other clients. Such exchanges wait either for a handshake or headers, or for the client to read the response. The executor cancels the oldest exchange in the larger of these two groups. If no exchange is waiting for its client, the new exchange is rejected.
+ * <p>When the limit is reached, an exchange that is waiting for its client is canceled, so that
+ * unfinished requests cannot block other clients. Such exchanges wait either for a handshake or
+ * headers, or for the client to read the response. The executor cancels the oldest exchange in the
+ * larger of these two groups. If no exchange is waiting for its client, the new exchange is
+ * rejected.
  *
- * <p>The JDK gives no access to a connection until its request is complete, so the executor closes a connection by interrupting its thread.
+ * <p>The JDK gives no access to a connection until its request is complete, so the executor closes
+ * a connection by interrupting its thread.
  */
 final class ExchangeExecutor implements Executor, AutoCloseable {
 
   private final ThreadFactory threads = Thread.ofVirtual().name("http-client-", 0).factory();
-  private final int most;
-  private final Semaphore places;
+  private final int maxExchanges;
+  private final Semaphore permits;
 
   /**
-   * The threads of all exchanges that have neither finished nor been canceled. Guarded by {@code this}.
+   * The threads of all exchanges that have neither finished nor been canceled. Guarded by {@code
+   * this}.
    */
   private final SequencedSet<Thread> running = new LinkedHashSet<>();
 
   /**
-   * The threads that are waiting for the client to finish its request, oldest first. Guarded by {@code this}.
+   * The threads that are waiting for the client to finish its request, oldest first. Guarded by
+   * {@code this}.
    */
   private final SequencedSet<Thread> incomplete = new LinkedHashSet<>();
 
   /**
-   * The threads that are waiting for the client to read the response, oldest first. Guarded by {@code this}.
+   * The threads that are waiting for the client to read the response, oldest first. Guarded by
+   * {@code this}.
    */
   private final SequencedSet<Thread> unread = new LinkedHashSet<>();
 
@@ -40,25 +50,26 @@ final class ExchangeExecutor implements Executor, AutoCloseable {
   /**
    * Creates an executor.
    *
-   * @param most the maximum number of concurrent exchanges
+   * @param maxExchanges the maximum number of concurrent exchanges
    */
-  ExchangeExecutor(int most) {
-    this.most = most;
-    this.places = new Semaphore(most);
+  ExchangeExecutor(int maxExchanges) {
+    this.maxExchanges = maxExchanges;
+    this.permits = new Semaphore(maxExchanges);
   }
 
   /**
    * Starts an exchange on a new virtual thread.
    *
-   * @throws RejectedExecutionException if the limit is reached and no exchange can be canceled. The server then closes the connection.
+   * @throws RejectedExecutionException if the limit is reached and no exchange can be canceled. The
+   *     server then closes the connection.
    */
   @Override
   public synchronized void execute(Runnable exchange) {
     SequencedSet<Thread> larger = unread.size() > incomplete.size() ? unread : incomplete;
-    if (closed || (running.size() >= most && larger.isEmpty())) {
+    if (closed || (running.size() >= maxExchanges && larger.isEmpty())) {
       throw new RejectedExecutionException("too many requests at once");
     }
-    if (running.size() >= most) {
+    if (running.size() >= maxExchanges) {
       Thread oldest = larger.removeFirst();
       running.remove(oldest);
       oldest.interrupt();
@@ -70,12 +81,12 @@ final class ExchangeExecutor implements Executor, AutoCloseable {
   }
 
   private void run(Runnable exchange) {
-    boolean placed = false;
+    boolean acquired = false;
     try {
       // Wait for a permit, because a canceled exchange keeps its buffers until its thread exits.
-      places.acquire();
-      placed = true;
-    } catch (InterruptedException brokenOff) {
+      permits.acquire();
+      acquired = true;
+    } catch (InterruptedException canceled) {
       // Only the exchange itself can close its connection. With the interrupt flag set, it does so
       // on its first read.
       Thread.currentThread().interrupt();
@@ -83,8 +94,8 @@ final class ExchangeExecutor implements Executor, AutoCloseable {
     try {
       exchange.run();
     } finally {
-      if (placed) {
-        places.release();
+      if (acquired) {
+        permits.release();
       }
       ended();
     }
@@ -97,15 +108,14 @@ final class ExchangeExecutor implements Executor, AutoCloseable {
   }
 
   /**
-   * Records that the current thread's exchange has received the complete request, so the client is now waiting for the response.
+   * Records that the current thread's exchange has received the complete request, so the client is
+   * now waiting for the response.
    */
-  synchronized void answering() {
+  synchronized void requestReceived() {
     incomplete.remove(Thread.currentThread());
   }
 
-  /**
-   * Records that the current thread's exchange is waiting for the client to read the response.
-   */
+  /** Records that the current thread's exchange is waiting for the client to read the response. */
   synchronized void sending() {
     incomplete.remove(Thread.currentThread());
     if (running.contains(Thread.currentThread())) {

@@ -19,9 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves the HTTP endpoints for a fleet of clusters. See {@code docs/reference/fleet.md}.
- */
+/** Serves the HTTP endpoints for a fleet of clusters. See {@code docs/reference/fleet.md}. */
 final class FleetPages implements RequestHandler.Site {
 
   private static final int BAD_REQUEST = 400;
@@ -29,19 +27,17 @@ final class FleetPages implements RequestHandler.Site {
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int UNAVAILABLE = 503;
 
-  /**
-   * The request header in which Prometheus sends its scrape timeout.
-   */
+  /** The request header in which Prometheus sends its scrape timeout. */
   private static final String TIMEOUT_HEADER = "X-Prometheus-Scrape-Timeout-Seconds";
 
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   /**
    * The time that is subtracted from the scrape timeout so that the response can reach the scraper.
    */
   private static final Duration MARGIN = Duration.ofMillis(500);
 
-  private final MetricsAnswer metrics;
+  private final MetricsResponder metrics;
   private final Supplier<FleetReport> latest;
   private final Function<String, @Nullable Heatmap> heatmaps;
   private final Function<String, ClusterHistory> histories;
@@ -53,7 +49,7 @@ final class FleetPages implements RequestHandler.Site {
       Function<String, @Nullable Heatmap> heatmaps,
       Function<String, ClusterHistory> histories,
       TargetJudge judge) {
-    this.metrics = new MetricsAnswer(metrics.registry());
+    this.metrics = new MetricsResponder(metrics.registry());
     this.latest = latest;
     this.heatmaps = heatmaps;
     this.histories = histories;
@@ -114,7 +110,8 @@ final class FleetPages implements RequestHandler.Site {
   }
 
   /**
-   * Handles {@code /probe}. Waits for the target's report on the client's own thread, so that no other client is blocked.
+   * Handles {@code /probe}. Waits for the target's report on the client's own thread, so that no
+   * other client is blocked.
    */
   private Callable<WebResponse> probe(HttpExchange exchange, Query query)
       throws InterruptedException {
@@ -126,7 +123,7 @@ final class FleetPages implements RequestHandler.Site {
     try {
       ClusterState judged = judge.judge(target, query.first("module"), timeout(exchange));
       return () ->
-          new MetricsAnswer(FleetMetrics.of(judged))
+          new MetricsResponder(FleetMetrics.of(judged))
               .to(exchange.getRequestURI(), exchange.getRequestHeaders());
     } catch (TargetJudge.RefusedException refused) {
       int status = refused instanceof TargetJudge.FullException ? TOO_MANY_REQUESTS : BAD_REQUEST;
@@ -138,12 +135,10 @@ final class FleetPages implements RequestHandler.Site {
   private static Duration timeout(HttpExchange exchange) {
     String header = exchange.getRequestHeaders().getFirst(TIMEOUT_HEADER);
     if (header == null || !header.matches("[0-9]{1,4}([.][0-9]{1,9})?")) {
-      return LONGEST_WAIT;
+      return MAX_WAIT;
     }
     Duration given = Duration.ofMillis(Math.round(1000 * Double.parseDouble(header))).minus(MARGIN);
-    return given.isNegative()
-        ? Duration.ZERO
-        : given.compareTo(LONGEST_WAIT) < 0 ? given : LONGEST_WAIT;
+    return given.isNegative() ? Duration.ZERO : given.compareTo(MAX_WAIT) < 0 ? given : MAX_WAIT;
   }
 
   private WebResponse ready() {

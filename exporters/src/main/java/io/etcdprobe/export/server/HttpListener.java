@@ -27,29 +27,31 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves the endpoints listed in {@link #paths} over HTTP. See {@code docs/reference/listener.md}.
  *
- * <p>Each client occupies one virtual thread and one connection, for at most 5s while it sends the request and 30s while it receives the response. A client never blocks the thread that generates responses. {@link ServerLimits} defines the maximum number of clients.
+ * <p>Each client occupies one virtual thread and one connection, for at most 5s while it sends the
+ * request and 30s while it receives the response. A client never blocks the thread that generates
+ * responses. {@link ServerLimits} defines the maximum number of clients.
  *
- * <p>The listener uses three daemon platform threads, which are the JDK's dispatcher, a thread that generates responses and a thread that checks passwords. The last two exist only while they have work. The JDK adds two timer threads.
+ * <p>The listener uses three daemon platform threads, which are the JDK's dispatcher, a thread that
+ * generates responses and a thread that checks passwords. The last two exist only while they have
+ * work. The JDK adds two timer threads.
  *
- * <p>The JDK's server reads its limits from system properties once per process, so the limits apply only if this is the first such server in the process. Properties that the user has set are not overridden.
+ * <p>The JDK's server reads its limits from system properties once per process, so the limits apply
+ * only if this is the first such server in the process. Properties that the user has set are not
+ * overridden.
  */
 public final class HttpListener implements AutoCloseable {
 
-  /**
-   * The maximum number of connections that the kernel queues until the server accepts them.
-   */
+  /** The maximum number of connections that the kernel queues until the server accepts them. */
   private static final int BACKLOG = 64;
 
-  private static final int ANSWERS_WAITING = 64;
+  private static final int MAX_QUEUED_RESPONSES = 64;
 
-  /**
-   * The operating system's error message for EADDRNOTAVAIL.
-   */
+  /** The operating system's error message for EADDRNOTAVAIL. */
   private static final String NO_SUCH_ADDRESS = "Cannot assign requested address";
 
   private final HttpServer server;
   private final WebConfigReloader access;
-  private final Worker answers = new Worker("etcd-probe-http", ANSWERS_WAITING);
+  private final Worker responseWorker = new Worker("etcd-probe-http", MAX_QUEUED_RESPONSES);
   private final PasswordVerifier passwords;
   private final ServerLimits limits;
   private final ExchangeExecutor clients;
@@ -66,10 +68,13 @@ public final class HttpListener implements AutoCloseable {
    * Starts a listener that serves the sidecar's endpoints.
    *
    * @param metrics the metrics to serve at {@code /metrics}
-   * @param latest supplies the latest report, or null before the first report. It is called for each request.
-   * @param heatmap returns the fdatasync heat map of the last 24 hours for a report. It is called for each page that shows the heat map.
+   * @param latest supplies the latest report, or null before the first report. It is called for
+   *     each request.
+   * @param heatmap returns the fdatasync heat map of the last 24 hours for a report. It is called
+   *     for each page that shows the heat map.
    * @param history supplies the recent latencies for the charts
-   * @param inspect makes the watch take new readings. It is called for {@code /api/v1/status?inspect}.
+   * @param inspect makes the watch take new readings. It is called for {@code
+   *     /api/v1/status?inspect}.
    * @throws ListenException if the address or the web configuration cannot be used
    */
   public static HttpListener start(
@@ -92,7 +97,8 @@ public final class HttpListener implements AutoCloseable {
    *
    * @param metrics the metrics to serve at {@code /metrics}
    * @param latest supplies the latest report
-   * @param heatmaps returns the fdatasync heat map of the last 24 hours for a cluster name, or null if the cluster is not monitored
+   * @param heatmaps returns the fdatasync heat map of the last 24 hours for a cluster name, or null
+   *     if the cluster is not monitored
    * @param histories returns the recent latencies and statuses for a cluster name
    * @param judge evaluates the targets that a scraper requests
    * @throws ListenException if the address or the web configuration cannot be used
@@ -115,7 +121,8 @@ public final class HttpListener implements AutoCloseable {
   /**
    * Starts a listener that serves the status page of a replayed trace.
    *
-   * @param latest supplies the current page, or null before the first page is ready. It is called for each request.
+   * @param latest supplies the current page, or null before the first page is ready. It is called
+   *     for each request.
    * @throws ListenException if the address cannot be used
    */
   public static HttpListener start(ListenOptions options, Supplier<@Nullable RecordingPage> latest)
@@ -128,9 +135,7 @@ public final class HttpListener implements AutoCloseable {
     return ServerLimits.of(Runtime.getRuntime().maxMemory());
   }
 
-  /**
-   * Starts a listener with the given endpoints and limits.
-   */
+  /** Starts a listener with the given endpoints and limits. */
   static HttpListener start(
       ListenOptions options,
       WebConfigReloader access,
@@ -145,7 +150,8 @@ public final class HttpListener implements AutoCloseable {
   }
 
   /**
-   * Validates the address, the web configuration and the files that it references, without starting a listener.
+   * Validates the address, the web configuration and the files that it references, without starting
+   * a listener.
    *
    * @throws ListenException if the configuration or the address cannot be used
    */
@@ -154,9 +160,7 @@ public final class HttpListener implements AutoCloseable {
     address(options);
   }
 
-  /**
-   * Returns the paths of all endpoints, such as {@code /metrics}.
-   */
+  /** Returns the paths of all endpoints, such as {@code /metrics}. */
   public static List<String> paths() {
     return Arrays.stream(WebPage.values()).map(WebPage::path).toList();
   }
@@ -181,7 +185,7 @@ public final class HttpListener implements AutoCloseable {
         return HttpServer.create(address, BACKLOG);
       }
       HttpsServer server = HttpsServer.create(address, BACKLOG);
-      server.setHttpsConfigurator(new Greeting(access));
+      server.setHttpsConfigurator(new ReloadingHttpsConfigurator(access));
       return server;
     } catch (BindException refused) {
       throw new ListenException(
@@ -195,7 +199,8 @@ public final class HttpListener implements AutoCloseable {
   }
 
   /**
-   * Translates a known bind error into a helpful message. Returns any other error message unchanged.
+   * Translates a known bind error into a helpful message. Returns any other error message
+   * unchanged.
    */
   private static String why(BindException refused, int port) {
     String message = String.valueOf(refused.getMessage());
@@ -210,7 +215,8 @@ public final class HttpListener implements AutoCloseable {
 
   private void open(RequestHandler.Site site) {
     server.createContext(
-        "/", new RequestHandler(access, site, answers, passwords, clients, limits.answerBytes()));
+        "/",
+        new RequestHandler(access, site, responseWorker, passwords, clients, limits.answerBytes()));
     server.setExecutor(clients);
     Thread starter =
         Thread.ofPlatform().daemon().name("etcd-probe-http-start").unstarted(server::start);
@@ -231,39 +237,35 @@ public final class HttpListener implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the address and port that the listener is bound to.
-   */
+  /** Returns the address and port that the listener is bound to. */
   public InetSocketAddress address() {
     return server.getAddress();
   }
 
   /**
-   * Returns the current problems with the web configuration and its files, one per line. A problem is either an expired certificate or an invalid file, in which case the last valid content stays in use. Rereads the files first if a check is due.
+   * Returns the current problems with the web configuration and its files, one per line. A problem
+   * is either an expired certificate or an invalid file, in which case the last valid content stays
+   * in use. Rereads the files first if a check is due.
    */
   public List<String> notices() {
     return access.notices();
   }
 
-  /**
-   * Stops the listener immediately, aborting any requests in progress.
-   */
+  /** Stops the listener immediately, aborting any requests in progress. */
   @Override
   public void close() {
     server.stop(0);
     clients.close();
-    answers.close();
+    responseWorker.close();
     passwords.close();
   }
 
-  /**
-   * Configures TLS for each connection from the current web configuration.
-   */
-  private static final class Greeting extends HttpsConfigurator {
+  /** Configures TLS for each connection from the current web configuration. */
+  private static final class ReloadingHttpsConfigurator extends HttpsConfigurator {
 
     private final WebConfigReloader access;
 
-    Greeting(WebConfigReloader access) {
+    ReloadingHttpsConfigurator(WebConfigReloader access) {
       super(RotatingTls.of(() -> context(access)));
       this.access = access;
     }

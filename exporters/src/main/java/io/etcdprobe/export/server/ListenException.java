@@ -3,19 +3,21 @@ package io.etcdprobe.export.server;
 import java.util.List;
 
 /**
- * Thrown when the listener cannot start with the user's settings. {@link #faults} returns one line per problem, and the exception message is the first of those lines. {@link #passes} returns true if retrying later may succeed.
+ * Thrown when the listener cannot start with the user's settings. {@link #faults} returns one line
+ * per problem, and the exception message is the first of those lines. {@link #retryable} returns
+ * true if retrying later may succeed.
  */
 public final class ListenException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
   private final transient List<String> faults;
-  private final boolean passes;
+  private final boolean retryable;
 
-  ListenException(String message, boolean passes, Throwable cause) {
+  ListenException(String message, boolean retryable, Throwable cause) {
     super(message, cause);
     this.faults = List.of(message);
-    this.passes = passes;
+    this.retryable = retryable;
   }
 
   /**
@@ -23,22 +25,22 @@ public final class ListenException extends Exception {
    *
    * @param faults the descriptions of the problems. The list must not be empty.
    */
-  ListenException(List<String> faults, boolean passes) {
+  ListenException(List<String> faults, boolean retryable) {
     super(faults.getFirst());
     this.faults = List.copyOf(faults);
-    this.passes = passes;
+    this.retryable = retryable;
   }
 
   /**
-   * Returns whether all problems may go away without a change to the settings. Examples are an address that is not assigned yet, a name that does not resolve yet, and a file that does not exist yet.
+   * Returns whether all problems may go away without a change to the settings. Examples are an
+   * address that is not assigned yet, a name that does not resolve yet, and a file that does not
+   * exist yet.
    */
-  public boolean passes() {
-    return passes;
+  public boolean retryable() {
+    return retryable;
   }
 
-  /**
-   * Returns one line per problem. The list is never empty.
-   */
+  /** Returns one line per problem. The list is never empty. */
   public List<String> faults() {
     return faults;
   }

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host a host name or address of this machine, or empty to listen on all addresses
  * @param port the TCP port, or 0 for any free port
- * @param webConfig the file that configures TLS and users, or null for plain HTTP without authentication
+ * @param webConfig the file that configures TLS and users, or null for plain HTTP without
+ *     authentication
  */
 public record ListenOptions(String host, int port, @Nullable Path webConfig) {
 
@@ -25,9 +26,7 @@ public record ListenOptions(String host, int port, @Nullable Path webConfig) {
     }
   }
 
-  /**
-   * Returns the host and port as text, such as {@code 127.0.0.1:9579}.
-   */
+  /** Returns the host and port as text, such as {@code 127.0.0.1:9579}. */
   String address() {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
   }

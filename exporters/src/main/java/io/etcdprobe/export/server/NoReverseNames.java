@@ -7,7 +7,10 @@ import java.net.spi.InetAddressResolverProvider;
 import java.util.stream.Stream;
 
 /**
- * Disables reverse DNS lookups for the process. The JDK's HTTPS server looks up each client's host name before the handshake, although it never uses the name. DNS may depend on the etcd cluster that is failing. A scrape would then wait for the lookup and block a carrier thread that other virtual threads need.
+ * Disables reverse DNS lookups for the process. The JDK's HTTPS server looks up each client's host
+ * name before the handshake, although it never uses the name. DNS may depend on the etcd cluster
+ * that is failing. A scrape would then wait for the lookup and block a carrier thread that other
+ * virtual threads need.
  *
  * <p>The JDK loads this class through {@code META-INF/services} and uses it for the whole process.
  */

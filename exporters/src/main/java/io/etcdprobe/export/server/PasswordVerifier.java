@@ -10,12 +10,15 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies passwords one at a time, in order of arrival. Cached results are returned without waiting. After a wrong password, the thread sleeps for as long as the check took. This limits password checks to half a CPU, because the process runs next to etcd.
+ * Verifies passwords one at a time, in order of arrival. Cached results are returned without
+ * waiting. After a wrong password, the thread sleeps for as long as the check took. This limits
+ * password checks to half a CPU, because the process runs next to etcd.
  */
 final class PasswordVerifier implements AutoCloseable {
 
   /**
-   * The maximum wait for a password check. The JDK's server closes a connection that gets no response within 30s.
+   * The maximum wait for a password check. The JDK's server closes a connection that gets no
+   * response within 30s.
    */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -24,10 +27,10 @@ final class PasswordVerifier implements AutoCloseable {
   /**
    * Creates a verifier.
    *
-   * @param places the maximum number of checks that can wait in the queue
+   * @param queueCapacity the maximum number of checks that can wait in the queue
    */
-  PasswordVerifier(int places) {
-    worker = new Worker("etcd-probe-http-passwords", places);
+  PasswordVerifier(int queueCapacity) {
+    worker = new Worker("etcd-probe-http-passwords", queueCapacity);
   }
 
   /**
@@ -71,7 +74,8 @@ final class PasswordVerifier implements AutoCloseable {
   }
 
   /**
-   * Stops the worker thread. The caller must interrupt any threads that are still waiting for a result.
+   * Stops the worker thread. The caller must interrupt any threads that are still waiting for a
+   * result.
    */
   @Override
   public void close() {

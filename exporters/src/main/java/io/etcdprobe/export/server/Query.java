@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Parses the query parameters of a request. Values with invalid percent-encoding are kept unchanged.
+ * Parses the query parameters of a request. Values with invalid percent-encoding are kept
+ * unchanged.
  */
 final class Query {
 
@@ -27,9 +28,7 @@ final class Query {
     }
   }
 
-  /**
-   * Returns all values of a parameter, in request order.
-   */
+  /** Returns all values of a parameter, in request order. */
   List<String> all(String name) {
     return parameters.stream()
         .filter(parameter -> parameter.name.equals(name))
@@ -37,9 +36,7 @@ final class Query {
         .toList();
   }
 
-  /**
-   * Returns the first value of a parameter, or an empty string if the parameter is missing.
-   */
+  /** Returns the first value of a parameter, or an empty string if the parameter is missing. */
   String first(String name) {
     List<String> all = all(name);
     return all.isEmpty() ? "" : all.getFirst();

@@ -14,7 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates a client and sends the response. Each request runs on its own virtual thread, which may wait for the client until the server's timeouts expire. CPU-intensive work runs on separate threads, one request at a time.
+ * Authenticates a client and sends the response. Each request runs on its own virtual thread, which
+ * may wait for the client until the server's timeouts expire. CPU-intensive work runs on separate
+ * threads, one request at a time.
  */
 final class RequestHandler implements HttpHandler {
 
@@ -33,94 +35,91 @@ final class RequestHandler implements HttpHandler {
   private static final String TOO_MANY = "Too many requests at once.";
   private static final String ENDING = "etcd-probe is stopping.";
 
-  /**
-   * The set of endpoints that a listener serves.
-   */
+  /** The set of endpoints that a listener serves. */
   interface Site {
 
     /**
-     * Returns the task that builds the response to a GET request. This method runs on the client's own thread and may block. The task runs on a thread that all clients share, so it must not block.
+     * Returns the task that builds the response to a GET request. This method runs on the client's
+     * own thread and may block. The task runs on a thread that all clients share, so it must not
+     * block.
      */
     Callable<WebResponse> answering(HttpExchange exchange) throws InterruptedException;
   }
 
   private final WebConfigReloader access;
   private final Site site;
-  private final Worker answers;
+  private final Worker responseWorker;
   private final PasswordVerifier passwords;
   private final ExchangeExecutor exchanges;
-  private final long mostBytes;
+  private final long maxBytes;
 
-  /**
-   * The total size in bytes of all responses that are currently being sent.
-   */
+  /** The total size in bytes of all responses that are currently being sent. */
   private final AtomicLong bytes = new AtomicLong();
 
   /**
    * Creates a handler.
    *
    * @param exchanges the executor that runs this handler
-   * @param mostBytes the maximum total size of all responses being sent at once. A single response may exceed it.
+   * @param maxBytes the maximum total size of all responses being sent at once. A single response
+   *     may exceed it.
    */
   RequestHandler(
       WebConfigReloader access,
       Site site,
-      Worker answers,
+      Worker responseWorker,
       PasswordVerifier passwords,
       ExchangeExecutor exchanges,
-      long mostBytes) {
+      long maxBytes) {
     this.access = access;
     this.site = site;
-    this.answers = answers;
+    this.responseWorker = responseWorker;
     this.passwords = passwords;
     this.exchanges = exchanges;
-    this.mostBytes = mostBytes;
+    this.maxBytes = maxBytes;
   }
 
   @Override
   public void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       WebConfigReloader.State state = access.now();
-      WebResponse answer = answer(exchange, state.users());
+      WebResponse response = response(exchange, state.users());
       exchanges.sending();
-      int length = answer.body().length;
+      int length = response.body().length;
       long sending = bytes.addAndGet(length);
       try {
-        boolean fits = sending <= mostBytes || sending == length;
-        send(exchange, state.config(), fits ? answer : busy(TOO_MANY));
+        boolean fits = sending <= maxBytes || sending == length;
+        send(exchange, state.config(), fits ? response : busy(TOO_MANY));
       } finally {
         bytes.addAndGet(-length);
       }
     }
   }
 
-  private WebResponse answer(HttpExchange exchange, Users users) {
+  private WebResponse response(HttpExchange exchange, Users users) {
     // From this point the client is waiting for the server, including during the password check.
-    exchanges.answering();
+    exchanges.requestReceived();
     WebResponse refusal = refusal(exchange, users);
     if (refusal != null) {
       return refusal;
     }
     return switch (exchange.getRequestMethod()) {
-      case "GET", "HEAD" -> answered(exchange);
+      case "GET", "HEAD" -> handleGet(exchange);
       default ->
           WebResponse.plain(METHOD_NOT_ALLOWED, "Only GET and HEAD are allowed.")
               .with("Allow", "GET, HEAD");
     };
   }
 
-  private WebResponse answered(HttpExchange exchange) {
+  private WebResponse handleGet(HttpExchange exchange) {
     try {
-      return done(answers, site.answering(exchange));
+      return done(responseWorker, site.answering(exchange));
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
       return busy(ENDING);
     }
   }
 
-  /**
-   * Returns the response that rejects the client, or null if the client is authorized.
-   */
+  /** Returns the response that rejects the client, or null if the client is authorized. */
   private @Nullable WebResponse refusal(HttpExchange exchange, Users users) {
     if (users.none()) {
       return null;
@@ -143,7 +142,8 @@ final class RequestHandler implements HttpHandler {
   }
 
   /**
-   * Returns a 503 response for an overloaded server. The response closes the connection to make room for a waiting client.
+   * Returns a 503 response for an overloaded server. The response closes the connection to make
+   * room for a waiting client.
    */
   private static WebResponse busy(String line) {
     return WebResponse.plain(BUSY, line).with("Retry-After", "5").with("Connection", "close");
@@ -171,21 +171,21 @@ final class RequestHandler implements HttpHandler {
     }
   }
 
-  private static void send(HttpExchange exchange, WebConfig config, WebResponse answer)
+  private static void send(HttpExchange exchange, WebConfig config, WebResponse response)
       throws IOException {
     Headers headers = exchange.getResponseHeaders();
     ALWAYS.forEach(headers::set);
-    answer.headers().forEach(headers::set);
+    response.headers().forEach(headers::set);
     config.headers().forEach(headers::set);
     if (exchange.getRequestMethod().equals("HEAD")) {
-      headers.set("Content-Length", Integer.toString(answer.body().length));
-      exchange.sendResponseHeaders(answer.status(), -1);
+      headers.set("Content-Length", Integer.toString(response.body().length));
+      exchange.sendResponseHeaders(response.status(), -1);
       return;
     }
-    exchange.sendResponseHeaders(answer.status(), answer.body().length);
+    exchange.sendResponseHeaders(response.status(), response.body().length);
     // Closing the stream writes the last part of the body, which also waits for the client.
     try (OutputStream body = exchange.getResponseBody()) {
-      body.write(answer.body());
+      body.write(response.body());
     }
   }
 }

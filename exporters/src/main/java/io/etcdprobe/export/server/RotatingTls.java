@@ -15,7 +15,8 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delegates to the current TLS context for each connection, because the JDK's server cannot replace its context. No certificate, client CA or resumable session from an earlier context stays in use.
+ * Delegates to the current TLS context for each connection, because the JDK's server cannot replace
+ * its context. No certificate, client CA or resumable session from an earlier context stays in use.
  */
 final class RotatingTls extends SSLContext {
 

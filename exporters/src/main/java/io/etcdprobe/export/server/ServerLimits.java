@@ -5,38 +5,42 @@ import java.util.Map;
 /**
  * Defines limits on all clients combined, so that untrusted clients cannot exhaust the heap.
  *
- * <p>A sidecar has a 20 MB heap and uses 7 to 9 MB of it for its own work. Half of the remainder goes to connection buffers, and one eighth goes to responses that are being sent. The rest is for the young generation (2 MB) and for garbage between collections.
+ * <p>A sidecar has a 20 MB heap and uses 7 to 9 MB of it for its own work. Half of the remainder
+ * goes to connection buffers, and one eighth goes to responses that are being sent. The rest is for
+ * the young generation (2 MB) and for garbage between collections.
  *
- * @param exchanges the maximum number of concurrent requests, each counted from the connection's first byte to the response's last byte. See {@link ExchangeExecutor}.
+ * @param exchanges the maximum number of concurrent requests, each counted from the connection's
+ *     first byte to the response's last byte. See {@link ExchangeExecutor}.
  * @param idle the maximum number of idle keep-alive connections
- * @param answerBytes the maximum total size of all response bodies being sent, in bytes. A single response may exceed it.
+ * @param answerBytes the maximum total size of all response bodies being sent, in bytes. A single
+ *     response may exceed it.
  */
 record ServerLimits(int exchanges, int idle, long answerBytes) {
 
   /**
-   * The heap memory to reserve per connection, in bytes. The worst cases measured on Java 25 were 108 to 148 KB during a TLS handshake, 131 KB after the handshake with long headers, and 80 KB without TLS.
+   * The heap memory to reserve per connection, in bytes. The worst cases measured on Java 25 were
+   * 108 to 148 KB during a TLS handshake, 131 KB after the handshake with long headers, and 80 KB
+   * without TLS.
    */
   private static final int CONNECTION_BYTES = 160 << 10;
 
-  /**
-   * The maximum heap usage of a sidecar that has no clients.
-   */
+  /** The maximum heap usage of a sidecar that has no clients. */
   private static final int OWN_BYTES = 9 << 20;
 
   /**
-   * The minimum number of connections with buffers, even if the heap is too small. It allows for one scraper and a few other clients.
+   * The minimum number of connections with buffers, even if the heap is too small. It allows for
+   * one scraper and a few other clients.
    */
-  private static final int LEAST_BUFFERED = 4;
+  private static final int MIN_BUFFERED = 4;
 
-  /**
-   * The maximum number of open connections. A connection that has sent nothing yet uses 3 KB.
-   */
+  /** The maximum number of open connections. A connection that has sent nothing yet uses 3 KB. */
   private static final int CONNECTIONS = 128;
 
-  private static final int MOST_IDLE = 32;
+  private static final int MAX_IDLE = 32;
 
   /**
-   * The number of exchanges that are reserved for clients that need no password check, so that queued checks cannot use them all.
+   * The number of exchanges that are reserved for clients that need no password check, so that
+   * queued checks cannot use them all.
    */
   private static final int UNCHECKED = 8;
 
@@ -47,20 +51,20 @@ record ServerLimits(int exchanges, int idle, long answerBytes) {
    */
   static ServerLimits of(long heapBytes) {
     long left = Math.max(0, heapBytes - OWN_BYTES);
-    long buffered = Math.max(LEAST_BUFFERED, left / 2 / CONNECTION_BYTES);
-    long idle = Math.min(MOST_IDLE, buffered / 4);
+    long buffered = Math.max(MIN_BUFFERED, left / 2 / CONNECTION_BYTES);
+    long idle = Math.min(MAX_IDLE, buffered / 4);
     return new ServerLimits((int) Math.min(CONNECTIONS, buffered - idle), (int) idle, left / 8);
   }
 
-  /**
-   * Returns the maximum number of requests that may wait for a password check.
-   */
+  /** Returns the maximum number of requests that may wait for a password check. */
   int passwordChecks() {
     return Math.max(exchanges / 2, exchanges - UNCHECKED);
   }
 
   /**
-   * Applies the limits to the JDK's HTTP server through system properties. The JDK reads them once per process, when its server classes are initialized. This method must therefore run before any code in the process creates a server. Properties that are already set are not changed.
+   * Applies the limits to the JDK's HTTP server through system properties. The JDK reads them once
+   * per process, when its server classes are initialized. This method must therefore run before any
+   * code in the process creates a server. Properties that are already set are not changed.
    */
   void set() {
     Map.ofEntries(

@@ -16,9 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves the sidecar's HTTP endpoints. Each response is generated from the latest report.
- */
+/** Serves the sidecar's HTTP endpoints. Each response is generated from the latest report. */
 final class SidecarPages implements RequestHandler.Site {
 
   static final int OK = 200;
@@ -26,7 +24,7 @@ final class SidecarPages implements RequestHandler.Site {
   private static final int NOT_FOUND = 404;
   private static final int UNAVAILABLE = 503;
 
-  private final MetricsAnswer metrics;
+  private final MetricsResponder metrics;
   private final Supplier<@Nullable SidecarReport> latest;
   private final Function<SidecarReport, Heatmap> heatmap;
   private final Supplier<ClusterHistory> history;
@@ -36,7 +34,8 @@ final class SidecarPages implements RequestHandler.Site {
    * Creates the sidecar's endpoints.
    *
    * @param heatmap returns the fdatasync heat map of the last 24 hours
-   * @param inspect makes the watch take new readings. It is called for {@code /api/v1/status?inspect}.
+   * @param inspect makes the watch take new readings. It is called for {@code
+   *     /api/v1/status?inspect}.
    */
   SidecarPages(
       SidecarMetrics metrics,
@@ -44,7 +43,7 @@ final class SidecarPages implements RequestHandler.Site {
       Function<SidecarReport, Heatmap> heatmap,
       Supplier<ClusterHistory> history,
       Runnable inspect) {
-    this.metrics = new MetricsAnswer(metrics.registry());
+    this.metrics = new MetricsResponder(metrics.registry());
     this.latest = latest;
     this.heatmap = heatmap;
     this.history = history;
@@ -53,10 +52,10 @@ final class SidecarPages implements RequestHandler.Site {
 
   @Override
   public Callable<WebResponse> answering(HttpExchange exchange) {
-    return () -> answer(exchange);
+    return () -> respond(exchange);
   }
 
-  private WebResponse answer(HttpExchange exchange) throws IOException {
+  private WebResponse respond(HttpExchange exchange) throws IOException {
     return switch (WebPage.at(exchange.getRequestURI().getPath())) {
       case null -> WebResponse.plain(NOT_FOUND, "Page not found.");
       case START -> start();
@@ -79,9 +78,7 @@ final class SidecarPages implements RequestHandler.Site {
     };
   }
 
-  /**
-   * Returns the HTML status page.
-   */
+  /** Returns the HTML status page. */
   private WebResponse start() {
     SidecarReport report = latest.get();
     StatusPage page =

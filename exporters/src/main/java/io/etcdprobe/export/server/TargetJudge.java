@@ -4,14 +4,13 @@ import io.etcdprobe.core.watch.fleet.ClusterState;
 import java.time.Duration;
 
 /**
- * Evaluates the cluster that a scrape request names as its target, following the Prometheus multi-target exporter pattern.
+ * Evaluates the cluster that a scrape request names as its target, following the Prometheus
+ * multi-target exporter pattern.
  */
 @FunctionalInterface
 public interface TargetJudge {
 
-  /**
-   * Thrown when a target is not permitted. The message gives the reason.
-   */
+  /** Thrown when a target is not permitted. The message gives the reason. */
   class RefusedException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -22,7 +21,8 @@ public interface TargetJudge {
   }
 
   /**
-   * Thrown when a target cannot be monitored because too many other targets are already being monitored.
+   * Thrown when a target cannot be monitored because too many other targets are already being
+   * monitored.
    */
   final class FullException extends RefusedException {
 

@@ -31,12 +31,14 @@ import org.jspecify.annotations.Nullable;
 record TlsIdentity(SSLContext context, Instant end) {
 
   /**
-   * A placeholder password. The key store exists only in memory, but the JDK requires a password for the key.
+   * A placeholder password. The key store exists only in memory, but the JDK requires a password
+   * for the key.
    */
   private static final char[] NO_SECRET = "in-memory".toCharArray();
 
   /**
-   * Builds the TLS context from the files. Returns null if the files are invalid or TLS is not configured.
+   * Builds the TLS context from the files. Returns null if the files are invalid or TLS is not
+   * configured.
    *
    * @param faults receives all errors
    */
@@ -103,9 +105,7 @@ record TlsIdentity(SSLContext context, Instant end) {
     return store;
   }
 
-  /**
-   * Parses the certificates in a file. Reports an error if the file contains none.
-   */
+  /** Parses the certificates in a file. Reports an error if the file contains none. */
   private static List<X509Certificate> certificates(@Nullable Held file, WebConfigErrors faults) {
     List<X509Certificate> certificates = new ArrayList<>();
     if (file == null) {

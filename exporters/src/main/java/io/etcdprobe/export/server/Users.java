@@ -17,7 +17,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies user passwords against their bcrypt hashes, which is slow by design. Results for both correct and wrong passwords are cached under a keyed digest, so repeated scrapes need no further bcrypt check. An unknown user name takes as long to check as a wrong password.
+ * Verifies user passwords against their bcrypt hashes, which is slow by design. Results for both
+ * correct and wrong passwords are cached under a keyed digest, so repeated scrapes need no further
+ * bcrypt check. An unknown user name takes as long to check as a wrong password.
  */
 final class Users {
 
@@ -29,13 +31,12 @@ final class Users {
   private static final int MAX_RIGHT = 256;
 
   /**
-   * The maximum number of cached invalid credentials. The least recently used entry is evicted first.
+   * The maximum number of cached invalid credentials. The least recently used entry is evicted
+   * first.
    */
   private static final int MAX_WRONG = 1024;
 
-  /**
-   * The result of a password check.
-   */
+  /** The result of a password check. */
   enum Verdict {
     RIGHT,
     WRONG
@@ -46,7 +47,7 @@ final class Users {
           BCrypt.Version.VERSION_2B, LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2B));
 
   private final Map<String, String> hashes;
-  private final String hashOfNobody;
+  private final String dummyHash;
   private final SecretKeySpec key;
   private final Set<ByteBuffer> right = ConcurrentHashMap.newKeySet();
   private final Map<ByteBuffer, Verdict> wrong =
@@ -65,16 +66,14 @@ final class Users {
    */
   Users(Map<String, String> hashes) {
     this.hashes = Map.copyOf(hashes);
-    byte[] chance = new byte[32];
-    new SecureRandom().nextBytes(chance);
-    this.key = new SecretKeySpec(chance, DIGEST);
-    this.hashOfNobody = hashOfNobody(hashes);
+    byte[] secret = new byte[32];
+    new SecureRandom().nextBytes(secret);
+    this.key = new SecretKeySpec(secret, DIGEST);
+    this.dummyHash = dummyHash(hashes);
   }
 
-  /**
-   * Returns a dummy hash that matches no password and has the highest cost of any user's hash.
-   */
-  private static String hashOfNobody(Map<String, String> hashes) {
+  /** Returns a dummy hash that matches no password and has the highest cost of any user's hash. */
+  private static String dummyHash(Map<String, String> hashes) {
     String cost =
         hashes.values().stream()
             .map(hash -> hash.substring(4, 6))
@@ -83,9 +82,7 @@ final class Users {
     return "$2b$" + cost + "$" + ".".repeat(53);
   }
 
-  /**
-   * Returns whether no users are configured, in which case no password is required.
-   */
+  /** Returns whether no users are configured, in which case no password is required. */
   boolean none() {
     return hashes.isEmpty();
   }
@@ -99,18 +96,19 @@ final class Users {
   }
 
   /**
-   * Verifies the credentials with bcrypt and caches the result. This takes tens to hundreds of milliseconds.
+   * Verifies the credentials with bcrypt and caches the result. This takes tens to hundreds of
+   * milliseconds.
    */
   Verdict check(BasicCredentials basicCredentials) {
     String hash = hashes.get(basicCredentials.name());
-    boolean fits =
+    boolean matches =
         VERIFIER.verify(
                     basicCredentials.password(),
-                    (hash == null ? hashOfNobody : hash).getBytes(StandardCharsets.US_ASCII))
+                    (hash == null ? dummyHash : hash).getBytes(StandardCharsets.US_ASCII))
                 .verified
             && hash != null;
     ByteBuffer digest = digest(basicCredentials);
-    if (!fits) {
+    if (!matches) {
       wrong.put(digest, Verdict.WRONG);
       return Verdict.WRONG;
     }

@@ -25,7 +25,8 @@ record WebConfig(@Nullable Tls tls, Map<String, String> users, Map<String, Strin
    * A file that the web configuration references.
    *
    * @param path the absolute path of the file
-   * @param place the location of the reference, used as a prefix for error messages, such as {@code web.yaml:3: tls_server_config.cert_file: }
+   * @param place the location of the reference, used as a prefix for error messages, such as {@code
+   *     web.yaml:3: tls_server_config.cert_file: }
    */
   record NamedFile(Path path, String place) {}
 
@@ -46,9 +47,7 @@ record WebConfig(@Nullable Tls tls, Map<String, String> users, Map<String, Strin
     }
   }
 
-  /**
-   * The requirements for client certificates. The names are the same as in Go's TLS library.
-   */
+  /** The requirements for client certificates. The names are the same as in Go's TLS library. */
   enum ClientAuth {
     NO_CLIENT_CERT("NoClientCert", false, false, false),
     REQUEST_CLIENT_CERT("RequestClientCert", true, false, false),
@@ -80,17 +79,13 @@ record WebConfig(@Nullable Tls tls, Map<String, String> users, Map<String, Strin
       return needed;
     }
 
-    /**
-     * Returns whether a certificate that a client presents must be signed by the client CA.
-     */
+    /** Returns whether a certificate that a client presents must be signed by the client CA. */
     boolean verified() {
       return verified;
     }
   }
 
-  /**
-   * Describes the configuration without revealing the password hashes.
-   */
+  /** Describes the configuration without revealing the password hashes. */
   @Override
   public String toString() {
     return "WebConfig[tls=" + tls + ", users=" + users.size() + "]";

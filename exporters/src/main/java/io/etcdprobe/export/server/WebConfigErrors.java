@@ -22,9 +22,7 @@ final class WebConfigErrors implements YamlFaults {
     this.file = file;
   }
 
-  /**
-   * Adds an error that applies to the whole file.
-   */
+  /** Adds an error that applies to the whole file. */
   @Override
   public void add(String what) {
     lines.add(file + ": " + what);
@@ -42,22 +40,19 @@ final class WebConfigErrors implements YamlFaults {
   }
 
   /**
-   * Formats a location as a prefix for an error message, such as {@code web.yaml:3: tls_server_config.cert_file: }.
+   * Formats a location as a prefix for an error message, such as {@code web.yaml:3:
+   * tls_server_config.cert_file: }.
    */
   String place(int line, String key) {
     return file + ":" + line + ": " + (key.isEmpty() ? "" : OneLine.brief(key) + ": ");
   }
 
-  /**
-   * Adds an error about a file that the configuration references at the given location.
-   */
+  /** Adds an error about a file that the configuration references at the given location. */
   void addAt(String place, String what) {
     lines.add(place + what);
   }
 
-  /**
-   * Adds an error for a referenced file that does not exist.
-   */
+  /** Adds an error for a referenced file that does not exist. */
   void addMissing(String place, String name) {
     addAt(place, name + "does not exist");
     missing++;

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses a web configuration file in the format of the Prometheus exporter toolkit. Each key either has the same meaning as in the toolkit or is rejected. An unknown key is an error, because a misspelled key must not disable authentication. Error messages name keys but never include values that could be secret.
+ * Parses a web configuration file in the format of the Prometheus exporter toolkit. Each key either
+ * has the same meaning as in the toolkit or is rejected. An unknown key is an error, because a
+ * misspelled key must not disable authentication. Error messages name keys but never include values
+ * that could be secret.
  */
 record WebConfigParser(Path file, WebConfigErrors faults) {
 
@@ -28,15 +31,14 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
   private static final String HTTP = "http_server_config";
   private static final String RATE_LIMIT = "rate_limit";
 
-  /**
-   * The lowest cost that bcrypt allows. The next constant is the highest.
-   */
-  private static final int LEAST_COST = 4;
+  /** The lowest cost that bcrypt allows. The next constant is the highest. */
+  private static final int BCRYPT_MIN_COST = 4;
 
-  private static final int GREATEST_COST = 31;
+  private static final int BCRYPT_MAX_COST = 31;
 
   /**
-   * The highest bcrypt cost that etcd-probe accepts. A cost of 14 (2^14 rounds) takes about a second, and each increment doubles the time.
+   * The highest bcrypt cost that etcd-probe accepts. A cost of 14 (2^14 rounds) takes about a
+   * second, and each increment doubles the time.
    */
   private static final int MAX_COST = 14;
 
@@ -45,15 +47,14 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
   private static final List<String> VERSIONS = List.of("TLS10", "TLS11", "TLS12", "TLS13");
 
   /**
-   * The JDK's protocol names, in the order of {@code VERSIONS}. TLS 1.0 and 1.1 have no name here because the JDK disables them.
+   * The JDK's protocol names, in the order of {@code VERSIONS}. TLS 1.0 and 1.1 have no name here
+   * because the JDK disables them.
    */
   private static final List<String> PROTOCOLS = List.of("", "", "TLSv1.2", "TLSv1.3");
 
   private static final int OLDEST = VERSIONS.indexOf("TLS12");
 
-  /**
-   * Legacy values of client_auth_type that the exporter toolkit also accepts.
-   */
+  /** Legacy values of client_auth_type that the exporter toolkit also accepts. */
   private static final Map<String, ClientAuth> OLDER_NAMES =
       Map.of("RequireClientCert", ClientAuth.REQUIRE_ANY_CLIENT_CERT);
 
@@ -68,9 +69,10 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
           "prefer_server_cipher_suites");
 
   /**
-   * The keys that the exporter toolkit supports but etcd-probe does not, each with an error message that says what to do instead.
+   * The keys that the exporter toolkit supports but etcd-probe does not, each with an error message
+   * that says what to do instead.
    */
-  private static final Map<String, String> NOT_TAKEN =
+  private static final Map<String, String> UNSUPPORTED_KEYS =
       Map.of(
           "cert", "is not supported. Save it in a file and set cert_file",
           "key", "is not supported. Save it in a file and set key_file",
@@ -83,7 +85,8 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
               "is not supported because the JDK's default curves are used. Remove it");
 
   /**
-   * The response headers that the exporter toolkit allows, with their permitted values. An empty list permits any value.
+   * The response headers that the exporter toolkit allows, with their permitted values. An empty
+   * list permits any value.
    */
   private static final Map<String, List<String>> HEADERS =
       Map.of(
@@ -96,7 +99,8 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
   /**
    * Parses a web configuration and returns its valid parts.
    *
-   * @param file the file from which the text was read. Relative paths are resolved against its directory.
+   * @param file the file from which the text was read. Relative paths are resolved against its
+   *     directory.
    * @param faults receives all errors
    */
   static WebConfig parse(Path file, String text, WebConfigErrors faults) {
@@ -118,7 +122,7 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
     if (tls == null) {
       return null;
     }
-    tls.allow(TLS_KEYS, NOT_TAKEN);
+    tls.allow(TLS_KEYS, UNSUPPORTED_KEYS);
     NamedFile certificate = file(tls, "cert_file");
     NamedFile key = file(tls, "key_file");
     NamedFile clientCa = file(tls, "client_ca_file");
@@ -128,7 +132,7 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
     if (key == null && !tls.has("key")) {
       tls.fault("needs key_file, the certificate's key");
     }
-    if (Boolean.FALSE.equals(tls.truth("prefer_server_cipher_suites"))) {
+    if (Boolean.FALSE.equals(tls.booleanValue("prefer_server_cipher_suites"))) {
       tls.fault("prefer_server_cipher_suites", "can only be true. Remove it");
     }
     ClientAuth clientAuth = clientAuth(tls, clientCa != null);
@@ -173,13 +177,13 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
   }
 
   private static List<String> protocols(WebConfigSection tls) {
-    int least = version(tls, "min_version", OLDEST);
-    int most = version(tls, "max_version", VERSIONS.size() - 1);
-    if (least > most) {
+    int minVersion = version(tls, "min_version", OLDEST);
+    int maxVersion = version(tls, "max_version", VERSIONS.size() - 1);
+    if (minVersion > maxVersion) {
       tls.fault("min_version", "is newer than max_version");
       return List.of();
     }
-    return PROTOCOLS.subList(least, most + 1);
+    return PROTOCOLS.subList(minVersion, maxVersion + 1);
   }
 
   private static int version(WebConfigSection tls, String key, int otherwise) {
@@ -224,11 +228,12 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
   }
 
   /**
-   * Returns an error message if the bcrypt cost is out of range or too slow, or null if it is acceptable.
+   * Returns an error message if the bcrypt cost is out of range or too slow, or null if it is
+   * acceptable.
    */
   private static @Nullable String unusable(int cost) {
     String problem =
-        cost < LEAST_COST || cost > GREATEST_COST
+        cost < BCRYPT_MIN_COST || cost > BCRYPT_MAX_COST
             ? ", but bcrypt allows only 4 to 31. Create one with a cost of 10"
             : cost > MAX_COST
                 ? ", which is too slow to verify. Create one with a cost of 10 (at most 14)"
@@ -244,7 +249,7 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
     http.allow(List.of("headers", "http2"), Map.of());
     // The value is validated but ignored, because clients that support HTTP/2 also support
     // HTTP/1.1.
-    http.truth("http2");
+    http.booleanValue("http2");
     WebConfigSection wanted = http.section("headers");
     if (wanted == null) {
       return headers;
@@ -265,9 +270,7 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
     return headers;
   }
 
-  /**
-   * Validates the rate_limit section, which is accepted only if rate limiting is disabled.
-   */
+  /** Validates the rate_limit section, which is accepted only if rate limiting is disabled. */
   private static void rateLimit(@Nullable WebConfigSection limit) {
     if (limit == null) {
       return;
@@ -291,8 +294,8 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
       tls.fault(key, "is not a file name");
       return null;
     }
-    Path folder = file.toAbsolutePath().getParent();
-    Path path = folder == null ? Path.of(text) : folder.resolve(text);
+    Path directory = file.toAbsolutePath().getParent();
+    Path path = directory == null ? Path.of(text) : directory.resolve(text);
     return new NamedFile(path, tls.place(key));
   }
 }

@@ -10,17 +10,18 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the web configuration and its files, and reloads them when they change. A client request triggers a check of the files if the last check is more than a few seconds old. If the files are invalid, the last valid content stays in use and {@link #notices} reports the reason.
+ * Holds the web configuration and its files, and reloads them when they change. A client request
+ * triggers a check of the files if the last check is more than a few seconds old. If the files are
+ * invalid, the last valid content stays in use and {@link #notices} reports the reason.
  */
 final class WebConfigReloader {
 
-  /**
-   * The minimum interval between two checks of the files.
-   */
+  /** The minimum interval between two checks of the files. */
   static final long CHECK_NANOS = Duration.ofSeconds(3).toNanos();
 
   /**
-   * The number of consecutive failed checks after which an error is reported. The certificate and key are updated one after the other, so they may briefly not match.
+   * The number of consecutive failed checks after which an error is reported. The certificate and
+   * key are updated one after the other, so they may briefly not match.
    */
   private static final int CHECKS_UNTIL_REPORTED = 2;
 
@@ -34,7 +35,7 @@ final class WebConfigReloader {
 
   private final @Nullable Path file;
   private final NanoClock clock;
-  private final InstantSource dayTime;
+  private final InstantSource wallClock;
   private final ReentrantLock checking = new ReentrantLock();
 
   private volatile State state;
@@ -45,11 +46,11 @@ final class WebConfigReloader {
   private WebFiles files;
   private int failedChecks;
 
-  private WebConfigReloader(@Nullable Path file, NanoClock clock, InstantSource dayTime)
+  private WebConfigReloader(@Nullable Path file, NanoClock clock, InstantSource wallClock)
       throws ListenException {
     this.file = file;
     this.clock = clock;
-    this.dayTime = dayTime;
+    this.wallClock = wallClock;
     this.checkedAt = clock.nanoTime();
     WebConfigErrors faults = new WebConfigErrors(file == null ? Path.of("") : file);
     this.files = file == null ? WebFiles.NONE : WebFiles.read(file, faults);
@@ -65,20 +66,18 @@ final class WebConfigReloader {
    * Loads the configuration and returns a reloader that uses the given clocks.
    *
    * @param clock measures the time between checks
-   * @param dayTime the wall clock, used to detect expired certificates
+   * @param wallClock the wall clock, used to detect expired certificates
    */
-  static WebConfigReloader of(@Nullable Path file, NanoClock clock, InstantSource dayTime)
+  static WebConfigReloader of(@Nullable Path file, NanoClock clock, InstantSource wallClock)
       throws ListenException {
-    return new WebConfigReloader(file, clock, dayTime);
+    return new WebConfigReloader(file, clock, wallClock);
   }
 
   private static State state(WebFiles files, Users users, WebConfigErrors faults) {
     return new State(files.config(), TlsIdentity.of(files, faults), users);
   }
 
-  /**
-   * Returns the current configuration. Rereads the files first if a check is due.
-   */
+  /** Returns the current configuration. Rereads the files first if a check is due. */
   State now() {
     Path path = file;
     if (path != null && clock.nanoTime() - checkedAt >= CHECK_NANOS && checking.tryLock()) {
@@ -93,13 +92,11 @@ final class WebConfigReloader {
     return state;
   }
 
-  /**
-   * Returns the current problems with the files, one per line.
-   */
+  /** Returns the current problems with the files, one per line. */
   List<String> notices() {
     TlsIdentity tls = now().tls();
     List<String> notices = new ArrayList<>(faults);
-    if (tls != null && tls.end().isBefore(dayTime.instant())) {
+    if (tls != null && tls.end().isBefore(wallClock.instant())) {
       notices.add("the listener's certificate expired at " + tls.end());
     }
     return notices;
@@ -120,26 +117,26 @@ final class WebConfigReloader {
     checkedAt = clock.nanoTime();
   }
 
-  private void check(Path path, WebConfigErrors wrong) throws ListenException {
-    WebFiles now = WebFiles.read(path, wrong);
+  private void check(Path path, WebConfigErrors errors) throws ListenException {
+    WebFiles now = WebFiles.read(path, errors);
     if (now.equals(files)) {
-      wrong.check();
+      errors.check();
       return;
     }
     // Keep the cached password results if only the certificate was renewed.
     boolean sameUsers = now.config().users().equals(files.config().users());
-    State next = state(now, sameUsers ? state.users() : new Users(now.config().users()), wrong);
-    wrong.check();
+    State next = state(now, sameUsers ? state.users() : new Users(now.config().users()), errors);
+    errors.check();
     if ((next.tls() == null) != (state.tls() == null)) {
-      wrong.add(
+      errors.add(
           (next.tls() == null ? "no longer enables TLS" : "now enables TLS")
               + ". Restart etcd-probe to apply the change");
-      wrong.check();
+      errors.check();
     }
     if (now.config().users().isEmpty() && !files.config().users().isEmpty()) {
       // A truncated file must not disable authentication.
-      wrong.add("no longer has users. Restart etcd-probe to apply the change");
-      wrong.check();
+      errors.add("no longer has users. Restart etcd-probe to apply the change");
+      errors.check();
     }
     state = next;
     files = now;

@@ -18,13 +18,14 @@ import org.jspecify.annotations.Nullable;
 record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
 
   /**
-   * Returns a YAML node as a section. Returns null if the node is empty, and also reports an error if it is not a mapping.
+   * Returns a YAML node as a section. Returns null if the node is empty, and also reports an error
+   * if it is not a mapping.
    */
   static @Nullable WebConfigSection of(String at, @Nullable YamlNode node, WebConfigErrors faults) {
     return switch (node) {
       case null -> null;
       case Mapping mapping -> new WebConfigSection(at, mapping, faults);
-      case Scalar scalar when scalar.nothing() -> null;
+      case Scalar scalar when scalar.isNull() -> null;
       case YamlNode other -> {
         faults.add(other.line(), at, "must be a mapping");
         yield null;
@@ -32,9 +33,7 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
     };
   }
 
-  /**
-   * Returns the nested section under a key, or null if there is none.
-   */
+  /** Returns the nested section under a key, or null if there is none. */
   @Nullable WebConfigSection section(String key) {
     return of(path(key), mapping.get(key), faults);
   }
@@ -54,26 +53,24 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
   /**
    * Reports an error for every key that is not in the list of known keys.
    *
-   * @param notTaken specific error messages for unsupported keys, by key
+   * @param unsupported specific error messages for unsupported keys, by key
    */
-  void allow(List<String> known, Map<String, String> notTaken) {
+  void allow(List<String> known, Map<String, String> unsupported) {
     for (Entry entry : entries()) {
       if (!known.contains(entry.key())) {
         String suggestion = SpellingSuggestion.suggestion(entry.key(), known);
         String others =
             suggestion.isEmpty() ? ". Valid keys are " + String.join(", ", known) : suggestion;
-        fault(entry, notTaken.getOrDefault(entry.key(), "unknown key" + others));
+        fault(entry, unsupported.getOrDefault(entry.key(), "unknown key" + others));
       }
     }
   }
 
-  /**
-   * Returns the string value of a key, or null if there is none.
-   */
+  /** Returns the string value of a key, or null if there is none. */
   @Nullable String text(String key) {
     return switch (mapping.get(key)) {
       case null -> null;
-      case Scalar scalar -> scalar.nothing() ? null : scalar.text();
+      case Scalar scalar -> scalar.isNull() ? null : scalar.text();
       case YamlNode other -> {
         fault(key, "must be a single value");
         yield null;
@@ -81,21 +78,19 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
     };
   }
 
-  /**
-   * Returns the boolean value of a key, or null if there is none.
-   */
-  @Nullable Boolean truth(String key) {
+  /** Returns the boolean value of a key, or null if there is none. */
+  @Nullable Boolean booleanValue(String key) {
     YamlNode value = mapping.get(key);
-    Boolean truth = value instanceof Scalar scalar ? scalar.truth() : null;
-    if (truth == null && value != null && !(value instanceof Scalar empty && empty.nothing())) {
+    Boolean booleanValue = value instanceof Scalar scalar ? scalar.asBoolean() : null;
+    if (booleanValue == null
+        && value != null
+        && !(value instanceof Scalar empty && empty.isNull())) {
       fault(key, "must be true or false, without quotes");
     }
-    return truth;
+    return booleanValue;
   }
 
-  /**
-   * Reports an error that applies to the whole section.
-   */
+  /** Reports an error that applies to the whole section. */
   void fault(String what) {
     faults.add(mapping.line(), at, what);
   }
@@ -108,9 +103,7 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
     faults.add(line(key), path(key), what);
   }
 
-  /**
-   * Returns the location of a key, formatted as a prefix for an error message.
-   */
+  /** Returns the location of a key, formatted as a prefix for an error message. */
   String place(String key) {
     return faults.place(line(key), path(key));
   }

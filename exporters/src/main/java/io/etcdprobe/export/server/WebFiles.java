@@ -13,7 +13,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a snapshot of the web configuration and the files that it references. Two snapshots are equal if all contents are equal, so a change is detected regardless of how a file was replaced.
+ * Holds a snapshot of the web configuration and the files that it references. Two snapshots are
+ * equal if all contents are equal, so a change is detected regardless of how a file was replaced.
  */
 record WebFiles(
     WebConfig config, @Nullable Held certificate, @Nullable Held key, @Nullable Held clientCa) {
@@ -21,7 +22,8 @@ record WebFiles(
   static final WebFiles NONE = new WebFiles(WebConfig.NONE, null, null, null);
 
   /**
-   * The size limit for a file, in bytes. For comparison, a system's complete CA bundle is about 200 KB.
+   * The size limit for a file, in bytes. For comparison, a system's complete CA bundle is about 200
+   * KB.
    */
   private static final int MAX_BYTES = 1 << 20;
 
@@ -32,16 +34,12 @@ record WebFiles(
    */
   record Held(NamedFile file, String text) {
 
-    /**
-     * Reports an error about this file.
-     */
+    /** Reports an error about this file. */
     void fault(WebConfigErrors faults, String what) {
       faults.addAt(file.place(), file.path() + " " + what);
     }
 
-    /**
-     * Returns only the file's path, so that its content is never printed.
-     */
+    /** Returns only the file's path, so that its content is never printed. */
     @Override
     public String toString() {
       return file.path().toString();
@@ -49,7 +47,8 @@ record WebFiles(
   }
 
   /**
-   * Reads the configuration and all files that it references. A referenced file that cannot be read is null in the result.
+   * Reads the configuration and all files that it references. A referenced file that cannot be read
+   * is null in the result.
    *
    * @param faults receives all errors
    */
@@ -113,9 +112,7 @@ record WebFiles(
     return null;
   }
 
-  /**
-   * Describes the configuration without the content of the files.
-   */
+  /** Describes the configuration without the content of the files. */
   @Override
   public String toString() {
     return config.toString();

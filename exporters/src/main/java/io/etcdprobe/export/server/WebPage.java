@@ -4,42 +4,24 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The HTTP endpoints, in the same order as the table in {@code docs/reference/listener.md}.
- */
+/** The HTTP endpoints, in the same order as the table in {@code docs/reference/listener.md}. */
 enum WebPage {
-  /**
-   * The HTML status page.
-   */
+  /** The HTML status page. */
   START("/", null),
-  /**
-   * The runbook, which explains how to handle each finding and alert.
-   */
+  /** The runbook, which explains how to handle each finding and alert. */
   RUNBOOK("/runbook", "Runbook"),
 
-  /**
-   * The Prometheus metrics.
-   */
+  /** The Prometheus metrics. */
   METRICS("/metrics", "Metrics"),
-  /**
-   * The full status as JSON.
-   */
+  /** The full status as JSON. */
   STATUS("/api/v1/status", "Status as JSON"),
-  /**
-   * The current findings as JSON.
-   */
+  /** The current findings as JSON. */
   FINDINGS("/api/v1/findings", "Findings as JSON"),
-  /**
-   * The fdatasync heat map of the last 24 hours as JSON.
-   */
+  /** The fdatasync heat map of the last 24 hours as JSON. */
   HEATMAP("/api/v1/heatmap", "Heat map as JSON"),
-  /**
-   * The liveness check, which succeeds while the process is running.
-   */
+  /** The liveness check, which succeeds while the process is running. */
   HEALTHY("/-/healthy", null),
-  /**
-   * The readiness check, which succeeds once the first report exists.
-   */
+  /** The readiness check, which succeeds once the first report exists. */
   READY("/-/ready", null);
 
   private final String path;
@@ -48,7 +30,8 @@ enum WebPage {
   /**
    * Defines an endpoint.
    *
-   * @param link the text of the link on the status page, or null if the status page does not link to this endpoint
+   * @param link the text of the link on the status page, or null if the status page does not link
+   *     to this endpoint
    */
   WebPage(String path, @Nullable String link) {
     this.path = path;
@@ -59,9 +42,7 @@ enum WebPage {
     return path;
   }
 
-  /**
-   * Returns the endpoint with the given path, or null if there is none.
-   */
+  /** Returns the endpoint with the given path, or null if there is none. */
   static @Nullable WebPage at(@Nullable String path) {
     for (WebPage page : values()) {
       if (page.path.equals(path)) {
@@ -71,9 +52,7 @@ enum WebPage {
     return null;
   }
 
-  /**
-   * Returns the links for the status page, as a map from relative URL to link text.
-   */
+  /** Returns the links for the status page, as a map from relative URL to link text. */
   static Map<String, String> links() {
     Map<String, String> links = new LinkedHashMap<>();
     for (WebPage page : values()) {

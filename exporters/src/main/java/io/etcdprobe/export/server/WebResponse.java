@@ -5,9 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * An HTTP response. It is built in memory first, so that a slow client delays only itself.
- */
+/** An HTTP response. It is built in memory first, so that a slow client delays only itself. */
 final class WebResponse {
 
   static final String HTML = "text/html; charset=utf-8";
@@ -19,7 +17,8 @@ final class WebResponse {
   private final byte[] body;
 
   /**
-   * Creates a response without copying the map or the array. The caller must not change them afterwards.
+   * Creates a response without copying the map or the array. The caller must not change them
+   * afterwards.
    *
    * @param headers the header values by name
    */
@@ -39,9 +38,7 @@ final class WebResponse {
     return new WebResponse(status, headers, body);
   }
 
-  /**
-   * Returns a response with a one-line JSON document.
-   */
+  /** Returns a response with a one-line JSON document. */
   static WebResponse json(String line) {
     return of(SidecarPages.OK, JSON, line + "\n");
   }
@@ -56,16 +53,12 @@ final class WebResponse {
     return html(Runbook.bundled().render(), Runbook.CONTENT_SECURITY_POLICY);
   }
 
-  /**
-   * Returns a response with one line of plain text.
-   */
+  /** Returns a response with one line of plain text. */
   static WebResponse plain(int status, String line) {
     return of(status, PLAIN, line + "\n");
   }
 
-  /**
-   * Adds a header and returns this response.
-   */
+  /** Adds a header and returns this response. */
   WebResponse with(String header, String value) {
     headers.put(header, value);
     return this;
@@ -79,9 +72,7 @@ final class WebResponse {
     return headers;
   }
 
-  /**
-   * Returns the body without copying it.
-   */
+  /** Returns the body without copying it. */
   byte[] body() {
     return body;
   }

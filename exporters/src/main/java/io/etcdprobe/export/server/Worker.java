@@ -8,7 +8,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs CPU-intensive tasks on one daemon thread with a short queue. Tasks are rejected when the queue is full. The thread exits after one idle minute.
+ * Runs CPU-intensive tasks on one daemon thread with a short queue. Tasks are rejected when the
+ * queue is full. The thread exits after one idle minute.
  */
 final class Worker implements AutoCloseable {
 
@@ -16,14 +17,14 @@ final class Worker implements AutoCloseable {
 
   private final ThreadPoolExecutor executor;
 
-  Worker(String name, int places) {
+  Worker(String name, int queueCapacity) {
     executor =
         new ThreadPoolExecutor(
             1,
             1,
             IDLE.toMillis(),
             TimeUnit.MILLISECONDS,
-            new ArrayBlockingQueue<>(places),
+            new ArrayBlockingQueue<>(queueCapacity),
             Thread.ofPlatform().daemon().name(name).factory());
     executor.allowCoreThreadTimeOut(true);
   }
@@ -40,7 +41,8 @@ final class Worker implements AutoCloseable {
   }
 
   /**
-   * Removes a task from the queue when its result is no longer needed. A running task is not stopped.
+   * Removes a task from the queue when its result is no longer needed. A running task is not
+   * stopped.
    */
   void withdraw(FutureTask<?> work) {
     executor.remove(work);

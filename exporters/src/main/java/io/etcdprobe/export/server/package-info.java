@@ -1,5 +1,6 @@
 /**
- * Serves metrics, the status page, JSON and health checks over HTTP or HTTPS. The listener uses the same web configuration file format as Prometheus exporters.
+ * Serves metrics, the status page, JSON and health checks over HTTP or HTTPS. The listener uses the
+ * same web configuration file format as Prometheus exporters.
  *
  * <pre>{@code
  * ListenOptions options = new ListenOptions("127.0.0.1", 9579, null);

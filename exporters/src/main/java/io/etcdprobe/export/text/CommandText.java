@@ -38,9 +38,7 @@ public final class CommandText {
         + (whole ? "s" : "ms");
   }
 
-  /**
-   * Formats the heartbeat interval and election timeout as etcd flags, which take milliseconds.
-   */
+  /** Formats the heartbeat interval and election timeout as etcd flags, which take milliseconds. */
   public static String etcdFlags(ElectionTiming timing) {
     return "--heartbeat-interval="
         + timing.heartbeat().toMillis()
@@ -52,9 +50,7 @@ public final class CommandText {
     return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
-  /**
-   * Returns the command in backticks, for use in advice text.
-   */
+  /** Returns the command in backticks, for use in advice text. */
   public String inBackticks() {
     // Escape backticks in paths, because they would end the command early. They are always inside
     // single quotes.

@@ -7,12 +7,14 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Draws a latency histogram as text. The bins follow a 1, 2, 5 sequence from the fastest to the slowest operation. Each given threshold is drawn as a separate line between the bins. Every non-empty bin has a visible bar.
+ * Draws a latency histogram as text. The bins follow a 1, 2, 5 sequence from the fastest to the
+ * slowest operation. Each given threshold is drawn as a separate line between the bins. Every
+ * non-empty bin has a visible bar.
  */
 public final class LatencyChart {
 
   private static final int LABEL_COLUMNS = 10;
-  private static final int FIGURE_COLUMNS = 20;
+  private static final int COUNT_COLUMNS = 20;
 
   private LatencyChart() {}
 
@@ -23,15 +25,16 @@ public final class LatencyChart {
    */
   public static void render(LatencyProfile profile, Map<Long, String> marks, Page page) {
     NavigableMap<Long, Long> bins = bins(profile);
-    long most = bins.values().stream().mapToLong(Long::longValue).max().orElse(1);
-    int room = page.style().width() - LABEL_COLUMNS - FIGURE_COLUMNS - 2;
+    long maxCount = bins.values().stream().mapToLong(Long::longValue).max().orElse(1);
+    int barWidth = page.style().width() - LABEL_COLUMNS - COUNT_COLUMNS - 2;
     NavigableMap<Long, String> pending = new TreeMap<>(marks);
     for (Map.Entry<Long, Long> bin : bins.entrySet()) {
       while (!pending.isEmpty() && pending.firstKey() <= bin.getKey()) {
         Map.Entry<Long, String> mark = pending.pollFirstEntry();
         page.raw(page.style().faint(mark(mark.getKey(), mark.getValue(), page.style())));
       }
-      page.raw(bar(bin.getKey(), bin.getValue(), profile.count(), most, room, page.style()));
+      page.raw(
+          bar(bin.getKey(), bin.getValue(), profile.count(), maxCount, barWidth, page.style()));
     }
   }
 
@@ -50,15 +53,14 @@ public final class LatencyChart {
     return bins;
   }
 
-  /**
-   * Returns the next bin boundary in the sequence 1, 2, 5, 10, 20, 50 and so on.
-   */
+  /** Returns the next bin boundary in the sequence 1, 2, 5, 10, 20, 50 and so on. */
   private static long next(long lower, int step) {
     return step % 3 == 1 ? lower / 2 * 5 : lower * 2;
   }
 
-  private static String bar(long from, long count, long total, long most, int room, Style style) {
-    int eighths = count == 0 ? 0 : (int) Math.max(1, Math.round(8.0 * room * count / most));
+  private static String bar(
+      long from, long count, long total, long maxCount, int barWidth, Style style) {
+    int eighths = count == 0 ? 0 : (int) Math.max(1, Math.round(8.0 * barWidth * count / maxCount));
     String bar =
         style.unicode()
             ? "█".repeat(eighths / 8)

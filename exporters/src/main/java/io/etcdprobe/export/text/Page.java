@@ -8,20 +8,21 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Writes lines to a page of fixed width. Text is wrapped and never truncated, and a word wider than the page is split. Control characters in external text (device models, paths, process names) are replaced.
+ * Writes lines to a page of fixed width. Text is wrapped and never truncated, and a word wider than
+ * the page is split. Control characters in external text (device models, paths, process names) are
+ * replaced.
  */
 public record Page(Appendable out, Style style) {
 
   private static final int LABEL_COLUMNS = 15;
   private static final int FOOTER_COLUMNS = 8;
 
-  /**
-   * Matches a number and its byte unit, which must stay on the same line.
-   */
+  /** Matches a number and its byte unit, which must stay on the same line. */
   private static final Pattern NUMBER_AND_UNIT = Pattern.compile("(\\d) ([kMGTP]?B)(?![\\w/])");
 
   /**
-   * Matches control characters, text direction marks, unpaired surrogates, and line and paragraph separators.
+   * Matches control characters, text direction marks, unpaired surrogates, and line and paragraph
+   * separators.
    */
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
@@ -33,9 +34,7 @@ public record Page(Appendable out, Style style) {
     raw(style.heading(style.plain(text)));
   }
 
-  /**
-   * Writes a line unchanged, including its colors. The caller must ensure that it fits.
-   */
+  /** Writes a line unchanged, including its colors. The caller must ensure that it fits. */
   public void raw(String line) {
     try {
       out.append(line).append('\n');
@@ -72,9 +71,7 @@ public record Page(Appendable out, Style style) {
     }
   }
 
-  /**
-   * Wraps a long command with backslashes. A word is never split, even if it does not fit.
-   */
+  /** Wraps a long command with backslashes. A word is never split, even if it does not fit. */
   private List<String> command(String command, int width) {
     List<String> lines = new ArrayList<>();
     String line = " ";
@@ -90,29 +87,23 @@ public record Page(Appendable out, Style style) {
     return lines;
   }
 
-  /**
-   * Writes wrapped text without indentation.
-   */
+  /** Writes wrapped text without indentation. */
   public void text(String text) {
     for (String line : wrap(clean(text), style.width())) {
       raw(line);
     }
   }
 
-  /**
-   * Writes a label with text next to it. The text is wrapped in its own column.
-   */
+  /** Writes a label with text next to it. The text is wrapped in its own column. */
   public void labelled(String label, String text) {
     labelled(style.faint(label), label.length(), text, LABEL_COLUMNS);
   }
 
-  /**
-   * Works like {@link #labelled(String, String)}, but takes a label that is already colored.
-   */
-  public void labelled(String painted, int labelLength, String text, int column) {
+  /** Works like {@link #labelled(String, String)}, but takes a label that is already colored. */
+  public void labelled(String styledPrefix, int labelLength, String text, int column) {
     int indent = column + 2;
     List<String> lines = wrap(clean(text), style.width() - indent);
-    raw("  " + painted + " ".repeat(Math.max(1, column - labelLength)) + lines.getFirst());
+    raw("  " + styledPrefix + " ".repeat(Math.max(1, column - labelLength)) + lines.getFirst());
     for (String line : lines.subList(1, lines.size())) {
       raw(" ".repeat(indent) + line);
     }
@@ -121,30 +112,26 @@ public record Page(Appendable out, Style style) {
   /**
    * Writes text next to a colored prefix of the given width. The text is wrapped in its own column.
    */
-  public void beside(String painted, int columns, int gap, String text) {
+  public void beside(String styledPrefix, int columns, int gap, String text) {
     int indent = columns + gap;
     List<String> lines = wrap(clean(text), style.width() - indent);
-    raw(painted + " ".repeat(gap) + lines.getFirst());
+    raw(styledPrefix + " ".repeat(gap) + lines.getFirst());
     for (String line : lines.subList(1, lines.size())) {
       raw(" ".repeat(indent) + line);
     }
   }
 
-  /**
-   * Writes indented, dimmed text that gives details for the text above it.
-   */
+  /** Writes indented, dimmed text that gives details for the text above it. */
   public void indented(int indent, String text) {
     for (String line : wrap(clean(text), style.width() - indent)) {
       raw(" ".repeat(indent) + style.faint(line));
     }
   }
 
-  /**
-   * Writes a colored prefix followed by text. Continuation lines are not indented.
-   */
-  public void begun(String painted, int length, String text) {
+  /** Writes a colored prefix followed by text. Continuation lines are not indented. */
+  public void prefixed(String styledPrefix, int length, String text) {
     List<String> lines = wrap("x".repeat(length) + clean(text), style.width());
-    raw(painted + lines.getFirst().substring(length));
+    raw(styledPrefix + lines.getFirst().substring(length));
     for (String line : lines.subList(1, lines.size())) {
       raw(line);
     }
@@ -154,9 +141,7 @@ public record Page(Appendable out, Style style) {
     return NUMBER_AND_UNIT.matcher(style.plain(printable(text))).replaceAll("$1\u00a0$2");
   }
 
-  /**
-   * Returns the text with every control character replaced by "?".
-   */
+  /** Returns the text with every control character replaced by "?". */
   public static String printable(String text) {
     return UNPRINTABLE.matcher(text).replaceAll("?");
   }

@@ -17,9 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ProtectionText(Protection protection, Instant now) {
 
-  /**
-   * Returns whether a cooldown or the hourly budget prevents the next leadership transfer.
-   */
+  /** Returns whether a cooldown or the hourly budget prevents the next leadership transfer. */
   public boolean suspended() {
     return protection.standingDownUntil() != null || protection.budgetLeft() == 0;
   }
@@ -34,9 +32,7 @@ public record ProtectionText(Protection protection, Instant now) {
         + (protection.budgetLeft() == 0 ? ", hourly budget used up" : "");
   }
 
-  /**
-   * Returns a phrase such as "m2 is recovering", or an empty string if no member is recovering.
-   */
+  /** Returns a phrase such as "m2 is recovering", or an empty string if no member is recovering. */
   public String recovering() {
     List<String> names = protection.recovering();
     return names.isEmpty()
@@ -55,7 +51,8 @@ public record ProtectionText(Protection protection, Instant now) {
   }
 
   /**
-   * Returns the write latencies as a phrase such as "819ms before, 20ms after", or an empty string if neither was measured.
+   * Returns the write latencies as a phrase such as "819ms before, 20ms after", or an empty string
+   * if neither was measured.
    */
   public static String latencies(ProtectionEvent event) {
     Long before = event.writeBeforeNanos();

@@ -4,9 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
 
-/**
- * Formats numbers for display, independent of the locale.
- */
+/** Formats numbers for display, independent of the locale. */
 public final class Quantity {
 
   private static final String[] BYTE_UNITS = {"B", "kB", "MB", "GB", "TB", "PB"};
@@ -14,7 +12,8 @@ public final class Quantity {
   private Quantity() {}
 
   /**
-   * Formats a size as {@code 2300 B}, {@code 64 MB} or {@code 1.5 GB}. Uses powers of 1000, as disk vendors do.
+   * Formats a size as {@code 2300 B}, {@code 64 MB} or {@code 1.5 GB}. Uses powers of 1000, as disk
+   * vendors do.
    */
   public static String bytes(long bytes) {
     double value = bytes;
@@ -32,9 +31,7 @@ public final class Quantity {
         + BYTE_UNITS[unit];
   }
 
-  /**
-   * Formats a ratio as a percentage, such as {@code 12.3%}, {@code 0.02%} or {@code 0%}.
-   */
+  /** Formats a ratio as a percentage, such as {@code 12.3%}, {@code 0.02%} or {@code 0%}. */
   public static String percent(double ratio) {
     double percent = 100 * ratio;
     String form = percent >= 9.995 ? "%.1f" : "%.2f";
@@ -42,9 +39,7 @@ public final class Quantity {
     return (digits.matches("0\\.0+") ? "0" : digits) + "%";
   }
 
-  /**
-   * Formats a rate per second with at most three decimal places and no trailing zeros.
-   */
+  /** Formats a rate per second with at most three decimal places and no trailing zeros. */
   public static String rate(double perSecond) {
     return perSecond == Math.rint(perSecond)
         ? Long.toString((long) perSecond)

@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Suggests the correct spelling of a word. */
 public final class SpellingSuggestion {
 
-  private static final int LONGEST = 64;
+  private static final int MAX_WORD_LENGTH = 64;
 
   private SpellingSuggestion() {}
 
@@ -16,9 +16,7 @@ public final class SpellingSuggestion {
     return closest(word, candidates).map(best -> ". Did you mean '" + best + "'?").orElse("");
   }
 
-  /**
-   * Returns the candidate most similar to the word, or empty if none is close enough.
-   */
+  /** Returns the candidate most similar to the word, or empty if none is close enough. */
   public static Optional<String> closest(String word, Collection<String> candidates) {
     String best = "";
     int least = Integer.MAX_VALUE;
@@ -33,12 +31,13 @@ public final class SpellingSuggestion {
   }
 
   /**
-   * Returns the edit distance, which is the number of insertions, deletions, replacements and swaps of adjacent characters that turn one word into the other.
+   * Returns the edit distance, which is the number of insertions, deletions, replacements and swaps
+   * of adjacent characters that turn one word into the other.
    */
   private static int distance(String word, String candidate) {
     String from = word.toLowerCase(Locale.ROOT);
     String to = candidate.toLowerCase(Locale.ROOT);
-    if (from.length() > LONGEST) {
+    if (from.length() > MAX_WORD_LENGTH) {
       return Integer.MAX_VALUE;
     }
     int[][] cost = new int[from.length() + 1][to.length() + 1];

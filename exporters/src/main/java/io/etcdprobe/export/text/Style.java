@@ -14,9 +14,7 @@ import io.etcdprobe.core.finding.WatchStatus;
  */
 public record Style(boolean colour, boolean unicode, int width, boolean verbose) {
 
-  /**
-   * Creates a style for the default, non-verbose output.
-   */
+  /** Creates a style for the default, non-verbose output. */
   public Style(boolean colour, boolean unicode, int width) {
     this(colour, unicode, width, false);
   }
@@ -73,9 +71,7 @@ public record Style(boolean colour, boolean unicode, int width, boolean verbose)
     return colour ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
   }
 
-  /**
-   * Replaces non-ASCII characters unless the output supports Unicode.
-   */
+  /** Replaces non-ASCII characters unless the output supports Unicode. */
   public String plain(String text) {
     return unicode
         ? text

@@ -1,13 +1,13 @@
 package io.etcdprobe.export.text;
 
 /**
- * Computes the width of text on a terminal. East Asian characters and emoji take two columns, and combining marks take none. Where terminals differ, the larger width is used so that a line always fits.
+ * Computes the width of text on a terminal. East Asian characters and emoji take two columns, and
+ * combining marks take none. Where terminals differ, the larger width is used so that a line always
+ * fits.
  */
 public final class TextWidth {
 
-  /**
-   * The first and last code point of each block of double-width characters (Unicode UAX #11).
-   */
+  /** The first and last code point of each block of double-width characters (Unicode UAX #11). */
   private static final int[][] WIDE = {
     {0x1100, 0x115f},
     {0x231a, 0x23f3},
@@ -31,9 +31,7 @@ public final class TextWidth {
 
   private TextWidth() {}
 
-  /**
-   * Returns the width in columns of a text that has no control characters.
-   */
+  /** Returns the width in columns of a text that has no control characters. */
   public static int of(String text) {
     return text.codePoints().map(TextWidth::of).sum();
   }
@@ -54,22 +52,19 @@ public final class TextWidth {
     return codePoint > 0x7f && Character.getType(codePoint) == Character.NON_SPACING_MARK;
   }
 
-  /**
-   * Pads the text with trailing spaces to the given width.
-   */
+  /** Pads the text with trailing spaces to the given width. */
   public static String padded(String text, int columns) {
     return text + " ".repeat(Math.max(0, columns - of(text)));
   }
 
-  /**
-   * Right-aligns the text in the given width, with at least one leading space.
-   */
+  /** Right-aligns the text in the given width, with at least one leading space. */
   public static String aligned(String text, int columns) {
     return " ".repeat(Math.max(1, columns - of(text))) + text;
   }
 
   /**
-   * Returns the number of chars at the start of the text that fit into the given width. The first code point is always included.
+   * Returns the number of chars at the start of the text that fit into the given width. The first
+   * code point is always included.
    */
   public static int fitting(String text, int columns) {
     int at = Character.charCount(text.codePointAt(0));
@@ -95,7 +90,8 @@ public final class TextWidth {
   }
 
   /**
-   * Shortens a text that is too wide by removing its middle, because names usually differ at the start or end.
+   * Shortens a text that is too wide by removing its middle, because names usually differ at the
+   * start or end.
    */
   public static String shortened(String text, int columns) {
     if (of(text) <= columns) {

@@ -1,13 +1,9 @@
 package io.etcdprobe.export.yaml;
 
-/**
- * Collects the errors found in a YAML text.
- */
+/** Collects the errors found in a YAML text. */
 public interface YamlFaults {
 
-  /**
-   * Records an error that applies to the whole text.
-   */
+  /** Records an error that applies to the whole text. */
   void add(String what);
 
   /**

@@ -26,13 +26,13 @@ import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
- * Parses one YAML document and records the line number of each node. The text is untrusted, so tags, anchors, aliases and duplicate keys are rejected. Errors never include a value, because values can be secrets.
+ * Parses one YAML document and records the line number of each node. The text is untrusted, so
+ * tags, anchors, aliases and duplicate keys are rejected. Errors never include a value, because
+ * values can be secrets.
  */
 public final class YamlReader {
 
-  /**
-   * The default size limit, which is larger than any single program's configuration.
-   */
+  /** The default size limit, which is larger than any single program's configuration. */
   public static final int MAX_CHARACTERS = 1 << 18;
 
   private static final int MAX_DEPTH = 10;
@@ -46,15 +46,17 @@ public final class YamlReader {
   }
 
   /**
-   * Stops parsing when the rest of the text cannot be read. The reason has already been recorded as an error.
+   * Stops parsing when the rest of the text cannot be read. The reason has already been recorded as
+   * an error.
    */
-  private static final class LostException extends Exception {
+  private static final class AbortException extends Exception {
 
     private static final long serialVersionUID = 1L;
   }
 
   /**
-   * Parses a document. Returns null if the text has no document or cannot be parsed, and records an error in the second case.
+   * Parses a document. Returns null if the text has no document or cannot be parsed, and records an
+   * error in the second case.
    */
   public static @Nullable YamlNode read(String text, YamlFaults faults) {
     return read(text, faults, MAX_CHARACTERS);
@@ -63,15 +65,15 @@ public final class YamlReader {
   /**
    * Parses a document with a custom size limit.
    *
-   * @param most the maximum number of characters
+   * @param maxCharacters the maximum number of characters
    */
-  public static @Nullable YamlNode read(String text, YamlFaults faults, int most) {
+  public static @Nullable YamlNode read(String text, YamlFaults faults, int maxCharacters) {
     LoaderOptions limits = new LoaderOptions();
-    limits.setCodePointLimit(most);
+    limits.setCodePointLimit(maxCharacters);
     String body = text.startsWith("\uFEFF") ? text.substring(1) : text;
     try {
       return new YamlReader(new ParserImpl(new StreamReader(body), limits), faults).document();
-    } catch (LostException lost) {
+    } catch (AbortException lost) {
       return null;
     } catch (MarkedYAMLException malformed) {
       faults.add(line(malformed, body), "", "is not YAML: " + malformed.getProblem());
@@ -84,7 +86,7 @@ public final class YamlReader {
     return null;
   }
 
-  private @Nullable YamlNode document() throws LostException {
+  private @Nullable YamlNode document() throws AbortException {
     parser.getEvent();
     if (!(parser.peekEvent() instanceof DocumentStartEvent)) {
       return null;
@@ -103,19 +105,19 @@ public final class YamlReader {
    *
    * @param key the key path of the node, for error messages
    */
-  private YamlNode node(String key, int depth) throws LostException {
+  private YamlNode node(String key, int depth) throws AbortException {
     Event event = parser.getEvent();
     int line = line(event);
     if (depth > MAX_DEPTH) {
       faults.add(line, "", "is nested too deeply");
-      throw new LostException();
+      throw new AbortException();
     }
-    if (marked(event)) {
+    if (hasAnchorOrTag(event)) {
       faults.add(
           line,
           key,
           "anchors (&), references (*) and types (!) are not supported. Write the value in full");
-      throw new LostException();
+      throw new AbortException();
     }
     return switch (event) {
       case ScalarEvent scalar -> new Scalar(line, scalar.getValue(), scalar.isPlain());
@@ -131,12 +133,12 @@ public final class YamlReader {
     };
   }
 
-  private Mapping mapping(int line, String key, int depth) throws LostException {
+  private Mapping mapping(int line, String key, int depth) throws AbortException {
     List<Entry> entries = new ArrayList<>();
     Map<String, Integer> lines = new HashMap<>();
     while (!(parser.peekEvent() instanceof CollectionEndEvent)) {
       YamlNode name = node(key, depth + 1);
-      if (!(name instanceof Scalar scalar) || scalar.nothing()) {
+      if (!(name instanceof Scalar scalar) || scalar.isNull()) {
         faults.add(name.line(), key, "a key must be a string");
         node(key, depth + 1);
         continue;
@@ -155,9 +157,10 @@ public final class YamlReader {
   }
 
   /**
-   * Returns whether the event has an anchor, alias or tag. These can make a document expand to more than a human reader sees.
+   * Returns whether the event has an anchor, alias or tag. These can make a document expand to more
+   * than a human reader sees.
    */
-  private static boolean marked(Event event) {
+  private static boolean hasAnchorOrTag(Event event) {
     return switch (event) {
       case AliasEvent reference -> true;
       case ScalarEvent scalar -> scalar.getAnchor() != null || scalar.getTag() != null;
@@ -169,7 +172,8 @@ public final class YamlReader {
   }
 
   /**
-   * Returns the line number of a syntax error. If the text ends too early, returns the line where the unclosed construct starts.
+   * Returns the line number of a syntax error. If the text ends too early, returns the line where
+   * the unclosed construct starts.
    */
   private static int line(MarkedYAMLException malformed, String text) {
     Mark problem = malformed.getProblemMark();

@@ -1,5 +1,7 @@
 /**
- * Reads small, simple, untrusted YAML files that are written by hand. {@link io.etcdprobe.export.yaml.YamlReader} returns nodes with line numbers, so that callers can report where an error is.
+ * Reads small, simple, untrusted YAML files that are written by hand. {@link
+ * io.etcdprobe.export.yaml.YamlReader} returns nodes with line numbers, so that callers can report
+ * where an error is.
  */
 @NullMarked
 package io.etcdprobe.export.yaml;

@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Loads a page in headless Chromium and returns the resulting document and log.
- */
+/** Loads a page in headless Chromium and returns the resulting document and log. */
 public final class Chromium {
 
   /**

@@ -19,16 +19,12 @@ class HeatmapPictureTest {
     return Templates.render("watch/heatmap.jte", new HeatmapPicture(map));
   }
 
-  /**
-   * Collapses whitespace as a browser does, and inserts a line break between adjacent tags.
-   */
+  /** Collapses whitespace as a browser does, and inserts a line break between adjacent tags. */
   private static String normalized(String html) {
     return html.strip().replaceAll("\\s+", " ").replaceAll("> ?<", ">\n<") + "\n";
   }
 
-  /**
-   * The heat map has two adjacent columns, then a gap, and then the current column.
-   */
+  /** The heat map has two adjacent columns, then a gap, and then the current column. */
   @Test
   void drawsCellsGapsLimitsAndTimeLabels() {
     HeatmapRecorder recorder = new HeatmapRecorder("/var/lib/etcd", HeatmapRecorder.FINE);

@@ -194,7 +194,8 @@ class StatusPageTest {
   }
 
   /**
-   * Parses the page as XML, which is stricter than HTML. The meta and link tags are made self-closing first.
+   * Parses the page as XML, which is stricter than HTML. The meta and link tags are made
+   * self-closing first.
    */
   private static Document parsed(String page) throws Exception {
     String closed =

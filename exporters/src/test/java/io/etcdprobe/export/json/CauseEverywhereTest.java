@@ -35,13 +35,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Verifies that every cause that {@code watch} can report is covered by all output formats, the documentation and the lab.
+ * Verifies that every cause that {@code watch} can report is covered by all output formats, the
+ * documentation and the lab.
  */
 class CauseEverywhereTest {
 
-  /**
-   * The causes that no lab scenario produces. Each entry has a comment that explains why.
-   */
+  /** The causes that no lab scenario produces. Each entry has a comment that explains why. */
   private static final Set<Cause> NOT_PLAYED =
       Set.of(
           // Needs --unsafe-no-fsync. The scenario has not been written yet.
@@ -118,11 +117,11 @@ class CauseEverywhereTest {
 
   @Test
   void everyCauseIsCoveredByLabScenarioOrExplicitlyExempt() throws IOException {
-    Set<String> played = new HashSet<>();
+    Set<String> covered = new HashSet<>();
     try (Stream<Path> scenarios = Files.list(Path.of("../examples/lab/scenarios"))) {
       for (Path scenario : scenarios.toList()) {
         for (JsonNode truth : MAPPER.readTree(scenario.toFile()).get("truth")) {
-          truth.get("causes").forEach(cause -> played.add(cause.asText()));
+          truth.get("causes").forEach(cause -> covered.add(cause.asText()));
         }
       }
     }
@@ -133,16 +132,16 @@ class CauseEverywhereTest {
         Files.readAllLines(truth).stream()
             .filter(line -> line.startsWith("must "))
             .forEach(line ->
-                played.addAll(List.of(line.strip().replaceFirst(".* ", "").split(",", -1))));
+                covered.addAll(List.of(line.strip().replaceFirst(".* ", "").split(",", -1))));
       }
     }
 
     for (Cause cause : Cause.watched()) {
-      assertThat(played.remove(cause.key()))
+      assertThat(covered.remove(cause.key()))
           .as("%s has a scenario or a trace, or else is in NOT_PLAYED", cause.key())
           .isNotEqualTo(NOT_PLAYED.contains(cause));
     }
-    assertThat(played).as("causes that there are not").isEmpty();
+    assertThat(covered).as("causes that there are not").isEmpty();
   }
 
   private static SidecarReport reported(Cause cause, Severity severity) {

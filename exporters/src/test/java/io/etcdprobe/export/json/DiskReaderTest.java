@@ -99,7 +99,7 @@ class DiskReaderTest {
     int refused = 0;
     List<byte[]> documents = Mutations.of(written(Reports.stalling()));
     for (byte[] document : documents) {
-      refused += isRefused(document) ? 1 : 0;
+      refused += isRejected(document) ? 1 : 0;
     }
     assertThat(refused).isBetween(documents.size() / 3, documents.size() - 1);
   }
@@ -117,7 +117,7 @@ class DiskReaderTest {
       if (i % 4 == 0) {
         damaged = Arrays.copyOf(damaged, random.nextInt(damaged.length));
       }
-      refused += isRefused(damaged) ? 1 : 0;
+      refused += isRejected(damaged) ? 1 : 0;
     }
     assertThat(refused).isBetween(500, 1999);
   }
@@ -133,7 +133,7 @@ class DiskReaderTest {
     }
   }
 
-  private static boolean isRefused(byte[] document) {
+  private static boolean isRejected(byte[] document) {
     try {
       DocumentType.DISK.read(ResultObject.parse(document));
       return false;

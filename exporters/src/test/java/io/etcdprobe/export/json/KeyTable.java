@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Generates a Markdown table of a schema's top-level keys, with the description and nested keys of each.
+ * Generates a Markdown table of a schema's top-level keys, with the description and nested keys of
+ * each.
  */
 final class KeyTable {
 
@@ -15,9 +16,7 @@ final class KeyTable {
     this.schema = schema;
   }
 
-  /**
-   * Returns the table, with a newline after each row.
-   */
+  /** Returns the table, with a newline after each row. */
   static String of(Map<String, Object> schema) {
     KeyTable table = new KeyTable(schema);
     StringBuilder text = new StringBuilder("| key | what |\n|---|---|\n");

@@ -23,7 +23,7 @@ class PreflightJsonTest {
     return Stream.of(
         Preflights.healthy(),
         Preflights.overlay(),
-        Preflights.holed(),
+        Preflights.blackHole(),
         Preflights.hostile(),
         Preflights.stopped());
   }
@@ -54,7 +54,7 @@ class PreflightJsonTest {
 
   @Test
   void writesDirectionAndPathMtuOfBlackHole() throws IOException {
-    JsonNode pair = json(Preflights.holed()).at("/pairs/0");
+    JsonNode pair = json(Preflights.blackHole()).at("/pairs/0");
 
     assertThat(pair.at("/from").asText()).isEqualTo("a");
     assertThat(pair.at("/to").asText()).isEqualTo("b");

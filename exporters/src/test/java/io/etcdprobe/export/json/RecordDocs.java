@@ -25,26 +25,21 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/**
- * Extracts the descriptions of a record and its components from the Javadoc in its source file.
- */
+/** Extracts the descriptions of a record and its components from the Javadoc in its source file. */
 final class RecordDocs {
 
   /**
-   * The descriptions by class name and then by component name. A class's own description has the key "".
+   * The descriptions by class name and then by component name. A class's own description has the
+   * key "".
    */
   private final Map<String, Map<String, String>> known = new HashMap<>();
 
-  /**
-   * Returns the description of a class.
-   */
+  /** Returns the description of a class. */
   String of(Class<?> type) {
     return of(type, "");
   }
 
-  /**
-   * Returns the description of a record component.
-   */
+  /** Returns the description of a record component. */
   String of(Class<?> type, String component) {
     String name = type.getName().substring(type.getPackageName().length() + 1).replace('$', '.');
     String whole = type.getPackageName() + "." + name;
@@ -109,7 +104,8 @@ final class RecordDocs {
     }
 
     /**
-     * Collects the Javadoc of methods without parameters, because they may be read-only JSON properties.
+     * Collects the Javadoc of methods without parameters, because they may be read-only JSON
+     * properties.
      */
     @Override
     public Void visitMethod(MethodTree method, Void nothing) {

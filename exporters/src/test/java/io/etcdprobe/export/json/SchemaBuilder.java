@@ -28,7 +28,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates a strict JSON Schema (2020-12) for a record from the properties that Jackson writes. The Javadoc of each component becomes its description. The phrases {@code 0 to 1}, {@code 1 or more} and {@code negative} in that Javadoc set the allowed range. All other numbers must be 0 or more.
+ * Generates a strict JSON Schema (2020-12) for a record from the properties that Jackson writes.
+ * The Javadoc of each component becomes its description. The phrases {@code 0 to 1}, {@code 1 or
+ * more} and {@code negative} in that Javadoc set the allowed range. All other numbers must be 0 or
+ * more.
  */
 final class SchemaBuilder {
 
@@ -37,7 +40,8 @@ final class SchemaBuilder {
   private final RecordDocs docs = new RecordDocs();
 
   /**
-   * The number of times that each class is used. A class that is used more than once gets a shared definition.
+   * The number of times that each class is used. A class that is used more than once gets a shared
+   * definition.
    */
   private final Map<Class<?>, Integer> uses = new HashMap<>();
 
@@ -71,9 +75,7 @@ final class SchemaBuilder {
     return Json.mapper().getSerializationConfig().introspect(type);
   }
 
-  /**
-   * Returns the type that Jackson actually serializes for the given declared type.
-   */
+  /** Returns the type that Jackson actually serializes for the given declared type. */
   private static JavaType written(JavaType type) {
     if (type.hasRawClass(Optional.class)) {
       return written(type.containedType(0));
@@ -122,9 +124,7 @@ final class SchemaBuilder {
     return described;
   }
 
-  /**
-   * Returns the schema of an object that must have exactly the given properties.
-   */
+  /** Returns the schema of an object that must have exactly the given properties. */
   private static Map<String, Object> object(Map<String, Object> members) {
     Map<String, Object> schema = new LinkedHashMap<>();
     schema.put("type", "object");
@@ -203,7 +203,8 @@ final class SchemaBuilder {
   }
 
   /**
-   * Returns a reference to a shared definition if the type is used more than once, and otherwise its inline schema.
+   * Returns a reference to a shared definition if the type is used more than once, and otherwise
+   * its inline schema.
    */
   private Map<String, Object> shared(
       Class<?> type, boolean nullable, Supplier<Map<String, Object>> schema) {

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Verifies that the JSON schemas and the documented key tables match the records from which they are generated. Any difference changes the contract with consumers of the JSON output.
+ * Verifies that the JSON schemas and the documented key tables match the records from which they
+ * are generated. Any difference changes the contract with consumers of the JSON output.
  */
 class SchemaTest {
 
@@ -45,9 +46,7 @@ class SchemaTest {
     return SchemaBuilder.of(document.schema(), document.type());
   }
 
-  /**
-   * Returns the base name of the document's schema file, such as {@code disk-v1}.
-   */
+  /** Returns the base name of the document's schema file, such as {@code disk-v1}. */
   private static String name(DocumentType<?> document) {
     return document.schema().replaceFirst("[^/]*/", "").replace('/', '-');
   }

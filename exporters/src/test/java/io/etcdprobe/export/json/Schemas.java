@@ -15,9 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * Loads the published JSON schemas into a standard validator, as a user would.
- */
+/** Loads the published JSON schemas into a standard validator, as a user would. */
 public final class Schemas {
 
   private static final JsonSchemaFactory FACTORY =
@@ -30,7 +28,8 @@ public final class Schemas {
   }
 
   /**
-   * Asserts that a schema accepts a document, but rejects it when any key is removed or an unknown key is added.
+   * Asserts that a schema accepts a document, but rejects it when any key is removed or an unknown
+   * key is added.
    */
   static void assertStrict(String name, JsonNode document) {
     JsonSchema schema = of(name);

@@ -55,8 +55,8 @@ class WatchJsonTest {
   }
 
   @Property(tries = 300)
-  void writesOneLineOfValidJsonForAnyNameAndValue(
-      @ForAll String name, @ForAll double figure) throws IOException {
+  void writesOneLineOfValidJsonForAnyNameAndValue(@ForAll String name, @ForAll double figure)
+      throws IOException {
     Finding finding =
         new Finding(
             "m" + name,
@@ -146,9 +146,7 @@ class WatchJsonTest {
     assertThat(hostile.at("/findings/0/evidence/large/value").asDouble()).isEqualTo(1e300);
   }
 
-  /**
-   * Collects all JSON objects except maps with dynamic keys, such as {@code latency}.
-   */
+  /** Collects all JSON objects except maps with dynamic keys, such as {@code latency}. */
   private static void collect(JsonNode node, List<ObjectNode> objects) {
     if (node instanceof ObjectNode object) {
       objects.add(object);

@@ -14,13 +14,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the line sink with real pipes.
- */
+/** Tests the line sink with real pipes. */
 class LineSinkIT {
 
   @TempDir Path scratch;
-  private final List<String> said = new CopyOnWriteArrayList<>();
+  private final List<String> notices = new CopyOnWriteArrayList<>();
 
   @Test
   void rejectsSymlinkDirectoryPipeAndMissingParent() throws Exception {
@@ -29,7 +27,7 @@ class LineSinkIT {
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
 
     for (Path path : List.of(link, scratch, pipe, scratch.resolve("none/events"))) {
-      assertThatThrownBy(() -> LineSink.append("events", path, said::add))
+      assertThatThrownBy(() -> LineSink.append("events", path, notices::add))
           .isInstanceOf(IOException.class)
           .hasMessageStartingWith("cannot append to " + path);
     }
@@ -41,7 +39,7 @@ class LineSinkIT {
     Process cat = new ProcessBuilder("sleep", "60").start();
     try (FileOutputStream pipe = new FileOutputStream("/proc/" + cat.pid() + "/fd/0")) {
       FileDescriptor stuck = pipe.getFD();
-      LineSink sink = LineSink.to("stuck", stuck, said::add);
+      LineSink sink = LineSink.to("stuck", stuck, notices::add);
       String line = "x".repeat(1000);
       long start = System.nanoTime();
       for (int i = 0; i < 2000; i++) {

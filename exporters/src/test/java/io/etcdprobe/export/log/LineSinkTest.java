@@ -15,13 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 class LineSinkTest {
 
   @TempDir Path scratch;
-  private final List<String> said = new CopyOnWriteArrayList<>();
+  private final List<String> notices = new CopyOnWriteArrayList<>();
 
   @Test
   void appendsAndContinuesInNewFileAfterRotation() throws Exception {
     Path file = scratch.resolve("events");
     Files.writeString(file, "before\n");
-    try (LineSink sink = LineSink.append("events", file, said::add)) {
+    try (LineSink sink = LineSink.append("events", file, notices::add)) {
       sink.offer("one");
       await("the line is written").until(() -> Files.readString(file).equals("before\none\n"));
       Files.move(file, scratch.resolve("events.1"));
@@ -35,13 +35,13 @@ class LineSinkTest {
     }
 
     assertThat(scratch.resolve("events.1")).hasContent("before\none\ntwo\n");
-    assertThat(said).isEmpty();
+    assertThat(notices).isEmpty();
   }
 
   @Test
   void startsNewLineWhenFileEndsWithPartialLine() throws Exception {
     Path file = Files.writeString(scratch.resolve("record"), "whole\nto");
-    try (LineSink sink = LineSink.append("record", file, said::add)) {
+    try (LineSink sink = LineSink.append("record", file, notices::add)) {
       sink.offer("one");
       await("the line is written").until(() -> Files.readString(file).endsWith("one\n"));
       assertThat(file).content().isEqualTo("whole\nto\none\n");
@@ -55,14 +55,12 @@ class LineSinkTest {
     }
   }
 
-  /**
-   * The directory may be on a volume that is mounted later.
-   */
+  /** The directory may be on a volume that is mounted later. */
   @Test
   void startsWritingOnceDirectoryExists() throws Exception {
     Path file = scratch.resolve("later/events");
-    try (LineSink sink = LineSink.appendLater("events", file, said::add)) {
-      assertThat(said).singleElement().asString().endsWith(file.getParent() + " does not exist");
+    try (LineSink sink = LineSink.appendLater("events", file, notices::add)) {
+      assertThat(notices).singleElement().asString().endsWith(file.getParent() + " does not exist");
       sink.offer("lost");
       await("the line is dropped").until(() -> sink.dropped() == 1);
       Files.createDirectory(scratch.resolve("later"));
@@ -71,13 +69,13 @@ class LineSinkTest {
           .until(() -> Files.exists(file) && Files.readString(file).equals("one\n"));
     }
 
-    assertThat(said).hasSize(2).last().asString().startsWith("can be written again. 1 lines");
+    assertThat(notices).hasSize(2).last().asString().startsWith("can be written again. 1 lines");
   }
 
   @Test
   void stopsWriterThreadWhenIdle() throws Exception {
     Path file = scratch.resolve("events.jsonl");
-    try (LineSink sink = LineSink.append("seldom-written", file, said::add)) {
+    try (LineSink sink = LineSink.append("seldom-written", file, notices::add)) {
       for (String line : List.of("one", "two")) {
         sink.offer(line);
         await("the line is written").until(() -> Files.readString(file).endsWith(line + "\n"));
@@ -101,7 +99,7 @@ class LineSinkTest {
     Path full = Path.of("/dev/full");
     assumeTrue(Files.exists(full), "needs /dev/full");
     try (FileOutputStream device = new FileOutputStream(full.toFile())) {
-      LineSink sink = LineSink.to("full", device.getFD(), said::add);
+      LineSink sink = LineSink.to("full", device.getFD(), notices::add);
       for (int i = 0; i < 10; i++) {
         sink.offer("line");
       }
@@ -109,7 +107,7 @@ class LineSinkTest {
       sink.close();
     }
 
-    assertThat(said).hasSize(1);
-    assertThat(said.getFirst()).startsWith("cannot be written and are dropped");
+    assertThat(notices).hasSize(1);
+    assertThat(notices.getFirst()).startsWith("cannot be written and are dropped");
   }
 }

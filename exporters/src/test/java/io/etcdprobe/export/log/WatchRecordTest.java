@@ -29,19 +29,17 @@ class WatchRecordTest {
         .build();
   }
 
-  /**
-   * Submits a report every two seconds and returns the lines that were saved.
-   */
+  /** Submits a report every two seconds and returns the lines that were saved. */
   private List<String> kept(Duration length, Function<Duration, WatchReport> reports)
       throws IOException {
     Path file = scratch.resolve("record.jsonl");
-    List<String> said = new ArrayList<>();
-    try (WatchRecord record = WatchRecord.append(file, said::add)) {
+    List<String> notices = new ArrayList<>();
+    try (WatchRecord record = WatchRecord.append(file, notices::add)) {
       for (Duration at = Duration.ZERO; at.compareTo(length) < 0; at = at.plusSeconds(2)) {
         record.take(at(reports.apply(at), at));
       }
     }
-    assertThat(said).isEmpty();
+    assertThat(notices).isEmpty();
     return Files.readAllLines(file);
   }
 

@@ -31,11 +31,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MonitorLineTest {
 
   /**
-   * These patterns follow the sections "Performance data" and "Threshold and ranges" of the Monitoring Plugins guidelines. They omit syntax that etcd-probe never writes, such as unquoted labels and ranges that start with a sign.
+   * These patterns follow the sections "Performance data" and "Threshold and ranges" of the
+   * Monitoring Plugins guidelines. They omit syntax that etcd-probe never writes, such as unquoted
+   * labels and ranges that start with a sign.
    */
   private static final String NUMBER = "-?[0-9]+(?:\\.[0-9]+)?";
 
-  private static final Pattern FIGURE =
+  private static final Pattern DATA_ITEM =
       Pattern.compile(
           "'([^'=|]+)'=(NUMBER)(s|%|)((?:;(?:NUMBER:?)?){2});0(?: |$)".replace("NUMBER", NUMBER));
 
@@ -59,7 +61,7 @@ class MonitorLineTest {
         CheckResult.of(Explanations.hostile()),
         CheckResult.of(Preflights.healthy()),
         CheckResult.of(Preflights.overlay()),
-        CheckResult.of(Preflights.holed()),
+        CheckResult.of(Preflights.blackHole()),
         CheckResult.of(Preflights.hostile()),
         CheckResult.of(Preflights.stopped()),
         CheckResult.unknown("a|b\nc"));
@@ -68,7 +70,7 @@ class MonitorLineTest {
   @ParameterizedTest
   @MethodSource("results")
   void printsOneLineInMonitoringPluginsFormat(CheckResult result) {
-    figures(plugin(result));
+    performanceData(plugin(result));
   }
 
   @ParameterizedTest
@@ -84,9 +86,9 @@ class MonitorLineTest {
     WatchReport report =
         WatchReports.report(name, List.of(WatchReports.member(name)), List.of(finding));
 
-    Map<String, String> figures = figures(plugin(CheckResult.of(report)));
+    Map<String, String> performanceData = performanceData(plugin(CheckResult.of(report)));
 
-    assertThat(figures).containsEntry("warning", "1;;");
+    assertThat(performanceData).containsEntry("warning", "1;;");
     assertThat(brief(CheckResult.of(report))).hasSizeLessThanOrEqualTo(80);
   }
 
@@ -115,7 +117,7 @@ class MonitorLineTest {
         .contains(stalls.advice(), " Also m3: member down (critical), m2: ", " (warning) | ");
     assertThat(brief(CheckResult.of(WatchReports.troubled())))
         .startsWith("CRITICAL: m2: disk stalls - " + stalls.text().substring(0, 20));
-    assertThat(figures(line))
+    assertThat(performanceData(line))
         .containsEntry("critical", "2;;")
         .containsEntry("warning", "1;;")
         .containsEntry("term", "7;;")
@@ -151,12 +153,12 @@ class MonitorLineTest {
     String line = plugin(CheckResult.of(Reports.stalling()));
 
     assertThat(line).startsWith("CRITICAL: disk stalled for 2s").contains(". Next: Replace");
-    assertThat(figures(line))
+    assertThat(performanceData(line))
         .containsEntry("longest_stall", "2s;0.1;0.9")
         .containsEntry("fsync_p99", "0.0800s;0.01;0.05".replace("0.0800", value(line)))
         .containsKey("commit_p99");
-    assertThat(figures(line).get("iops")).endsWith(";500:;50:");
-    assertThat(figures(line).keySet())
+    assertThat(performanceData(line).get("iops")).endsWith(";500:;50:");
+    assertThat(performanceData(line).keySet())
         .containsExactly("fsync_p99", "commit_p99", "iops", "longest_stall");
   }
 
@@ -171,7 +173,7 @@ class MonitorLineTest {
   void namesWorstNetworkPath() {
     assertThat(plugin(CheckResult.of(Preflights.healthy())))
         .startsWith("OK: all 6 links are good enough for etcd | 'paths'=6;;;0 'rtt_p99'=0.000");
-    assertThat(plugin(CheckResult.of(Preflights.holed())))
+    assertThat(plugin(CheckResult.of(Preflights.blackHole())))
         .startsWith("CRITICAL: an MTU mismatch between a and b (2 of 6 links); ")
         .contains(". Next: Set the MTU");
     assertThat(brief(CheckResult.of(Preflights.stopped())))
@@ -186,31 +188,33 @@ class MonitorLineTest {
 
   @Test
   void omitsUnknownValuesFromPerformanceData() {
-    assertThat(figures(plugin(CheckResult.of(Explanations.stalledLeader()))))
+    assertThat(performanceData(plugin(CheckResult.of(Explanations.stalledLeader()))))
         .containsEntry("elections", "1;;");
-    assertThat(figures(plugin(CheckResult.of(Explanations.warningsOnly()))))
+    assertThat(performanceData(plugin(CheckResult.of(Explanations.warningsOnly()))))
         .containsEntry("incidents", "1;;")
         .doesNotContainKey("elections");
-    assertThat(figures(plugin(CheckResult.of(WatchReports.blind())))).doesNotContainKey("term");
+    assertThat(performanceData(plugin(CheckResult.of(WatchReports.blind()))))
+        .doesNotContainKey("term");
   }
 
   /**
-   * Validates the line against the Monitoring Plugins guidelines and returns each value with its limits, keyed by label.
+   * Validates the line against the Monitoring Plugins guidelines and returns each value with its
+   * limits, keyed by label.
    */
-  private static Map<String, String> figures(String line) {
+  private static Map<String, String> performanceData(String line) {
     Matcher whole = LINE.matcher(line);
     assertThat(whole.matches()).as(line).isTrue();
     assertThat(line).matches("[ -~]+");
     Map<String, String> found = new java.util.LinkedHashMap<>();
-    String figures = whole.group(3) == null ? "" : whole.group(3);
-    Matcher figure = FIGURE.matcher(figures);
+    String performanceData = whole.group(3) == null ? "" : whole.group(3);
+    Matcher item = DATA_ITEM.matcher(performanceData);
     int end = 0;
-    while (figure.find()) {
-      assertThat(figure.start()).as(figures).isEqualTo(end);
-      end = figure.end();
-      found.put(figure.group(1), figure.group(2) + figure.group(3) + figure.group(4));
+    while (item.find()) {
+      assertThat(item.start()).as(performanceData).isEqualTo(end);
+      end = item.end();
+      found.put(item.group(1), item.group(2) + item.group(3) + item.group(4));
     }
-    assertThat(end).as(figures).isEqualTo(figures.length());
+    assertThat(end).as(performanceData).isEqualTo(performanceData.length());
     return found;
   }
 

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Verifies that promtool accepts the exported metrics without warnings.
- */
+/** Verifies that promtool accepts the exported metrics without warnings. */
 class PromtoolIT {
 
   @TempDir private Path directory;
@@ -57,9 +55,7 @@ class PromtoolIT {
         .contains("etcd_probe_things_total");
   }
 
-  /**
-   * Runs {@code promtool check metrics} and returns the problems that it reports.
-   */
+  /** Runs {@code promtool check metrics} and returns the problems that it reports. */
   private String check(String page) throws IOException, InterruptedException {
     Path in = Files.write(directory.resolve("page"), page.getBytes(StandardCharsets.UTF_8));
     Path out = directory.resolve("complaints");

@@ -6,9 +6,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.NoSuchElementException;
 
-/**
- * Holds the text of one scrape of the metrics, as Prometheus would receive it.
- */
+/** Holds the text of one scrape of the metrics, as Prometheus would receive it. */
 final class Scrape {
 
   private final String text;
@@ -33,9 +31,7 @@ final class Scrape {
     return text;
   }
 
-  /**
-   * Returns the series lines, without the comment lines.
-   */
+  /** Returns the series lines, without the comment lines. */
   List<String> series() {
     return text.lines().filter(line -> !line.startsWith("#")).toList();
   }
@@ -45,7 +41,8 @@ final class Scrape {
   }
 
   /**
-   * Returns the value of the series with exactly this name and these labels. Fails if the series is missing or appears twice.
+   * Returns the value of the series with exactly this name and these labels. Fails if the series is
+   * missing or appears twice.
    */
   double value(String series) {
     return series().stream()

@@ -97,7 +97,8 @@ class SidecarMetricsTest {
   }
 
   /**
-   * Returns a report on a member whose WAL is on the probe's volume and whose database is on another volume.
+   * Returns a report on a member whose WAL is on the probe's volume and whose database is on
+   * another volume.
    */
   private static SidecarReport withDataVolume(SidecarReport report) {
     HostReading host = SidecarReports.host();
@@ -175,9 +176,7 @@ class SidecarMetricsTest {
         .toList();
   }
 
-  /**
-   * Returns the protection series with their common name prefix removed.
-   */
+  /** Returns the protection series with their common name prefix removed. */
   private List<String> protectionSeries(Protection protection) throws IOException {
     String prefix = "etcd_probe_protection_";
     metrics.update(
@@ -327,7 +326,8 @@ class SidecarMetricsTest {
   }
 
   /**
-   * Only m1 is monitored. Without a series for the leader m3, the cluster would appear to have no leader.
+   * Only m1 is monitored. Without a series for the leader m3, the cluster would appear to have no
+   * leader.
    */
   @Test
   void exportsLeaderThatIsNotMonitored() throws IOException {

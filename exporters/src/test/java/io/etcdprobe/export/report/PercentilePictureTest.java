@@ -19,8 +19,8 @@ class PercentilePictureTest {
 
   @ParameterizedTest
   @CsvSource({"299, 0.99, false", "300, 0.99, true", "2999, 0.999, false", "3000, 0.999, true"})
-  void estimatesPercentileOnlyWithEnoughSamples(long samples, double quantile, boolean told) {
-    assertThat(PercentilePicture.carry(samples, quantile)).isEqualTo(told);
+  void estimatesPercentileOnlyWithEnoughSamples(long samples, double quantile, boolean expected) {
+    assertThat(PercentilePicture.canEstimate(samples, quantile)).isEqualTo(expected);
   }
 
   @Test
@@ -29,9 +29,7 @@ class PercentilePictureTest {
     assertThat(endOfCurve(9000)).isBetween(percentOf(9000, 0.999), percentOf(9000, 0.9997));
   }
 
-  /**
-   * Returns the x position at which the curve ends, in percent of the chart's width.
-   */
+  /** Returns the x position at which the curve ends, in percent of the chart's width. */
   private static double endOfCurve(int samples) {
     Plot plot =
         PercentilePicture.plot(

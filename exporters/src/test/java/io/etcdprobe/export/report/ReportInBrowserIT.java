@@ -15,13 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Opens the HTML report in a real browser at phone width and at desktop width.
- */
+/** Opens the HTML report in a real browser at phone width and at desktop width. */
 class ReportInBrowserIT {
 
-  private static final int TELEPHONE = 360;
-  private static final int DESK = 1280;
+  private static final int PHONE_WIDTH = 360;
+  private static final int DESKTOP_WIDTH = 1280;
 
   @TempDir(cleanup = CleanupMode.NEVER)
   private Path directory;
@@ -38,7 +36,7 @@ class ReportInBrowserIT {
             Results.of(Reports.stalling()),
             Results.of(Reports.hostile()),
             Results.of(Reports.named("x".repeat(300))),
-            Results.of(Preflights.holed()),
+            Results.of(Preflights.blackHole()),
             Results.of(Explanations.stalledLeader()),
             Results.of(Explanations.hostile()),
             Results.of(Heatmaps.hostile()),
@@ -46,17 +44,18 @@ class ReportInBrowserIT {
 
     Chromium.Shown shown = Chromium.show(frames(report.html()), directory);
 
-    assertThat(shown.document()).contains(TELEPHONE + ":fits").contains(DESK + ":fits");
+    assertThat(shown.document()).contains(PHONE_WIDTH + ":fits").contains(DESKTOP_WIDTH + ":fits");
     assertThat(shown.log()).doesNotContain("CONSOLE", "Refused", "ERR_");
   }
 
   /**
-   * Writes a page that shows the report in two frames and records whether it fits each frame's width. Returns the page's URL.
+   * Writes a page that shows the report in two frames and records whether it fits each frame's
+   * width. Returns the page's URL.
    */
   private String frames(String html) throws Exception {
     String quoted = html.replace("&", "&amp;").replace("\"", "&quot;");
     StringBuilder page = new StringBuilder("<!DOCTYPE html><p id=widths></p>");
-    for (int width : new int[] {TELEPHONE, DESK}) {
+    for (int width : new int[] {PHONE_WIDTH, DESKTOP_WIDTH}) {
       page.append("<iframe width=" + width + " height=900 frameborder=0 srcdoc=\"")
           .append(quoted)
           .append("\"></iframe>");

@@ -43,7 +43,7 @@ class ReportTest {
         Results.report(
             Results.of(Reports.stalling()),
             Results.of(Reports.hostile()),
-            Results.of(Preflights.holed()),
+            Results.of(Preflights.blackHole()),
             Results.of(Preflights.hostile()),
             Results.of(Explanations.stalledLeader()),
             Results.of(Explanations.hostile()),
@@ -95,7 +95,8 @@ class ReportTest {
   void listsAllResultsInOverview() throws Exception {
     Document page =
         parsed(
-            Results.report(Results.of(Reports.healthy()), Results.of(Preflights.holed())).html());
+            Results.report(Results.of(Reports.healthy()), Results.of(Preflights.blackHole()))
+                .html());
 
     Element overview = (Element) page.getElementsByTagName("ol").item(0);
     assertThat(overview.getTextContent())
@@ -160,7 +161,8 @@ class ReportTest {
         "interrupted|true|--duration=60s /var",
         "measured_ns|20000000000|--duration=60s /var",
       })
-  void repeatCommandKeepsDurationAndWarmup(String key, String value, String command) throws Exception {
+  void repeatCommandKeepsDurationAndWarmup(String key, String value, String command)
+      throws Exception {
     Object number = value.equals("true") ? Boolean.TRUE : (Object) Long.valueOf(value);
 
     assertThat(
@@ -268,7 +270,7 @@ class ReportTest {
   void rendersOrCleanlyRejectsEveryMutatedResult() throws Exception {
     int shown = 0;
     List<byte[]> documents = new ArrayList<>(Mutations.of(Results.written(Reports.stalling())));
-    documents.addAll(Mutations.of(Results.written(Preflights.holed())));
+    documents.addAll(Mutations.of(Results.written(Preflights.blackHole())));
     documents.addAll(Mutations.of(Results.written(Explanations.stalledLeader())));
     documents.addAll(Mutations.of(Results.written(Heatmaps.day())));
     for (byte[] document : documents) {
@@ -314,7 +316,8 @@ class ReportTest {
   }
 
   /**
-   * Parses the page as XML, which is stricter than HTML. The meta and link tags are made self-closing first.
+   * Parses the page as XML, which is stricter than HTML. The meta and link tags are made
+   * self-closing first.
    */
   private static Document parsed(String page) throws Exception {
     String closed = page.replaceAll("<(meta|link)( [^>]*)>", "<$1$2/>");

@@ -11,9 +11,7 @@ import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultObject;
 import java.io.ByteArrayOutputStream;
 
-/**
- * Prepares input for report tests by writing results as JSON and parsing them again.
- */
+/** Prepares input for report tests by writing results as JSON and parsing them again. */
 final class Results {
 
   private Results() {}
@@ -83,7 +81,8 @@ final class Results {
   }
 
   /**
-   * Returns a report of the given results, with the file names {@code node1.json}, {@code node2.json} and so on.
+   * Returns a report of the given results, with the file names {@code node1.json}, {@code
+   * node2.json} and so on.
    */
   static Report report(ResultObject... results) throws Exception {
     Report report = new Report();

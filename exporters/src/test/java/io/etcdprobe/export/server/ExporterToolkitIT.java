@@ -20,34 +20,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests compatibility with web configuration files written for Prometheus exporters. Each key of the exporter toolkit either has the same meaning here or is rejected with a reason. Files that the toolkit rejects are also rejected here.
+ * Tests compatibility with web configuration files written for Prometheus exporters. Each key of
+ * the exporter toolkit either has the same meaning here or is rejected with a reason. Files that
+ * the toolkit rejects are also rejected here.
  */
 class ExporterToolkitIT {
 
   private static final String HASH = "$2y$10$qu.NQhE.7Kk1dC2n9YQ2cOv8m7nQ0YdWb0GzHq1q5b1B6b5c2mCqK";
 
-  /**
-   * The output of promtool for each configuration text.
-   */
+  /** The output of promtool for each configuration text. */
   private static final Map<String, String> PROMTOOL = new HashMap<>();
 
   @TempDir private static Path directory;
 
-  /**
-   * How the toolkit and etcd-probe treat a configuration.
-   */
+  /** How the toolkit and etcd-probe treat a configuration. */
   private enum Fate {
-    /**
-     * The toolkit and etcd-probe both accept the configuration, with the same meaning.
-     */
+    /** The toolkit and etcd-probe both accept the configuration, with the same meaning. */
     SAME,
-    /**
-     * The toolkit and etcd-probe both reject the configuration.
-     */
+    /** The toolkit and etcd-probe both reject the configuration. */
     WRONG,
-    /**
-     * The toolkit accepts the configuration, but etcd-probe rejects it with a reason.
-     */
+    /** The toolkit accepts the configuration, but etcd-probe rejects it with a reason. */
     REFUSED
   }
 
@@ -305,29 +297,28 @@ class ExporterToolkitIT {
     return more.isEmpty() ? "plain" : more;
   }
 
-  /**
-   * Checks the test cases against promtool, to confirm which files the toolkit accepts.
-   */
+  /** Checks the test cases against promtool, to confirm which files the toolkit accepts. */
   @ParameterizedTest
   @MethodSource("cases")
   void promtoolAcceptsAndRejectsTheExpectedFiles(Case theCase) throws Exception {
     Require.programs("promtool");
     if (PROMTOOL.isEmpty()) {
-      askPromtool();
+      runPromtool();
     }
-    String said = PROMTOOL.get(theCase.text());
+    String toolOutput = PROMTOOL.get(theCase.text());
 
-    assertThat(said).isNotNull();
+    assertThat(toolOutput).isNotNull();
     assumeTrue(
-        theCase.fate() == Fate.WRONG || !said.contains("not found in type"),
-        "this promtool is older than the key: " + said);
-    assertThat(said).startsWith(theCase.fate() == Fate.WRONG ? " FAILED: " : " SUCCESS");
+        theCase.fate() == Fate.WRONG || !toolOutput.contains("not found in type"),
+        "this promtool is older than the key: " + toolOutput);
+    assertThat(toolOutput).startsWith(theCase.fate() == Fate.WRONG ? " FAILED: " : " SUCCESS");
   }
 
   /**
-   * Checks all files in one promtool process, because startup takes 80ms and each file takes almost no time.
+   * Checks all files in one promtool process, because startup takes 80ms and each file takes almost
+   * no time.
    */
-  private static void askPromtool() throws Exception {
+  private static void runPromtool() throws Exception {
     List<String> texts = cases().map(Case::text).distinct().toList();
     List<String> command = new ArrayList<>(List.of("promtool", "check", "web-config"));
     for (int i = 0; i < texts.size(); i++) {
@@ -341,14 +332,15 @@ class ExporterToolkitIT {
             .start();
     assertThat(promtool.waitFor(60, TimeUnit.SECONDS)).isTrue();
     // The output for each file starts with the file name and may span several lines.
-    String said = "\n" + Files.readString(output);
+    String toolOutput = "\n" + Files.readString(output);
     for (int i = 0; i < texts.size(); i++) {
       String name = "\n" + directory.resolve(i + ".yml");
-      int begin = said.indexOf(name);
-      assertThat(begin).as(said).isNotNegative();
-      int end = said.indexOf("\n" + directory, begin + 1);
+      int begin = toolOutput.indexOf(name);
+      assertThat(begin).as(toolOutput).isNotNegative();
+      int end = toolOutput.indexOf("\n" + directory, begin + 1);
       PROMTOOL.put(
-          texts.get(i), said.substring(begin + name.length(), end < 0 ? said.length() : end));
+          texts.get(i),
+          toolOutput.substring(begin + name.length(), end < 0 ? toolOutput.length() : end));
     }
   }
 }

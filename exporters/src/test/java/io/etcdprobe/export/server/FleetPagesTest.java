@@ -29,7 +29,7 @@ class FleetPagesTest {
   private static final int CLUSTERS = 333;
   private static final FleetReport REPORT = FleetReports.of(CLUSTERS);
   private static final ClusterHistory TROUBLED = Histories.troubled();
-  private static final AtomicReference<Duration> PATIENCE = new AtomicReference<>();
+  private static final AtomicReference<Duration> LAST_TIMEOUT = new AtomicReference<>();
 
   private static HttpListener listener;
 
@@ -48,7 +48,7 @@ class FleetPagesTest {
 
   private static ClusterState judge(String target, String module, Duration timeout)
       throws TargetJudge.RefusedException {
-    PATIENCE.set(timeout);
+    LAST_TIMEOUT.set(timeout);
     if (target.equals("one-more")) {
       throw new TargetJudge.FullException("at most 3 members");
     }
@@ -175,7 +175,7 @@ class FleetPagesTest {
 
     assertThat(judged.body())
         .contains("etcd_probe_finding_severity{member=\"m1\",cause=\"disk-stall\",} 3.0\n");
-    assertThat(PATIENCE.get()).isEqualTo(Duration.ofMillis(4500));
+    assertThat(LAST_TIMEOUT.get()).isEqualTo(Duration.ofMillis(4500));
   }
 
   @Test

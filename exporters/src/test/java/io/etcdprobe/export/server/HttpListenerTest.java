@@ -179,7 +179,7 @@ class HttpListenerTest {
                 + port
                 + "'")
         .as("a person has to choose another one")
-        .matches(taken -> !((ListenException) taken).passes());
+        .matches(taken -> !((ListenException) taken).retryable());
   }
 
   @ParameterizedTest
@@ -192,7 +192,7 @@ class HttpListenerTest {
         .isInstanceOf(ListenException.class)
         .hasMessage(message)
         .as("at boot it may come")
-        .matches(missing -> ((ListenException) missing).passes());
+        .matches(missing -> ((ListenException) missing).retryable());
   }
 
   @Test
@@ -224,9 +224,7 @@ class HttpListenerTest {
     }
   }
 
-  /**
-   * Counts the listener's platform threads, excluding the JDK's two timer threads.
-   */
+  /** Counts the listener's platform threads, excluding the JDK's two timer threads. */
   private static long platformThreads() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread ->
@@ -286,7 +284,8 @@ class HttpListenerTest {
   }
 
   /**
-   * Starts a listener with the given limits. The idle connection limit is set by the first server and applies to all tests in the JVM.
+   * Starts a listener with the given limits. The idle connection limit is set by the first server
+   * and applies to all tests in the JVM.
    */
   private static HttpListener limited(ServerLimits limits) throws ListenException {
     return HttpListener.start(
@@ -301,7 +300,7 @@ class HttpListenerTest {
         limits);
   }
 
-  private static Socket saying(HttpListener listener, String text) throws IOException {
+  private static Socket connectAndSend(HttpListener listener, String text) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener.address().getPort());
     socket.setSoTimeout(10_000);
     socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
@@ -311,13 +310,13 @@ class HttpListenerTest {
   @Test
   void abortsOldestIncompleteRequestToServeANewOne() throws Exception {
     try (HttpListener small = limited(new ServerLimits(2, 32, 1 << 20));
-        Socket oldest = saying(small, "GET /metrics HT");
-        Socket newest = saying(small, "GET /metrics HT");
+        Socket oldest = connectAndSend(small, "GET /metrics HT");
+        Socket newest = connectAndSend(small, "GET /metrics HT");
         // Keep this socket open, because the server would count closing it as another request.
-        Socket whole = saying(small, "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n")) {
+        Socket whole = connectAndSend(small, "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n")) {
       assertThat(whole.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
 
-      assertThat(brokenOff(oldest)).as("the oldest").isTrue();
+      assertThat(closedByServer(oldest)).as("the oldest").isTrue();
       newest
           .getOutputStream()
           .write("TP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -326,9 +325,10 @@ class HttpListenerTest {
   }
 
   /**
-   * Returns whether the server closed the connection. The client sees a reset if the server closed it before reading the request.
+   * Returns whether the server closed the connection. The client sees a reset if the server closed
+   * it before reading the request.
    */
-  private static boolean brokenOff(Socket socket) throws IOException {
+  private static boolean closedByServer(Socket socket) throws IOException {
     try {
       return socket.getInputStream().read() == -1;
     } catch (SocketException reset) {
@@ -346,9 +346,7 @@ class HttpListenerTest {
     }
   }
 
-  /**
-   * A client that keeps sending requests and never reads a response.
-   */
+  /** A client that keeps sending requests and never reads a response. */
   private static final class NeverReading implements AutoCloseable {
 
     // The kernel buffers a few megabytes of responses before the server's writes block.
@@ -365,7 +363,8 @@ class HttpListenerTest {
     }
 
     /**
-     * Sends requests until closed. Reconnects when the server rejects this client because another response is being sent.
+     * Sends requests until closed. Reconnects when the server rejects this client because another
+     * response is being sent.
      */
     private void ask() {
       while (!ended) {

@@ -80,7 +80,7 @@ class HttpListenerTlsIT {
     }
   }
 
-  private static boolean letsIn(HttpListener listener, SSLContext context)
+  private static boolean accepts(HttpListener listener, SSLContext context)
       throws InterruptedException {
     try {
       return get(listener, context).statusCode() == 200;
@@ -89,9 +89,7 @@ class HttpListenerTlsIT {
     }
   }
 
-  /**
-   * Returns the serial number of the certificate that the listener presents.
-   */
+  /** Returns the serial number of the certificate that the listener presents. */
   private static BigInteger serial(HttpListener listener) throws Exception {
     SSLContext context = pki.client(null, "TLS");
     try (SSLSocket socket =
@@ -115,9 +113,7 @@ class HttpListenerTlsIT {
     }
   }
 
-  /**
-   * Sends the text without TLS and returns the full response.
-   */
+  /** Sends the text without TLS and returns the full response. */
   private static String plain(HttpListener listener, String text) throws Exception {
     try (Socket socket = new Socket("127.0.0.1", listener.address().getPort())) {
       socket.setSoTimeout(10_000);
@@ -128,11 +124,12 @@ class HttpListenerTlsIT {
   }
 
   /**
-   * Runs the clients in parallel, because the listener waits a few seconds for the rest of a possible handshake.
+   * Runs the clients in parallel, because the listener waits a few seconds for the rest of a
+   * possible handshake.
    */
   @Test
   void sendsNoDataToClientsWithoutTls() throws Exception {
-    List<String> said =
+    List<String> payloads =
         List.of(
             "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n",
             "SSH-2.0-x\r\n",
@@ -142,14 +139,16 @@ class HttpListenerTlsIT {
     try (HttpListener listener = open();
         ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<String>> answers =
-          said.stream().map(words -> clients.submit(() -> toldTo(listener, words))).toList();
-      for (int i = 0; i < said.size(); i++) {
-        assertThat(answers.get(i).get()).as(said.get(i)).doesNotContain("HTTP/", "etcd_probe");
+          payloads.stream()
+              .map(words -> clients.submit(() -> responseTo(listener, words)))
+              .toList();
+      for (int i = 0; i < payloads.size(); i++) {
+        assertThat(answers.get(i).get()).as(payloads.get(i)).doesNotContain("HTTP/", "etcd_probe");
       }
     }
   }
 
-  private static String toldTo(HttpListener listener, String words) throws Exception {
+  private static String responseTo(HttpListener listener, String words) throws Exception {
     try {
       return plain(listener, words);
     } catch (SocketException reset) {
@@ -160,11 +159,11 @@ class HttpListenerTlsIT {
   @Test
   void usesOnlyAllowedTlsVersions() throws Exception {
     try (HttpListener listener = open("min_version: TLS13")) {
-      assertThat(letsIn(listener, pki.client(null, "TLSv1.3"))).isTrue();
-      assertThat(letsIn(listener, pki.client(null, "TLSv1.2"))).isFalse();
+      assertThat(accepts(listener, pki.client(null, "TLSv1.3"))).isTrue();
+      assertThat(accepts(listener, pki.client(null, "TLSv1.2"))).isFalse();
     }
     try (HttpListener listener = open("max_version: TLS12")) {
-      assertThat(letsIn(listener, pki.client(null, "TLSv1.2"))).isTrue();
+      assertThat(accepts(listener, pki.client(null, "TLSv1.2"))).isTrue();
       assertThat(
               get(listener, pki.client(null, "TLSv1.3")).sslSession().orElseThrow().getProtocol())
           .isEqualTo("TLSv1.2");
@@ -184,11 +183,13 @@ class HttpListenerTlsIT {
     String ca = type.contains("Verify") ? "client_ca_file: ca.crt" : "min_version: TLS12";
     for (String protocol : new String[] {"TLSv1.2", "TLSv1.3"}) {
       try (HttpListener listener = open("client_auth_type: " + type, ca)) {
-        assertThat(letsIn(listener, pki.client(null, protocol))).as("none").isEqualTo(none);
-        assertThat(letsIn(listener, pki.client(stranger, protocol)))
+        assertThat(accepts(listener, pki.client(null, protocol))).as("none").isEqualTo(none);
+        assertThat(accepts(listener, pki.client(stranger, protocol)))
             .as("stranger")
             .isEqualTo(ofStranger);
-        assertThat(letsIn(listener, pki.client(client, protocol))).as("client").isEqualTo(ofClient);
+        assertThat(accepts(listener, pki.client(client, protocol)))
+            .as("client")
+            .isEqualTo(ofClient);
       }
     }
   }
@@ -241,12 +242,12 @@ class HttpListenerTlsIT {
     try (HttpListener listener =
         open("client_auth_type: RequireAndVerifyClientCert", "client_ca_file: ca.crt")) {
       SSLContext known = pki.client(client, "TLS");
-      assertThat(letsIn(listener, known)).isTrue();
+      assertThat(accepts(listener, known)).isTrue();
 
       replace("ca.crt", Files.readAllBytes(strangers.caFile()));
 
-      await("the other CA").until(() -> letsIn(listener, pki.client(stranger, "TLS")));
-      assertThat(letsIn(listener, known)).isFalse();
+      await("the other CA").until(() -> accepts(listener, pki.client(stranger, "TLS")));
+      assertThat(accepts(listener, known)).isFalse();
     }
   }
 

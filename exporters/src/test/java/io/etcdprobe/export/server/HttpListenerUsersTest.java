@@ -35,9 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpListenerUsersTest {
 
-  /**
-   * The lowest bcrypt cost at which a password check takes a measurable time.
-   */
+  /** The lowest bcrypt cost at which a password check takes a measurable time. */
   private static final int COST = 9;
 
   /**
@@ -78,9 +76,7 @@ class HttpListenerUsersTest {
         .hashToString(cost, password.toCharArray());
   }
 
-  /**
-   * Restarts the listener with a user whose password hash has the given bcrypt cost.
-   */
+  /** Restarts the listener with a user whose password hash has the given bcrypt cost. */
   private void reopen(int cost, ServerLimits limits) throws Exception {
     listener.close();
     Files.writeString(webConfig, users("prometheus", "right", cost));
@@ -129,8 +125,7 @@ class HttpListenerUsersTest {
   }
 
   @Test
-  void takesEquallyLongForUnknownUserAndWrongPasswordButCachesCorrectPassword()
-      throws Exception {
+  void takesEquallyLongForUnknownUserAndWrongPasswordButCachesCorrectPassword() throws Exception {
     long known = Long.MAX_VALUE;
     long wrong = Long.MAX_VALUE;
     long unknown = Long.MAX_VALUE;
@@ -250,9 +245,7 @@ class HttpListenerUsersTest {
     }
   }
 
-  /**
-   * Returns whether a password check is running.
-   */
+  /** Returns whether a password check is running. */
   private static boolean checking() {
     return Thread.getAllStackTraces().values().stream()
         .flatMap(Arrays::stream)

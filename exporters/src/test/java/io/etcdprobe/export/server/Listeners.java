@@ -19,31 +19,23 @@ import java.time.Duration;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Starts test listeners that serve a given report, and sends requests to them.
- */
+/** Starts test listeners that serve a given report, and sends requests to them. */
 public final class Listeners {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
-  /**
-   * A clock that runs 60 times faster than real time, so that files are reloaded every 50ms.
-   */
+  /** A clock that runs 60 times faster than real time, so that files are reloaded every 50ms. */
   private static final NanoClock FAST = () -> 60 * System.nanoTime();
 
   private Listeners() {}
 
-  /**
-   * Starts a listener on a free port.
-   */
+  /** Starts a listener on a free port. */
   public static HttpListener open(@Nullable Path webConfig, @Nullable SidecarReport report)
       throws ListenException {
     return open(webConfig, report, HttpListener.limits());
   }
 
-  /**
-   * Starts a listener with the given limits on a free port.
-   */
+  /** Starts a listener with the given limits on a free port. */
   static HttpListener open(
       @Nullable Path webConfig, @Nullable SidecarReport report, ServerLimits limits)
       throws ListenException {
@@ -73,7 +65,7 @@ public final class Listeners {
   }
 
   static HttpRequest.Builder request(String url, String... headers) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE);
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).timeout(TIMEOUT);
     if (headers.length > 0) {
       request.headers(headers);
     }
@@ -81,7 +73,8 @@ public final class Listeners {
   }
 
   /**
-   * Creates a loopback server without our handlers. Sets our limits first for the listeners of later tests, because the JDK reads them only once per process.
+   * Creates a loopback server without our handlers. Sets our limits first for the listeners of
+   * later tests, because the JDK reads them only once per process.
    */
   public static HttpServer plainServer() throws IOException {
     ServerLimits.of(Runtime.getRuntime().maxMemory()).set();

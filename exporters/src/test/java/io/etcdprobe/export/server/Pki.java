@@ -21,9 +21,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates test certificates with openssl.
- */
+/** Creates test certificates with openssl. */
 final class Pki {
 
   private final Path directory;
@@ -87,15 +85,13 @@ final class Pki {
     command.addAll(more);
     Process openssl =
         new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
-    String said = new String(openssl.getInputStream().readAllBytes());
+    String output = new String(openssl.getInputStream().readAllBytes());
     if (openssl.waitFor() != 0) {
-      throw new IOException(said);
+      throw new IOException(output);
     }
   }
 
-  /**
-   * Returns a client TLS context that trusts this CA and presents the given certificate.
-   */
+  /** Returns a client TLS context that trusts this CA and presents the given certificate. */
   SSLContext client(@Nullable Pair own, String protocol) throws Exception {
     KeyStore trusted = store();
     trusted.setCertificateEntry("ca", certificate(caFile()));
@@ -110,18 +106,19 @@ final class Pki {
   private static KeyManager[] keys(Pair own) throws Exception {
     X509Certificate certificate = certificate(own.certificate());
     PrivateKey key = PemKey.read(Files.readString(own.key()), certificate.getPublicKey());
-    return new KeyManager[] {new Stubborn(key, certificate)};
+    return new KeyManager[] {new FixedKeyManager(key, certificate)};
   }
 
   /**
-   * A key manager that always presents its certificate, regardless of the CAs that the server lists, as curl and Prometheus do.
+   * A key manager that always presents its certificate, regardless of the CAs that the server
+   * lists, as curl and Prometheus do.
    */
-  private static final class Stubborn extends X509ExtendedKeyManager {
+  private static final class FixedKeyManager extends X509ExtendedKeyManager {
 
     private final PrivateKey key;
     private final X509Certificate certificate;
 
-    Stubborn(PrivateKey key, X509Certificate certificate) {
+    FixedKeyManager(PrivateKey key, X509Certificate certificate) {
       this.key = key;
       this.certificate = certificate;
     }

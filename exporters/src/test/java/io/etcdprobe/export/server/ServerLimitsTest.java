@@ -7,14 +7,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerLimitsTest {
 
-  /**
-   * The measured heap use of one connection with an incomplete TLS handshake.
-   */
+  /** The measured heap use of one connection with an incomplete TLS handshake. */
   private static final long MEASURED_BYTES = 148_000;
 
-  /**
-   * The heap that the sidecar itself needs, including the young generation.
-   */
+  /** The heap that the sidecar itself needs, including the young generation. */
   private static final long OWN_BYTES = 11 << 20;
 
   @ParameterizedTest

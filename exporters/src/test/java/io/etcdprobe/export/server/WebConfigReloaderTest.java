@@ -10,9 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests reloading of a changed web configuration, using a fake clock.
- */
+/** Tests reloading of a changed web configuration, using a fake clock. */
 class WebConfigReloaderTest {
 
   private static final String HASH = "$2y$04$abcdefghijklmnopqrstuuLhKl1VJzGQ0B7hG3bq5pVnE3T1vQq3e";
@@ -20,9 +18,7 @@ class WebConfigReloaderTest {
   @TempDir Path directory;
   private Path file;
 
-  /**
-   * A fake clock that overflows during the test, as the real nanosecond clock may.
-   */
+  /** A fake clock that overflows during the test, as the real nanosecond clock may. */
   private final AtomicLong clock = new AtomicLong(Long.MAX_VALUE - WebConfigReloader.CHECK_NANOS);
 
   @BeforeEach
@@ -50,9 +46,7 @@ class WebConfigReloaderTest {
     assertThat(access.now().config().users()).containsOnlyKeys("two");
   }
 
-  /**
-   * Copying the file to a full disk leaves it empty, which must not turn off authentication.
-   */
+  /** Copying the file to a full disk leaves it empty, which must not turn off authentication. */
   @Test
   void keepsAuthenticationWhenFileLosesAllUsers() throws Exception {
     WebConfigReloader access = read();

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Tests properties that all pages of the listener share.
- */
+/** Tests properties that all pages of the listener share. */
 class WebPageTest {
 
   private static final Pattern SCHEMA = Pattern.compile("etcd-probe/([a-z]+)/(v[0-9]+)");
@@ -41,13 +39,13 @@ class WebPageTest {
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.body()).isNotEmpty();
         if (isJson(response)) {
-          keepsToTheSchemaThatItNames(response.body());
+          assertMatchesDeclaredSchema(response.body());
         }
       }
     }
   }
 
-  private static void keepsToTheSchemaThatItNames(String body) throws Exception {
+  private static void assertMatchesDeclaredSchema(String body) throws Exception {
     JsonNode document = new ObjectMapper().readTree(body);
     Matcher schema = SCHEMA.matcher(document.path("schema").asText());
     assertThat(schema.matches()).as(document.path("schema").asText()).isTrue();

@@ -11,7 +11,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes back to back on a separate thread after a fixed-rate measurement. Each write is one append and one fdatasync, and its latency and stalls are recorded separately from the main run. The calling thread stops the burst as soon as the verdict on the write rate is certain.
+ * Writes back to back on a separate thread after a fixed-rate measurement. Each write is one append
+ * and one fdatasync, and its latency and stalls are recorded separately from the main run. The
+ * calling thread stops the burst as soon as the verdict on the write rate is certain.
  */
 final class BurstRun {
 
@@ -26,7 +28,7 @@ final class BurstRun {
   private final MeasuredLoop loop;
   private final Thread thread =
       Thread.ofPlatform().daemon().name("wal-burst").unstarted(this::write);
-  private final long mostNanos;
+  private final long maxNanos;
   private volatile boolean stopped;
   private volatile long nanos;
   private volatile @Nullable PosixException failure;
@@ -43,7 +45,7 @@ final class BurstRun {
     this.options = options;
     this.grace = grace;
     this.observer = observer;
-    this.mostNanos = Burst.mostNanos(options.durationNanos());
+    this.maxNanos = Burst.maxNanos(options.durationNanos());
     this.loop =
         new MeasuredLoop(
             writer,
@@ -61,7 +63,7 @@ final class BurstRun {
   void run() throws InterruptedException {
     long began = System.nanoTime();
     long ticked = began;
-    long waitingSince = began + mostNanos;
+    long waitingSince = began + maxNanos;
     thread.start();
     while (!thread.join(CHECK_INTERVAL)) {
       long now = System.nanoTime();
@@ -89,7 +91,7 @@ final class BurstRun {
         new DiskProgress(
             DiskProgress.Part.BURST,
             rate.nanos(),
-            mostNanos,
+            maxNanos,
             rate.writes(),
             recorders.walFsync.takeInterval(),
             recorders.walFsync.total(),
@@ -98,8 +100,8 @@ final class BurstRun {
 
   private void write() {
     try {
-      long most = Burst.MOST_BYTES / (options.sizeBytes() + Workload.FRAME_BYTES);
-      nanos = loop.run(recorders, mostNanos, Math.max(1, most));
+      long maxWrites = Burst.MAX_BYTES / (options.sizeBytes() + Workload.FRAME_BYTES);
+      nanos = loop.run(recorders, maxNanos, Math.max(1, maxWrites));
     } catch (PosixException failed) {
       failure = failed;
     } catch (InterruptedException interrupted) {
@@ -109,45 +111,36 @@ final class BurstRun {
     }
   }
 
-  /**
-   * Stops the burst after the current write. May be called from any thread.
-   */
+  /** Stops the burst after the current write. May be called from any thread. */
   void stop() {
     stopped = true;
     loop.stop();
   }
 
   /**
-   * Returns the write rate at the moment the verdict became certain, or else the rate of the whole burst. Returns null if the burst hung.
+   * Returns the write rate at the moment the verdict became certain, or else the rate of the whole
+   * burst. Returns null if the burst hung.
    */
   @Nullable SequentialIops rate() {
     return decided != null ? decided : nanos == 0 ? null : writes.rate(nanos);
   }
 
-  /**
-   * Returns the nanoTime at which the current write started, or {@link MeasuredLoop#IDLE}.
-   */
+  /** Returns the nanoTime at which the current write started, or {@link MeasuredLoop#IDLE}. */
   long underWaySince() {
     return loop.underWaySince();
   }
 
-  /**
-   * Returns whether a hanging write was abandoned.
-   */
+  /** Returns whether a hanging write was abandoned. */
   boolean abandoned() {
     return abandoned;
   }
 
-  /**
-   * Returns the disk or file system error, or null if there was none.
-   */
+  /** Returns the disk or file system error, or null if there was none. */
   @Nullable PosixException failure() {
     return failure;
   }
 
-  /**
-   * Returns the unexpected exception (a bug in etcd-probe) that stopped the burst, or null.
-   */
+  /** Returns the unexpected exception (a bug in etcd-probe) that stopped the burst, or null. */
   @Nullable Throwable defect() {
     return defect;
   }

@@ -9,7 +9,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits the proposals that became durable since the last commit, on a separate thread. Each commit starts 100ms after the previous one finished, as in etcd's backend (backend.go, run). The commit is skipped if there are no new proposals.
+ * Commits the proposals that became durable since the last commit, on a separate thread. Each
+ * commit starts 100ms after the previous one finished, as in etcd's backend (backend.go, run). The
+ * commit is skipped if there are no new proposals.
  */
 final class CommitLoop implements AutoCloseable {
 
@@ -24,7 +26,8 @@ final class CommitLoop implements AutoCloseable {
   private long committed;
 
   /**
-   * The recorders of commit latency. They share one object, so that either both or neither record a given commit.
+   * The recorders of commit latency. They share one object, so that either both or neither record a
+   * given commit.
    */
   private record Target(PhaseRecorders recorders, @Nullable EarlyEnd early) {}
 
@@ -47,9 +50,7 @@ final class CommitLoop implements AutoCloseable {
     thread.start();
   }
 
-  /**
-   * Sends the latencies of all later commits to the given recorders and early-end test.
-   */
+  /** Sends the latencies of all later commits to the given recorders and early-end test. */
   void recordTo(PhaseRecorders next, EarlyEnd end) {
     target = new Target(next, end);
   }
@@ -76,7 +77,8 @@ final class CommitLoop implements AutoCloseable {
   }
 
   /**
-   * Commits immediately and returns the latency in nanoseconds. May be called by one thread other than the loop's own.
+   * Commits immediately and returns the latency in nanoseconds. May be called by one thread other
+   * than the loop's own.
    *
    * @param proposals the number of proposals in the commit, 1 or more
    */
@@ -98,7 +100,8 @@ final class CommitLoop implements AutoCloseable {
   }
 
   /**
-   * Returns the nanoTime at which the running {@link #commitNow} call started, or {@link MeasuredLoop#IDLE}.
+   * Returns the nanoTime at which the running {@link #commitNow} call started, or {@link
+   * MeasuredLoop#IDLE}.
    */
   long underWaySince() {
     return underWaySince;
@@ -111,15 +114,14 @@ final class CommitLoop implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the error of a failed commit, or null if none failed.
-   */
+  /** Returns the error of a failed commit, or null if none failed. */
   @Nullable PosixException failure() {
     return failure;
   }
 
   /**
-   * Stops the loop and waits up to 5s for the current commit. The database stays open if a commit hangs.
+   * Stops the loop and waits up to 5s for the current commit. The database stays open if a commit
+   * hangs.
    */
   @Override
   public void close() {

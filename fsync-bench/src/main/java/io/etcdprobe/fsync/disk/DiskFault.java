@@ -8,15 +8,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Classifies a failed system call. A failing disk is a measurement result, while an unsuitable directory is a usage error.
+ * Classifies a failed system call. A failing disk is a measurement result, while an unsuitable
+ * directory is a usage error.
  */
 final class DiskFault {
 
   private DiskFault() {}
 
-  /**
-   * Returns whether the disk reported an error or its file system shut down.
-   */
+  /** Returns whether the disk reported an error or its file system shut down. */
   static boolean isResult(PosixException failed) {
     return switch (failed.errno()) {
       case EIO, ENODEV, EROFS, EUCLEAN -> true;
@@ -24,9 +23,7 @@ final class DiskFault {
     };
   }
 
-  /**
-   * Describes the disk error for the verdict.
-   */
+  /** Describes the disk error for the verdict. */
   static String result(PosixException failed) {
     return failed.call() + " failed with " + failed.errno() + " (" + failed.text() + ")";
   }

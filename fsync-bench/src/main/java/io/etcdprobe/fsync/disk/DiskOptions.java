@@ -14,9 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param directory the directory to write in; symbolic links in its path are followed
  * @param pattern the write pattern
  * @param ratePerSecond proposals (writes) per second, open loop, or 0 to write as fast as possible
- * @param sizeBytes the payload of one proposal (etcd) or the size of one write, 1 to {@link #MAX_SIZE}
+ * @param sizeBytes the payload of one proposal (etcd) or the size of one write, 1 to {@link
+ *     #MAX_SIZE}
  * @param durationNanos the maximum measurement duration, or 0 for no limit
- * @param enoughNanos the time after which the run continues only if the disk can still pass; equal to {@code durationNanos} if the run always continues
+ * @param enoughNanos the time after which the run continues only if the disk can still pass; equal
+ *     to {@code durationNanos} if the run always continues
  * @param count the maximum number of proposals, or 0 for no limit
  * @param warmupNanos the warm-up time before the measurement, 0 or more
  * @param full whether the run continues to the end even if the verdict is certain earlier
@@ -74,9 +76,7 @@ public record DiskOptions(
         false);
   }
 
-  /**
-   * Returns a copy of these options with the duration limited to {@code enoughNanos}.
-   */
+  /** Returns a copy of these options with the duration limited to {@code enoughNanos}. */
   DiskOptions shortened() {
     return new DiskOptions(
         directory,

@@ -33,14 +33,13 @@ import org.jspecify.annotations.Nullable;
 public final class DiskRun implements AutoCloseable {
 
   /**
-   * How long to wait for a pending system call after the run ends before abandoning it and counting it as hung.
+   * How long to wait for a pending system call after the run ends before abandoning it and counting
+   * it as hung.
    */
   private static final Duration HANG_GRACE = Duration.ofSeconds(10);
 
-  /**
-   * The timeout for the initial inspection of the directory.
-   */
-  private static final Duration FIRST_LOOK = Duration.ofSeconds(60);
+  /** The timeout for the initial inspection of the directory. */
+  private static final Duration INSPECT_TIMEOUT = Duration.ofSeconds(60);
 
   private final DiskOptions options;
   private final String toolVersion;
@@ -73,7 +72,8 @@ public final class DiskRun implements AutoCloseable {
   }
 
   /**
-   * Checks and inspects the directory, removes files left by killed runs, and creates the working directory.
+   * Checks and inspects the directory, removes files left by killed runs, and creates the working
+   * directory.
    *
    * @param toolVersion the version to put into the report
    * @throws ProbeException if the directory cannot be measured, or does not respond for a minute
@@ -82,7 +82,7 @@ public final class DiskRun implements AutoCloseable {
     GuardedCall<DiskRun> call = new GuardedCall<>(() -> open(options, toolVersion, HANG_GRACE));
     DiskRun run;
     try {
-      run = call.await(FIRST_LOOK, () -> false, FIRST_LOOK);
+      run = call.await(INSPECT_TIMEOUT, () -> false, INSPECT_TIMEOUT);
     } catch (ExecutionException failed) {
       throw failed.getCause() instanceof ProbeException known ? known : defect(failed.getCause());
     } catch (InterruptedException interrupted) {
@@ -92,7 +92,7 @@ public final class DiskRun implements AutoCloseable {
       throw new ProbeException(
           options.directory()
               + " has not responded for "
-              + FIRST_LOOK.toSeconds()
+              + INSPECT_TIMEOUT.toSeconds()
               + "s, so its disk or file server hangs. Check dmesg.");
     }
     return run;
@@ -107,9 +107,7 @@ public final class DiskRun implements AutoCloseable {
     return new ProbeException("interrupted", interrupted);
   }
 
-  /**
-   * Opens a run with a custom grace period for hanging system calls.
-   */
+  /** Opens a run with a custom grace period for hanging system calls. */
   static DiskRun open(DiskOptions options, String toolVersion, Duration grace)
       throws ProbeException {
     Workspace workspace = Workspace.open(options.directory());
@@ -131,9 +129,7 @@ public final class DiskRun implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the current warnings about the target. Some appear only after a write.
-   */
+  /** Returns the current warnings about the target. Some appear only after a write. */
   private List<TargetWarning> currentWarnings() {
     List<TargetWarning> found = new ArrayList<>(new TargetInspector().warnings(target));
     if (options.pattern() == WritePattern.ETCD && segmentBytes < Wal.SEGMENT_BYTES) {
@@ -149,37 +145,34 @@ public final class DiskRun implements AutoCloseable {
   }
 
   /**
-   * Returns the effective options. The duration is shorter than requested if there is not enough space, or if a warning about the target already rules out a pass.
+   * Returns the effective options. The duration is shorter than requested if there is not enough
+   * space, or if a warning about the target already rules out a pass.
    */
   public DiskOptions options() {
     return options;
   }
 
-  /**
-   * Returns the disk and file system that hold the directory.
-   */
+  /** Returns the disk and file system that hold the directory. */
   public TargetFacts target() {
     return target;
   }
 
-  /**
-   * Returns the warnings and notes about the target.
-   */
+  /** Returns the warnings and notes about the target. */
   public List<TargetWarning> warnings() {
     return warnings;
   }
 
-  /**
-   * Returns user messages from the setup phase, for example about removed leftover files.
-   */
+  /** Returns user messages from the setup phase, for example about removed leftover files. */
   public List<String> notices() {
     return workspace.notices();
   }
 
   /**
-   * Warms up, measures, and builds the report with its verdict. After {@link #stop}, returns early with the results so far.
+   * Warms up, measures, and builds the report with its verdict. After {@link #stop}, returns early
+   * with the results so far.
    *
-   * @throws ProbeException if the measurement cannot continue, for example because the volume is full or the directory was removed; {@link #close} removes the files
+   * @throws ProbeException if the measurement cannot continue, for example because the volume is
+   *     full or the directory was removed; {@link #close} removes the files
    */
   public DiskReport measure(DiskObserver observer) throws ProbeException {
     try {
@@ -192,9 +185,7 @@ public final class DiskRun implements AutoCloseable {
     }
   }
 
-  /**
-   * Waits until the workload's files are open. Returns null if the disk hangs.
-   */
+  /** Waits until the workload's files are open. Returns null if the disk hangs. */
   private @Nullable Workload open(GuardedCall<Workload> call)
       throws ProbeException, InterruptedException {
     try {
@@ -262,7 +253,8 @@ public final class DiskRun implements AutoCloseable {
   }
 
   /**
-   * Runs the burst of back-to-back writes. Returns null if the options disable it, if the verdict can no longer change, or if an earlier burst already measured the rate.
+   * Runs the burst of back-to-back writes. Returns null if the options disable it, if the verdict
+   * can no longer change, or if an earlier burst already measured the rate.
    */
   private @Nullable BurstRun burst(MeasuredRun ended, DurableWriter writer, DiskObserver observer)
       throws InterruptedException {
@@ -306,9 +298,7 @@ public final class DiskRun implements AutoCloseable {
     return report.build(workload, burst == null ? ended.rate() : burst.rate(), failure);
   }
 
-  /**
-   * Asks the measurement to stop. {@link #measure} then returns the results so far.
-   */
+  /** Asks the measurement to stop. {@link #measure} then returns the results so far. */
   public void stop() {
     stopped = true;
     MeasuredRun running = measurement;
@@ -338,16 +328,19 @@ public final class DiskRun implements AutoCloseable {
   }
 
   /**
-   * Removes all files of this run immediately, even if the measurement is still writing. Returns within 5s even if the disk hangs.
+   * Removes all files of this run immediately, even if the measurement is still writing. Returns
+   * within 5s even if the disk hangs.
    *
-   * @return a message for the user about files that could not be removed, or null if all were removed
+   * @return a message for the user about files that could not be removed, or null if all were
+   *     removed
    */
   public @Nullable String removeFiles() {
     return removal.run();
   }
 
   /**
-   * Removes all files of this run and closes its resources. Files on a hanging disk stay open until the process exits.
+   * Removes all files of this run and closes its resources. Files on a hanging disk stay open until
+   * the process exits.
    */
   @Override
   public void close() {

@@ -14,18 +14,18 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the {@link EarlyBurst} between the warm-up and the measurement.
- */
+/** Runs the {@link EarlyBurst} between the warm-up and the measurement. */
 final class EarlyBurstRun {
 
   /**
-   * Maximum total size of the proposals in the burst's commits. This much fits on the disk in addition to a full run.
+   * Maximum total size of the proposals in the burst's commits. This much fits on the disk in
+   * addition to a full run.
    */
   private static final long COMMITTED_BYTES = 16_000_000;
 
   /**
-   * The default warm-up length. A longer warm-up requested by the user is never shortened for the burst.
+   * The default warm-up length. A longer warm-up requested by the user is never shortened for the
+   * burst.
    */
   private static final long LONGEST_TO_SHORTEN_NANOS = 2_000_000_000L;
 
@@ -43,7 +43,8 @@ final class EarlyBurstRun {
   /**
    * Prepares the burst.
    *
-   * @param workload the open files. There is no early burst without bbolt commits, because such a run passes quickly anyway, or with small segments, because there is not enough space
+   * @param workload the open files. There is no early burst without bbolt commits, because such a
+   *     run passes quickly anyway, or with small segments, because there is not enough space
    */
   EarlyBurstRun(DiskOptions options, Workload workload) {
     this.options = options;
@@ -55,7 +56,7 @@ final class EarlyBurstRun {
             && options.count() == 0
             && options.ratePerSecond() > 0
             && options.sizeBytes() <= COMMITTED_BYTES / EarlyBurst.COMMITS
-            && Burst.mostNanos(options.durationNanos()) >= EarlyEnd.LEAST_TO_PASS_NANOS;
+            && Burst.maxNanos(options.durationNanos()) >= EarlyEnd.MIN_NANOS_TO_PASS;
     this.burst = new EarlyBurst(options.bounds());
     this.loop =
         new MeasuredLoop(
@@ -69,7 +70,9 @@ final class EarlyBurstRun {
   }
 
   /**
-   * Returns whether the warm-up can end because the disk may be well within its limits. Such a disk gets the burst. If the warm-up is longer than the default, the last call decides whether the burst runs.
+   * Returns whether the warm-up can end because the disk may be well within its limits. Such a disk
+   * gets the burst. If the warm-up is longer than the default, the last call decides whether the
+   * burst runs.
    *
    * @param warmup the fdatasync latencies of the warm-up so far, in nanoseconds
    * @param nanos the length of the warm-up so far
@@ -85,7 +88,8 @@ final class EarlyBurstRun {
   }
 
   /**
-   * Runs the burst if the disk was fast during the warm-up. Stops as soon as the disk is not well within its limits.
+   * Runs the burst if the disk was fast during the warm-up. Stops as soon as the disk is not well
+   * within its limits.
    *
    * @return whether the disk is well within its limits
    * @throws PosixException if the disk fails
@@ -94,18 +98,18 @@ final class EarlyBurstRun {
     if (!wanted) {
       return false;
     }
-    long most = COMMITTED_BYTES / EarlyBurst.COMMITS / options.sizeBytes();
+    long maxProposals = COMMITTED_BYTES / EarlyBurst.COMMITS / options.sizeBytes();
     double arriving = options.ratePerSecond() * CommitStream.INTERVAL_NANOS / 1e9;
-    long proposals = Math.max(1, Math.min(most, (long) arriving));
+    long proposals = Math.max(1, Math.min(maxProposals, (long) arriving));
     long nanos = 0;
     while (!isStopped() && burst.wantsCommits()) {
       burst.commit(commits.commitNow(proposals));
     }
-    if (!isStopped() && burst.commitsAreQuick()) {
+    if (!isStopped() && burst.commitsAreFast()) {
       nanos = write();
     }
     boolean ended = stopped.await(burst.restNanos(nanos), TimeUnit.NANOSECONDS);
-    return !ended && nanos > 0 && burst.writesAreQuick(nanos);
+    return !ended && nanos > 0 && burst.writesAreFast(nanos);
   }
 
   private boolean isStopped() {
@@ -118,8 +122,8 @@ final class EarlyBurstRun {
     long nanos =
         loop.run(
             recorders,
-            Burst.mostNanos(options.durationNanos()),
-            Math.max(1, EarlyBurst.MOST_BYTES / (options.sizeBytes() + Workload.FRAME_BYTES)));
+            Burst.maxNanos(options.durationNanos()),
+            Math.max(1, EarlyBurst.MAX_BYTES / (options.sizeBytes() + Workload.FRAME_BYTES)));
     writing = false;
     if (!isStopped()) {
       rate = burst.rate(nanos);
@@ -128,7 +132,8 @@ final class EarlyBurstRun {
   }
 
   /**
-   * Stops the writes if more samples would not change the result. Another thread calls this periodically.
+   * Stops the writes if more samples would not change the result. Another thread calls this
+   * periodically.
    */
   void endIfDecided() {
     if (writing && burst.due(System.nanoTime() - startNanos)) {
@@ -136,37 +141,29 @@ final class EarlyBurstRun {
     }
   }
 
-  /**
-   * Reports the progress of the writes. Call from one thread only.
-   */
+  /** Reports the progress of the writes. Call from one thread only. */
   void report(IntervalReporter intervals) {
     intervals.report(
         DiskProgress.Part.BURST,
         writing ? System.nanoTime() - startNanos : 0,
-        Burst.mostNanos(options.durationNanos()),
+        Burst.maxNanos(options.durationNanos()),
         loop,
         recorders.walFsync.takeInterval(),
         recorders.walFsync);
   }
 
-  /**
-   * Asks the burst to stop. May be called from any thread.
-   */
+  /** Asks the burst to stop. May be called from any thread. */
   void stop() {
     stopped.countDown();
     loop.stop();
   }
 
-  /**
-   * Returns the durable writes per second, or null if another burst is needed to measure them.
-   */
+  /** Returns the durable writes per second, or null if another burst is needed to measure them. */
   @Nullable SequentialIops rate() {
     return rate;
   }
 
-  /**
-   * Returns the results of the burst.
-   */
+  /** Returns the results of the burst. */
   EarlyBurst burst() {
     return burst;
   }

@@ -3,7 +3,8 @@ package io.etcdprobe.fsync.disk;
 import io.etcdprobe.fsync.posix.PosixException;
 
 /**
- * Replaces the real writer when the disk failed while the files were being created. Every write throws the original error, so the run reports that error as its result.
+ * Replaces the real writer when the disk failed while the files were being created. Every write
+ * throws the original error, so the run reports that error as its result.
  */
 final class FailedWriter implements DurableWriter {
 

@@ -9,14 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Removes a run's files once. Uses a separate thread because a hanging disk blocks the removal.
- */
+/** Removes a run's files once. Uses a separate thread because a hanging disk blocks the removal. */
 final class FileRemoval {
 
-  /**
-   * Maximum time to wait for the removal.
-   */
+  /** Maximum time to wait for the removal. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Path workspace;
@@ -38,7 +34,8 @@ final class FileRemoval {
   /**
    * Starts the removal on the first call, and waits up to 5s for it to finish.
    *
-   * @return a message for the user about files that could not be removed, or null if nothing is left
+   * @return a message for the user about files that could not be removed, or null if nothing is
+   *     left
    */
   @Nullable String run() {
     synchronized (task) {
@@ -51,10 +48,10 @@ final class FileRemoval {
       return task.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {
       hangs = true;
-      return left();
+      return leftBehindMessage();
     } catch (InterruptedException again) {
       interrupted = true;
-      return left();
+      return leftBehindMessage();
     } catch (ExecutionException defect) {
       throw new IllegalStateException(defect.getCause());
     } finally {
@@ -64,9 +61,7 @@ final class FileRemoval {
     }
   }
 
-  /**
-   * Starts the removal if it has not been tried yet, and returns whether it has finished.
-   */
+  /** Starts the removal if it has not been tried yet, and returns whether it has finished. */
   boolean ends() {
     if (!task.isDone() && !hangs) {
       run();
@@ -74,7 +69,7 @@ final class FileRemoval {
     return task.isDone();
   }
 
-  private String left() {
+  private String leftBehindMessage() {
     return workspace
         + " is left behind, because removing it timed out after "
         + TIMEOUT.toSeconds()

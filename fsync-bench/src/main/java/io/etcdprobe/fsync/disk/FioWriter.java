@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Writes like {@code fio --rw=write --ioengine=sync --fdatasync=1 --size=22m --bs=2300}. It fills one preallocated 22 MiB file once from the start, with an fdatasync after each write, until the next write no longer fits.
+ * Writes like {@code fio --rw=write --ioengine=sync --fdatasync=1 --size=22m --bs=2300}. It fills
+ * one preallocated 22 MiB file once from the start, with an fdatasync after each write, until the
+ * next write no longer fits.
  */
 final class FioWriter implements DurableWriter {
 
-  /**
-   * The file size, from the fio command's {@code --size=22m}.
-   */
+  /** The file size, from the fio command's {@code --size=22m}. */
   static final long FILE_BYTES = 22L << 20;
 
   private final Arena memory = Arena.ofShared();

@@ -10,7 +10,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a file system call on a separate thread, because a disk or file server may hang on the very first call. An abandoned call keeps running until the process exits.
+ * Runs a file system call on a separate thread, because a disk or file server may hang on the very
+ * first call. An abandoned call keeps running until the process exits.
  *
  * @param <T> the result type
  */
@@ -21,17 +22,13 @@ final class GuardedCall<T> {
   private final FutureTask<T> task;
   private final long startNanos = System.nanoTime();
 
-  /**
-   * Starts the call, which must not return null.
-   */
+  /** Starts the call, which must not return null. */
   GuardedCall(Callable<T> call) {
     task = new FutureTask<>(call);
     Thread.ofPlatform().daemon().name("disk-open").start(task);
   }
 
-  /**
-   * Returns the start of the call as a nanoTime value.
-   */
+  /** Returns the start of the call as a nanoTime value. */
   long startNanos() {
     return startNanos;
   }
@@ -39,13 +36,14 @@ final class GuardedCall<T> {
   /**
    * Waits for the result, or returns null if the call is abandoned.
    *
-   * @param most the time after which the call is abandoned
-   * @param stopped whether the user asked to stop the run. If so, the call is abandoned after {@code grace}
+   * @param timeout the time after which the call is abandoned
+   * @param stopped whether the user asked to stop the run. If so, the call is abandoned after
+   *     {@code grace}
    * @throws ExecutionException if the call throws an exception
    */
-  @Nullable T await(Duration most, BooleanSupplier stopped, Duration grace)
+  @Nullable T await(Duration timeout, BooleanSupplier stopped, Duration grace)
       throws ExecutionException, InterruptedException {
-    long deadline = startNanos + most.toNanos();
+    long deadline = startNanos + timeout.toNanos();
     boolean ends = false;
     while (deadline - System.nanoTime() > 0) {
       try {

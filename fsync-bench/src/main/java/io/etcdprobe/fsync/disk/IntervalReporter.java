@@ -13,7 +13,8 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * Collects the recorded latencies about once a second for the observer and the timeline. Not thread-safe.
+ * Collects the recorded latencies about once a second for the observer and the timeline. Not
+ * thread-safe.
  */
 final class IntervalReporter {
 
@@ -49,7 +50,8 @@ final class IntervalReporter {
   }
 
   /**
-   * Closes the current interval of every recorder and returns the fdatasync histogram of that interval.
+   * Closes the current interval of every recorder and returns the fdatasync histogram of that
+   * interval.
    *
    * @param start the start of the measurement on the wall clock
    * @param startNanos the start of the measurement on the monotonic clock
@@ -83,9 +85,7 @@ final class IntervalReporter {
     return fsync;
   }
 
-  /**
-   * Returns the latencies and events for each second of the measurement.
-   */
+  /** Returns the latencies and events for each second of the measurement. */
   RunTimeline timeline() {
     return timeline.timeline();
   }

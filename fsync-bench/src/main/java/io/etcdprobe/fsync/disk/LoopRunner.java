@@ -5,7 +5,9 @@ import io.etcdprobe.fsync.posix.PosixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs measured loops one after another. With etcd's pattern at a fixed rate, a loop switches threads as etcd's raft loop does. Back-to-back writes use one thread, because without pauses it has no time to settle on one CPU.
+ * Runs measured loops one after another. With etcd's pattern at a fixed rate, a loop switches
+ * threads as etcd's raft loop does. Back-to-back writes use one thread, because without pauses it
+ * has no time to settle on one CPU.
  */
 final class LoopRunner {
 
@@ -22,9 +24,7 @@ final class LoopRunner {
     this.rotates = rotates;
   }
 
-  /**
-   * Runs a loop as described in {@link MeasuredLoop#run}.
-   */
+  /** Runs a loop as described in {@link MeasuredLoop#run}. */
   long run(MeasuredLoop loop, PhaseRecorders target, long nanos, long count)
       throws PosixException, InterruptedException {
     if (!rotates) {
@@ -35,9 +35,7 @@ final class LoopRunner {
     return threads.run(target, nanos, count);
   }
 
-  /**
-   * Runs a loop like {@link #run} and also records its {@link #runDelayNanos()}.
-   */
+  /** Runs a loop like {@link #run} and also records its {@link #runDelayNanos()}. */
   long measure(MeasuredLoop loop, PhaseRecorders target, long nanos, long count)
       throws PosixException, InterruptedException {
     long before = RunDelay.ofThisThread();
@@ -50,9 +48,7 @@ final class LoopRunner {
     return elapsed;
   }
 
-  /**
-   * Wakes the threads that take turns running the loop.
-   */
+  /** Wakes the threads that take turns running the loop. */
   void wake() {
     ThreadRotation threads = rotation;
     if (threads != null) {
@@ -61,7 +57,8 @@ final class LoopRunner {
   }
 
   /**
-   * Returns how long the measuring threads were runnable but waiting for a CPU, in nanoseconds, or -1 if the kernel does not report it.
+   * Returns how long the measuring threads were runnable but waiting for a CPU, in nanoseconds, or
+   * -1 if the kernel does not report it.
    */
   long runDelayNanos() {
     return runDelayNanos;

@@ -12,22 +12,28 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes proposals and measures their latency. Proposals arrive on an open-loop schedule. As in etcd's raft loop, all waiting proposals form one batch, which is written and made durable.
+ * Writes proposals and measures their latency. Proposals arrive on an open-loop schedule. As in
+ * etcd's raft loop, all waiting proposals form one batch, which is written and made durable.
  *
- * <p>The loop uses {@link System#nanoTime} to time each {@code write} and {@code fdatasync} system call. It also measures each proposal's response time, from its intended start to the end of its batch. A timed section does not allocate, log or lock, except during a segment cut. The rest of the loop does not allocate or log either, but takes short locks to record samples. As in etcd, records are encoded before the timed section. Encoding more than 128 KiB already writes to the file, so a stall is measured from the start of encoding.
+ * <p>The loop uses {@link System#nanoTime} to time each {@code write} and {@code fdatasync} system
+ * call. It also measures each proposal's response time, from its intended start to the end of its
+ * batch. A timed section does not allocate, log or lock, except during a segment cut. The rest of
+ * the loop does not allocate or log either, but takes short locks to record samples. As in etcd,
+ * records are encoded before the timed section. Encoding more than 128 KiB already writes to the
+ * file, so a stall is measured from the start of encoding.
  *
- * <p>Only {@link #stop}, {@link #proposals}, {@link #batches} and {@link #underWaySince} may be called from any thread.
+ * <p>Only {@link #stop}, {@link #proposals}, {@link #batches} and {@link #underWaySince} may be
+ * called from any thread.
  */
 final class MeasuredLoop {
 
   /**
-   * Maximum number of proposals in one batch, regardless of their size. The rest wait for the next batch.
+   * Maximum number of proposals in one batch, regardless of their size. The rest wait for the next
+   * batch.
    */
   private static final int LARGEST_BATCH = 4096;
 
-  /**
-   * The value of {@link #underWaySince} when no call is in progress.
-   */
+  /** The value of {@link #underWaySince} when no call is in progress. */
   static final long IDLE = Long.MIN_VALUE;
 
   private final DurableWriter writer;
@@ -53,7 +59,8 @@ final class MeasuredLoop {
   /**
    * Creates a loop that has no early end check and no write counter.
    *
-   * @param ratePerSecond proposals per second, or 0 to start each one as soon as the previous one is durable
+   * @param ratePerSecond proposals per second, or 0 to start each one as soon as the previous one
+   *     is durable
    */
   MeasuredLoop(
       DurableWriter writer, double ratePerSecond, SlowestOperations slowest, StallLog stalls) {
@@ -63,7 +70,8 @@ final class MeasuredLoop {
   /**
    * Creates a loop.
    *
-   * @param ratePerSecond proposals per second, or 0 to start each one as soon as the previous one is durable
+   * @param ratePerSecond proposals per second, or 0 to start each one as soon as the previous one
+   *     is durable
    * @param sizeBytes the payload size of one proposal
    * @param early receives the fdatasync latencies, or null if not needed
    * @param writes counts the writes, or null if not needed
@@ -86,9 +94,11 @@ final class MeasuredLoop {
   }
 
   /**
-   * Returns the maximum number of proposals in one batch. A batch is limited to one segment, because otherwise a stall under heavy load could produce a batch that fills the disk.
+   * Returns the maximum number of proposals in one batch. A batch is limited to one segment,
+   * because otherwise a stall under heavy load could produce a batch that fills the disk.
    *
-   * @param ratePerSecond proposals per second, or 0 to start each one as soon as the previous one is durable
+   * @param ratePerSecond proposals per second, or 0 to start each one as soon as the previous one
+   *     is durable
    * @param sizeBytes the payload size of one proposal
    */
   static int largestBatch(double ratePerSecond, int sizeBytes) {
@@ -96,7 +106,8 @@ final class MeasuredLoop {
   }
 
   /**
-   * Runs on the calling thread until the time limit or the proposal limit is reached. Returns the length of the run in nanoseconds.
+   * Runs on the calling thread until the time limit or the proposal limit is reached. Returns the
+   * length of the run in nanoseconds.
    *
    * @param recorders receive the latencies
    * @param nanos the time limit, or 0 for no limit
@@ -105,7 +116,7 @@ final class MeasuredLoop {
    */
   long run(PhaseRecorders recorders, long nanos, long count)
       throws PosixException, InterruptedException {
-    Posix.sharpenTimers();
+    Posix.minimizeTimerSlack();
     begin(recorders, nanos, count);
     while (!over()) {
       step();
@@ -129,9 +140,7 @@ final class MeasuredLoop {
     schedule = new Schedule(start, ratePerSecond == 0 ? 1 : ratePerSecond);
   }
 
-  /**
-   * Returns whether the run has ended.
-   */
+  /** Returns whether the run has ended. */
   boolean over() {
     return stopped
         || done >= limit
@@ -247,36 +256,32 @@ final class MeasuredLoop {
   }
 
   /**
-   * Stops the run after the current batch. If a thread is sleeping in {@link #step}, the caller must wake it.
+   * Stops the run after the current batch. If a thread is sleeping in {@link #step}, the caller
+   * must wake it.
    */
   void stop() {
     stopped = true;
   }
 
-  /**
-   * Returns the number of proposals made durable so far in this run.
-   */
+  /** Returns the number of proposals made durable so far in this run. */
   long proposals() {
     return proposals;
   }
 
-  /**
-   * Returns the number of batches made durable so far in this run.
-   */
+  /** Returns the number of batches made durable so far in this run. */
   long batches() {
     return batches;
   }
 
   /**
-   * Returns the number of proposals in this run that arrived while an earlier batch was in progress.
+   * Returns the number of proposals in this run that arrived while an earlier batch was in
+   * progress.
    */
   long late() {
     return late;
   }
 
-  /**
-   * Returns the start of the call in progress as a nanoTime value, or {@link #IDLE}.
-   */
+  /** Returns the start of the call in progress as a nanoTime value, or {@link #IDLE}. */
   long underWaySince() {
     return underWaySince;
   }

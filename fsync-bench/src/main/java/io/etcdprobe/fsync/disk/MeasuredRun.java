@@ -17,17 +17,17 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the warm-up and then the measurement of a workload on a separate thread. The calling thread reports progress once a second.
+ * Runs the warm-up and then the measurement of a workload on a separate thread. The calling thread
+ * reports progress once a second.
  *
- * <p>If the disk hangs, the calling thread waits for a grace period after the planned end or the stop request. Then it abandons the call in progress and counts it as a stall.
+ * <p>If the disk hangs, the calling thread waits for a grace period after the planned end or the
+ * stop request. Then it abandons the call in progress and counts it as a stall.
  */
 final class MeasuredRun {
 
   private static final Duration TICK = Duration.ofSeconds(1);
 
-  /**
-   * How often to check whether the verdict is already certain.
-   */
+  /** How often to check whether the verdict is already certain. */
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
   private final DiskOptions options;
@@ -62,7 +62,8 @@ final class MeasuredRun {
   /**
    * Prepares the run.
    *
-   * @param grace how long to wait for a call that is still in progress at the end before abandoning it
+   * @param grace how long to wait for a call that is still in progress at the end before abandoning
+   *     it
    */
   MeasuredRun(
       DiskOptions options,
@@ -105,9 +106,7 @@ final class MeasuredRun {
     this.thread = Thread.ofPlatform().daemon().name("wal-writer").unstarted(this::write);
   }
 
-  /**
-   * Runs the workload to completion and reports each interval to the observer.
-   */
+  /** Runs the workload to completion and reports each interval to the observer. */
   void run() throws InterruptedException {
     // These start times are reported if the disk fails during the warm-up.
     start = Instant.now();
@@ -157,7 +156,8 @@ final class MeasuredRun {
   }
 
   /**
-   * Returns whether the warm-up can end early because the disk is clearly too slow or may be very fast.
+   * Returns whether the warm-up can end early because the disk is clearly too slow or may be very
+   * fast.
    */
   private boolean endsWarmup(long nanos) {
     warmup.walFsync.takeInterval();
@@ -247,9 +247,7 @@ final class MeasuredRun {
     }
   }
 
-  /**
-   * Asks the run to stop. May be called from any thread.
-   */
+  /** Asks the run to stop. May be called from any thread. */
   void stop() {
     stopRequested = true;
     halt();
@@ -268,22 +266,22 @@ final class MeasuredRun {
     runner.wake();
   }
 
-  /**
-   * Returns the latencies and events for each second of the measurement.
-   */
+  /** Returns the latencies and events for each second of the measurement. */
   RunTimeline timeline() {
     return intervals.timeline();
   }
 
   /**
-   * Returns the durable writes per second. Returns null if the disk hung, or if the writes were rate-limited and no early burst measured the rate.
+   * Returns the durable writes per second. Returns null if the disk hung, or if the writes were
+   * rate-limited and no early burst measured the rate.
    */
   @Nullable SequentialIops rate() {
     return abandoned ? null : writes == null ? earlyBurst.rate() : writes.rate(measuredNanos);
   }
 
   /**
-   * Records a write that hung after the measurement and was abandoned. The write counts as a stall, and the measured time is extended until now.
+   * Records a write that hung after the measurement and was abandoned. The write counts as a stall,
+   * and the measured time is extended until now.
    */
   void hung(long since) {
     if (since != MeasuredLoop.IDLE) {
@@ -304,29 +302,24 @@ final class MeasuredRun {
   }
 
   /**
-   * Returns the start of the early burst's current commit as a nanoTime value, or {@link MeasuredLoop#IDLE}.
+   * Returns the start of the early burst's current commit as a nanoTime value, or {@link
+   * MeasuredLoop#IDLE}.
    */
   private long committingSince() {
     return commits == null ? MeasuredLoop.IDLE : commits.underWaySince();
   }
 
-  /**
-   * Returns the disk or file system error, or null if there was none.
-   */
+  /** Returns the disk or file system error, or null if there was none. */
   @Nullable PosixException failure() {
     return failure != null ? failure : commits == null ? null : commits.failure();
   }
 
-  /**
-   * Returns the unexpected exception (a bug in etcd-probe) that stopped the loop, or null.
-   */
+  /** Returns the unexpected exception (a bug in etcd-probe) that stopped the loop, or null. */
   @Nullable Throwable defect() {
     return defect;
   }
 
-  /**
-   * Returns whether a call was abandoned and is still in progress.
-   */
+  /** Returns whether a call was abandoned and is still in progress. */
   boolean abandoned() {
     return abandoned;
   }
@@ -339,16 +332,12 @@ final class MeasuredRun {
     return start;
   }
 
-  /**
-   * Converts a nanoTime value from the measurement to wall-clock time.
-   */
+  /** Converts a nanoTime value from the measurement to wall-clock time. */
   Instant wallClock(long nanoTime) {
     return start.plusNanos(nanoTime - startNanos);
   }
 
-  /**
-   * Returns the start of the measurement as a nanoTime value.
-   */
+  /** Returns the start of the measurement as a nanoTime value. */
   long startNanos() {
     return startNanos;
   }

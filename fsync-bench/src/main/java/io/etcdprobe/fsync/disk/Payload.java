@@ -7,7 +7,8 @@ import java.lang.foreign.MemorySegment;
 import java.util.SplittableRandom;
 
 /**
- * Provides data that a disk cannot compress or deduplicate. Each write reads from a different offset in a pool of random bytes.
+ * Provides data that a disk cannot compress or deduplicate. Each write reads from a different
+ * offset in a pool of random bytes.
  */
 final class Payload {
 
@@ -15,7 +16,7 @@ final class Payload {
   private static final int STEP_BYTES = 4096;
 
   private final MemorySegment pool;
-  private long place;
+  private long offset;
 
   Payload(Arena memory, int size, SplittableRandom random) {
     pool = memory.allocate(POOL_BYTES + (long) size + STEP_BYTES, STEP_BYTES);
@@ -28,11 +29,9 @@ final class Payload {
     return pool;
   }
 
-  /**
-   * Returns the page-aligned pool offset for the next write.
-   */
+  /** Returns the page-aligned pool offset for the next write. */
   long next() {
-    place = (place + STEP_BYTES) % POOL_BYTES;
-    return place;
+    offset = (offset + STEP_BYTES) % POOL_BYTES;
+    return offset;
   }
 }

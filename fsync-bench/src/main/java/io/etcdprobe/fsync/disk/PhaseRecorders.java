@@ -11,7 +11,8 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * Holds one latency recorder per phase. The commit thread records {@link Phase#BACKEND_COMMIT}, and the write loop records all other phases.
+ * Holds one latency recorder per phase. The commit thread records {@link Phase#BACKEND_COMMIT}, and
+ * the write loop records all other phases.
  */
 final class PhaseRecorders {
 
@@ -34,7 +35,8 @@ final class PhaseRecorders {
   }
 
   /**
-   * Returns the latencies recorded for a phase since the last call. The next call reuses the returned histogram.
+   * Returns the latencies recorded for a phase since the last call. The next call reuses the
+   * returned histogram.
    */
   Histogram takeInterval(Phase phase) {
     Histogram taken = of(phase).takeInterval();
@@ -46,18 +48,14 @@ final class PhaseRecorders {
     return taken;
   }
 
-  /**
-   * Returns how strongly consecutive fdatasync latencies are correlated.
-   */
+  /** Returns how strongly consecutive fdatasync latencies are correlated. */
   SampleDependence fsyncAlike() {
-    return fsyncBlocks.alike(walFsync.total());
+    return fsyncBlocks.dependence(walFsync.total());
   }
 
-  /**
-   * Returns how strongly consecutive commit latencies are correlated.
-   */
+  /** Returns how strongly consecutive commit latencies are correlated. */
   SampleDependence commitAlike() {
-    return commitBlocks.alike(backendCommit.total());
+    return commitBlocks.dependence(backendCommit.total());
   }
 
   /**

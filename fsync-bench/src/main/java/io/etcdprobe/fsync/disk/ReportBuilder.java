@@ -29,7 +29,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the report of a finished measurement. The constructor reads the host's activity immediately, so that a later burst is not included.
+ * Builds the report of a finished measurement. The constructor reads the host's activity
+ * immediately, so that a later burst is not included.
  */
 final class ReportBuilder {
 
@@ -38,12 +39,10 @@ final class ReportBuilder {
    */
   private static final double CPU_SHARE = 0.2;
 
-  /**
-   * On ext4 and XFS, metadata writes are less than this multiple of the data written.
-   */
-  private static final int MUCH = 20;
+  /** On ext4 and XFS, metadata writes are less than this multiple of the data written. */
+  private static final int MAX_METADATA_FACTOR = 20;
 
-  private static final long LEAST_OTHERS_BYTES = 10_000_000;
+  private static final long MIN_OTHER_WRITERS_BYTES = 10_000_000;
 
   private final DiskOptions options;
   private final String toolVersion;
@@ -77,9 +76,7 @@ final class ReportBuilder {
             writtenBytes, ended.runner.runDelayNanos(), ended.slowest, outlierNanos(fsync()));
   }
 
-  /**
-   * Adds a warning that was raised during the run.
-   */
+  /** Adds a warning that was raised during the run. */
   void add(TargetWarning warning) {
     warnings.add(warning);
   }
@@ -147,7 +144,8 @@ final class ReportBuilder {
   }
 
   /**
-   * Returns the CPU throttling ratio during the back-to-back writes. It can differ from {@link #throttled} because an early burst runs before the measurement.
+   * Returns the CPU throttling ratio during the back-to-back writes. It can differ from {@link
+   * #throttled} because an early burst runs before the measurement.
    */
   private double throttledWhileWriting() {
     return options.ratePerSecond() > 0 && ended.rate() != null
@@ -176,7 +174,8 @@ final class ReportBuilder {
   }
 
   /**
-   * Adds a warning if waiting for a CPU makes up a large fraction of the latencies. The latencies include that wait, but the disk does not cause it.
+   * Adds a warning if waiting for a CPU makes up a large fraction of the latencies. The latencies
+   * include that wait, but the disk does not cause it.
    */
   private void addCpuWarning(long runDelayNanos, Map<Phase, LatencyProfile> profiles) {
     double busy = 0;
@@ -203,15 +202,14 @@ final class ReportBuilder {
     }
   }
 
-  /**
-   * Adds a warning if other processes wrote a lot of data but cannot be identified.
-   */
+  /** Adds a warning if other processes wrote a lot of data but cannot be identified. */
   private void addUnseenWriters() {
     HostNoise.DeviceActivity device = host.device();
     if (device != null
         && host.otherWriters().isEmpty()
         && !target.fileSystem().equals("btrfs")
-        && device.othersWrittenBytes() > Math.max(LEAST_OTHERS_BYTES, MUCH * writtenBytes)) {
+        && device.othersWrittenBytes()
+            > Math.max(MIN_OTHER_WRITERS_BYTES, MAX_METADATA_FACTOR * writtenBytes)) {
       warnings.add(
           new TargetWarning(
               "unseen-writers",
@@ -233,25 +231,24 @@ final class ReportBuilder {
     return stalls;
   }
 
-  /**
-   * Returns the stalls that would also have affected etcd, and the length of the observation.
-   */
+  /** Returns the stalls that would also have affected etcd, and the length of the observation. */
   private StallHistory history() {
     List<Spell> first = ended.stalls.first();
     long exposure =
         ended.stalls.hasMore()
             ? first.getLast().endNanos() - ended.startNanos()
             : ended.measuredNanos();
-    List<Spell> ofTheNode =
+    List<Spell> nodeStalls =
         first.stream()
             .filter(
                 spell -> noise.originOf(spell.startNanos(), spell.endNanos()) != StallOrigin.PROBE)
             .toList();
-    return new StallHistory(ofTheNode, Math.max(0, exposure), ended.loop.batches());
+    return new StallHistory(nodeStalls, Math.max(0, exposure), ended.loop.batches());
   }
 
   /**
-   * Returns the outlier threshold, which is ten times the median. The minimum is 1ms because shorter calls are harmless.
+   * Returns the outlier threshold, which is ten times the median. The minimum is 1ms because
+   * shorter calls are harmless.
    */
   private static long outlierNanos(LatencyProfile fsync) {
     return Math.max(1_000_000, 10 * fsync.quantileNanos(0.5));

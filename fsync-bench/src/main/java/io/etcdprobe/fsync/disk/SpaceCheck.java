@@ -14,18 +14,15 @@ import io.etcdprobe.fsync.workspace.Workspace;
 final class SpaceCheck {
 
   /**
-   * Maximum number of segments that exist at once: five retained segments, the current one and the next one.
+   * Maximum number of segments that exist at once: five retained segments, the current one and the
+   * next one.
    */
   private static final int SEGMENTS = 7;
 
-  /**
-   * Number of segments after the first cut: the full segment, the current one and the next one.
-   */
+  /** Number of segments after the first cut: the full segment, the current one and the next one. */
   private static final int SEGMENTS_AFTER_A_CUT = 3;
 
-  /**
-   * Minimum segment size, 1/16 of etcd's. Smaller segments would be cut too often.
-   */
+  /** Minimum segment size, 1/16 of etcd's. Smaller segments would be cut too often. */
   private static final long SMALLEST_SEGMENT_BYTES = Wal.SEGMENT_BYTES / 16;
 
   private static final long LARGEST_DATABASE_BYTES = 288L << 20;
@@ -35,9 +32,11 @@ final class SpaceCheck {
   private SpaceCheck() {}
 
   /**
-   * Returns the WAL segment size. It starts at etcd's size and is halved until the run fits in the free space.
+   * Returns the WAL segment size. It starts at etcd's size and is halved until the run fits in the
+   * free space.
    *
-   * @throws ProbeException if the volume does not have enough space for both the planned writes and an etcd member
+   * @throws ProbeException if the volume does not have enough space for both the planned writes and
+   *     an etcd member
    */
   static long segmentBytes(DiskOptions options, Workspace workspace) throws ProbeException {
     Volume volume;
@@ -49,9 +48,7 @@ final class SpaceCheck {
     return volume.isKnown() ? segmentBytes(options, volume) : Wal.SEGMENT_BYTES;
   }
 
-  /**
-   * Returns whether the planned writes fit in the free space with etcd's segment size.
-   */
+  /** Returns whether the planned writes fit in the free space with etcd's segment size. */
   static boolean hasRoom(DiskOptions options, Workspace workspace) {
     try {
       Volume volume = workspace.volume();
@@ -61,15 +58,14 @@ final class SpaceCheck {
     }
   }
 
-  /**
-   * Returns whether the planned writes fit on a volume of known size with etcd's segment size.
-   */
+  /** Returns whether the planned writes fit on a volume of known size with etcd's segment size. */
   static boolean hasRoom(DiskOptions options, Volume volume) {
     return neededBytes(options) <= volume.freeBytes() - ReservedSpace.bytes(volume.sizeBytes());
   }
 
   /**
-   * Returns the WAL segment size for a volume of known size. See {@link #segmentBytes(DiskOptions, Workspace)}.
+   * Returns the WAL segment size for a volume of known size. See {@link #segmentBytes(DiskOptions,
+   * Workspace)}.
    */
   static long segmentBytes(DiskOptions options, Volume volume) throws ProbeException {
     double planned = Workload.plannedBytes(options);
@@ -88,10 +84,10 @@ final class SpaceCheck {
                 + " and leaves "
                 + mebibytes(kept)
                 + " for etcd. "
-                + (volume.sizeBytes() < Math.max(TargetInspector.LEAST_BYTES, needed + kept)
+                + (volume.sizeBytes() < Math.max(TargetInspector.MIN_VOLUME_BYTES, needed + kept)
                     ? "Use a larger volume"
                     : "Free " + mebibytes(needed - room + (1 << 20) - 1))
-                + shorter(options, planned, segment, room));
+                + shorterRunAdvice(options, planned, segment, room));
       }
       segment /= 2;
     }
@@ -99,26 +95,26 @@ final class SpaceCheck {
   }
 
   /**
-   * Returns advice to use a shorter duration if such a run fits and can still pass, or an empty string otherwise.
+   * Returns advice to use a shorter duration if such a run fits and can still pass, or an empty
+   * string otherwise.
    */
-  private static String shorter(DiskOptions options, double planned, long segment, long room) {
-    long least =
+  private static String shorterRunAdvice(
+      DiskOptions options, double planned, long segment, long room) {
+    long minNanos =
         EarlyEnd.samplesNanos(options.ratePerSecond(), options.pattern() == WritePattern.ETCD);
-    long rounded = (least + STEP_NANOS - 1) / STEP_NANOS * STEP_NANOS;
+    long rounded = (minNanos + STEP_NANOS - 1) / STEP_NANOS * STEP_NANOS;
     if (planned == 0 || options.count() > 0 || rounded >= options.durationNanos()) {
       return "";
     }
-    double part =
+    double fraction =
         (double) (rounded + options.warmupNanos())
             / (options.durationNanos() + options.warmupNanos());
-    return neededBytes(options, planned * part, segment) > room
+    return neededBytes(options, planned * fraction, segment) > room
         ? ""
         : " or use --duration " + rounded / 1_000_000_000 + "s";
   }
 
-  /**
-   * Returns the peak disk usage of a run in bytes, with etcd's segment size.
-   */
+  /** Returns the peak disk usage of a run in bytes, with etcd's segment size. */
   static long neededBytes(DiskOptions options) {
     return neededBytes(options, Workload.plannedBytes(options), Wal.SEGMENT_BYTES);
   }

@@ -9,7 +9,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops a run if other processes fill the volume, because the last free space is reserved for etcd ({@link ReservedSpace}). Also stops a run if its files are removed. The checks run on a separate thread because a hanging disk may block them.
+ * Stops a run if other processes fill the volume, because the last free space is reserved for etcd
+ * ({@link ReservedSpace}). Also stops a run if its files are removed. The checks run on a separate
+ * thread because a hanging disk may block them.
  */
 final class SpaceWatch implements AutoCloseable {
 
@@ -61,15 +63,14 @@ final class SpaceWatch implements AutoCloseable {
   }
 
   /**
-   * Returns the error that revealed that the run's files were removed, or null if they were not removed.
+   * Returns the error that revealed that the run's files were removed, or null if they were not
+   * removed.
    */
   @Nullable PosixException removal() {
     return removal;
   }
 
-  /**
-   * Returns a message for the user if the run was stopped for lack of space, or null otherwise.
-   */
+  /** Returns a message for the user if the run was stopped for lack of space, or null otherwise. */
   @Nullable String shortage() {
     return shortage;
   }

@@ -7,13 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Counts stalls longer than the heartbeat interval. Keeps the first {@value #FIRST} stalls for the forecast, because using only the longest would overestimate the risk. Also keeps the longest stalls for the report and the verdict, whose limit may be below the heartbeat interval. The measuring thread writes without allocating, and any thread may read.
+ * Counts stalls longer than the heartbeat interval. Keeps the first {@value #FIRST} stalls for the
+ * forecast, because using only the longest would overestimate the risk. Also keeps the longest
+ * stalls for the report and the verdict, whose limit may be below the heartbeat interval. The
+ * measuring thread writes without allocating, and any thread may read.
  */
 final class StallLog {
 
-  /**
-   * Receives each stall when the log is read.
-   */
+  /** Receives each stall when the log is read. */
   interface Visitor {
     void stall(long startNanos, long nanos, Phase phase);
   }
@@ -37,16 +38,15 @@ final class StallLog {
   /**
    * Creates an empty log.
    *
-   * @param limitNanos the duration above which a stall counts for the verdict. It may be below the heartbeat interval
+   * @param limitNanos the duration above which a stall counts for the verdict. It may be below the
+   *     heartbeat interval
    */
   StallLog(long heartbeatNanos, double limitNanos) {
     this.heartbeatNanos = heartbeatNanos;
     this.thresholdNanos = (long) Math.min(heartbeatNanos, limitNanos);
   }
 
-  /**
-   * Records a call if it took longer than the heartbeat interval or the limit.
-   */
+  /** Records a call if it took longer than the heartbeat interval or the limit. */
   void offer(long startNanos, long nanos, Phase phase) {
     if (nanos > thresholdNanos) {
       keep(startNanos, nanos, phase);
@@ -55,11 +55,11 @@ final class StallLog {
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread writes the count.
   private synchronized void keep(long startNanos, long nanos, Phase phase) {
-    int place = kept < starts.length ? kept++ : shortest();
-    if (lengths[place] < nanos) {
-      starts[place] = startNanos;
-      lengths[place] = nanos;
-      phases[place] = phase;
+    int slot = kept < starts.length ? kept++ : shortest();
+    if (lengths[slot] < nanos) {
+      starts[slot] = startNanos;
+      lengths[slot] = nanos;
+      phases[slot] = phase;
     }
     if (nanos <= heartbeatNanos) {
       return;
@@ -88,9 +88,7 @@ final class StallLog {
     return count;
   }
 
-  /**
-   * Returns the first stalls longer than the heartbeat interval, in chronological order.
-   */
+  /** Returns the first stalls longer than the heartbeat interval, in chronological order. */
   synchronized List<Spell> first() {
     List<Spell> first = new ArrayList<>();
     for (int i = 0; i < Math.min(count, FIRST); i++) {
@@ -99,15 +97,14 @@ final class StallLog {
     return first;
   }
 
-  /**
-   * Returns whether there were more stalls than {@link #first} returns.
-   */
+  /** Returns whether there were more stalls than {@link #first} returns. */
   boolean hasMore() {
     return count > FIRST;
   }
 
   /**
-   * Returns the retained longest stalls that lasted at least the given time, in no particular order.
+   * Returns the retained longest stalls that lasted at least the given time, in no particular
+   * order.
    */
   List<Spell> atLeast(double nanos) {
     List<Spell> found = new ArrayList<>();
@@ -119,9 +116,7 @@ final class StallLog {
     return found;
   }
 
-  /**
-   * Visits the longest stalls that exceeded the limit, in no particular order.
-   */
+  /** Visits the longest stalls that exceeded the limit, in no particular order. */
   synchronized void visit(Visitor visitor) {
     for (int i = 0; i < kept; i++) {
       visitor.stall(starts[i], lengths[i], phases[i]);

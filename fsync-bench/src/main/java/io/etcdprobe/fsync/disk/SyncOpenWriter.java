@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Writes a sequence of preallocated files, each the size of a WAL segment. The files are opened with O_DSYNC, and optionally O_DIRECT, so each write is durable when it returns. When a file is full, the next one is created outside the timed section.
+ * Writes a sequence of preallocated files, each the size of a WAL segment. The files are opened
+ * with O_DSYNC, and optionally O_DIRECT, so each write is durable when it returns. When a file is
+ * full, the next one is created outside the timed section.
  */
 final class SyncOpenWriter implements DurableWriter {
 
@@ -30,7 +32,8 @@ final class SyncOpenWriter implements DurableWriter {
   /**
    * Creates the first file.
    *
-   * @param size the bytes per write. With {@link OpenFlag#DIRECT}, it must be a multiple of the device's block size
+   * @param size the bytes per write. With {@link OpenFlag#DIRECT}, it must be a multiple of the
+   *     device's block size
    */
   SyncOpenWriter(WorkDirectory directory, int size, Set<OpenFlag> flags, SplittableRandom random)
       throws PosixException {

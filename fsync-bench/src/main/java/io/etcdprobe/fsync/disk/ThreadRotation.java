@@ -7,14 +7,19 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a loop on several threads that take turns, one batch each. This imitates the Go scheduler, which moves etcd's raft loop between about five threads, and therefore between CPUs. The cost of an fdatasync depends on which CPU runs it. A single thread would settle on the CPU that receives the disk's interrupts, and would see a faster disk than etcd does.
+ * Runs a loop on several threads that take turns, one batch each. This imitates the Go scheduler,
+ * which moves etcd's raft loop between about five threads, and therefore between CPUs. The cost of
+ * an fdatasync depends on which CPU runs it. A single thread would settle on the CPU that receives
+ * the disk's interrupts, and would see a faster disk than etcd does.
  *
- * <p>Only one thread uses the loop at a time. The handoff happens between batches and does not allocate.
+ * <p>Only one thread uses the loop at a time. The handoff happens between batches and does not
+ * allocate.
  */
 final class ThreadRotation {
 
   /**
-   * The number of threads. In etcd members under load, three to five threads were observed calling fdatasync on the WAL.
+   * The number of threads. In etcd members under load, three to five threads were observed calling
+   * fdatasync on the WAL.
    */
   static final int THREADS = 4;
 
@@ -31,7 +36,8 @@ final class ThreadRotation {
   }
 
   /**
-   * Runs the loop to completion and returns the elapsed time in nanoseconds. See {@link MeasuredLoop#run}.
+   * Runs the loop to completion and returns the elapsed time in nanoseconds. See {@link
+   * MeasuredLoop#run}.
    *
    * @throws PosixException if the disk fails
    */
@@ -60,7 +66,7 @@ final class ThreadRotation {
   }
 
   private void take(int runner) {
-    Posix.sharpenTimers();
+    Posix.minimizeTimerSlack();
     long delayBefore = RunDelay.ofThisThread();
     try {
       while (!ended) {
@@ -93,18 +99,14 @@ final class ThreadRotation {
     runDelayNanos += Math.max(0, nanos);
   }
 
-  /**
-   * Wakes all threads so that they exit or check whether the loop was stopped.
-   */
+  /** Wakes all threads so that they exit or check whether the loop was stopped. */
   void wakeAll() {
     for (Thread runner : runners) {
       LockSupport.unpark(runner);
     }
   }
 
-  /**
-   * Returns how long the threads were runnable but waiting for a CPU, in nanoseconds.
-   */
+  /** Returns how long the threads were runnable but waiting for a CPU, in nanoseconds. */
   long runDelayNanos() {
     return runDelayNanos;
   }

@@ -6,17 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records the timeline of a run of any length in a fixed amount of memory. When the timeline is full, adjacent points are merged in pairs, so that each point covers twice as many seconds.
+ * Records the timeline of a run of any length in a fixed amount of memory. When the timeline is
+ * full, adjacent points are merged in pairs, so that each point covers twice as many seconds.
  */
 final class TimelineRecorder {
 
-  private final List<Point> points = new ArrayList<>(RunTimeline.MOST);
+  private final List<Point> points = new ArrayList<>(RunTimeline.MAX_POINTS);
   private int secondsEach = 1;
   private int secondsInLast = 1;
 
-  /**
-   * Adds the point for the next second.
-   */
+  /** Adds the point for the next second. */
   void add(Point second) {
     boolean late = !points.isEmpty() && second.endNanos() <= points.getLast().endNanos();
     if (late || secondsInLast < secondsEach) {
@@ -24,7 +23,7 @@ final class TimelineRecorder {
       secondsInLast += late ? 0 : 1;
       return;
     }
-    if (points.size() == RunTimeline.MOST) {
+    if (points.size() == RunTimeline.MAX_POINTS) {
       halve();
     }
     points.add(second);
@@ -32,23 +31,19 @@ final class TimelineRecorder {
   }
 
   private void halve() {
-    for (int i = 0; i < RunTimeline.MOST / 2; i++) {
+    for (int i = 0; i < RunTimeline.MAX_POINTS / 2; i++) {
       points.set(i, points.get(2 * i).with(points.get(2 * i + 1)));
     }
-    points.subList(RunTimeline.MOST / 2, RunTimeline.MOST).clear();
+    points.subList(RunTimeline.MAX_POINTS / 2, RunTimeline.MAX_POINTS).clear();
     secondsEach *= 2;
   }
 
-  /**
-   * Returns the end of the last point, in nanoseconds since the measurement started.
-   */
+  /** Returns the end of the last point, in nanoseconds since the measurement started. */
   long endNanos() {
     return points.isEmpty() ? 0 : points.getLast().endNanos();
   }
 
-  /**
-   * Returns the timeline recorded so far.
-   */
+  /** Returns the timeline recorded so far. */
   RunTimeline timeline() {
     return new RunTimeline(points);
   }

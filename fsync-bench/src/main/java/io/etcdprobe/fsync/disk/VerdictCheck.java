@@ -13,23 +13,17 @@ import org.jspecify.annotations.Nullable;
 /** Decides whether the rest of a measurement can still change its verdict. */
 final class VerdictCheck {
 
-  /**
-   * Minimum warm-up length, even for a disk that is clearly too slow.
-   */
+  /** Minimum warm-up length, even for a disk that is clearly too slow. */
   static final Duration SHORTEST_WARMUP = Duration.ofSeconds(1);
 
-  /**
-   * Delay after which we know whether a garbage collection caused a stall.
-   */
+  /** Delay after which we know whether a garbage collection caused a stall. */
   private static final Duration ORIGIN_KNOWN = Duration.ofMillis(250);
 
   private final DiskOptions options;
   private final NoiseMonitor noise;
   private final StallLog stalls;
 
-  /**
-   * The samples of the measurement. The next field holds the samples of the warm-up.
-   */
+  /** The samples of the measurement. The next field holds the samples of the warm-up. */
   final EarlyEnd measured;
 
   final EarlyEnd warmup;
@@ -56,7 +50,8 @@ final class VerdictCheck {
   }
 
   /**
-   * Returns whether the warm-up can end because the disk has clearly failed already. The measurement then shows whether the disk stays that slow.
+   * Returns whether the warm-up can end because the disk has clearly failed already. The
+   * measurement then shows whether the disk stays that slow.
    *
    * @param nanos the length of the warm-up so far
    */
@@ -66,11 +61,13 @@ final class VerdictCheck {
   }
 
   /**
-   * Returns whether the measurement can end. It can when the verdict is certain, or when it has run long enough and the disk can no longer pass.
+   * Returns whether the measurement can end. It can when the verdict is certain, or when it has run
+   * long enough and the disk can no longer pass.
    *
    * @param nanos the length of the measurement so far
    * @param warmupNanos the length of the warm-up
-   * @param burst the writes per second measured by an early burst, or null if another burst is needed
+   * @param burst the writes per second measured by an early burst, or null if another burst is
+   *     needed
    */
   boolean endsMeasuredTime(long nanos, long warmupNanos, @Nullable SequentialIops burst) {
     if (options.full()) {
@@ -84,7 +81,8 @@ final class VerdictCheck {
   }
 
   /**
-   * Returns the length of the longest stall above the soft limit, or 0. Ignores stalls that etcd-probe caused itself and stalls whose origin is not known yet.
+   * Returns the length of the longest stall above the soft limit, or 0. Ignores stalls that
+   * etcd-probe caused itself and stalls whose origin is not known yet.
    */
   private long longestStallNanos() {
     long known = System.nanoTime() - ORIGIN_KNOWN.toNanos();
@@ -96,16 +94,12 @@ final class VerdictCheck {
         .orElse(0);
   }
 
-  /**
-   * Returns whether the run ended early because the verdict was certain.
-   */
+  /** Returns whether the run ended early because the verdict was certain. */
   boolean certain() {
     return certain;
   }
 
-  /**
-   * Returns whether the run ended early because a value clearly exceeded its hard limit.
-   */
+  /** Returns whether the run ended early because a value clearly exceeded its hard limit. */
   boolean fails() {
     return certain
         && (measured.certain().containsValue(Status.CRITICAL)

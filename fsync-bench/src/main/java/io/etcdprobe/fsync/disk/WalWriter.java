@@ -7,9 +7,7 @@ import io.etcdprobe.fsync.workspace.WorkDirectory;
 import java.lang.foreign.Arena;
 import java.util.SplittableRandom;
 
-/**
- * Writes records into preallocated WAL segments, as etcd does.
- */
+/** Writes records into preallocated WAL segments, as etcd does. */
 final class WalWriter implements DurableWriter {
 
   private final Arena memory = Arena.ofShared();

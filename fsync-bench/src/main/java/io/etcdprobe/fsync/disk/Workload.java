@@ -25,16 +25,12 @@ record Workload(
     long segmentBytes,
     @Nullable Preallocation preallocation) {
 
-  /**
-   * Returns the workload for a disk that failed while the files were being created.
-   */
+  /** Returns the workload for a disk that failed while the files were being created. */
   static Workload failed(PosixException failure) {
     return new Workload(new FailedWriter(failure), null, 0, null);
   }
 
-  /**
-   * Returns the number of bytes written since the files were opened.
-   */
+  /** Returns the number of bytes written since the files were opened. */
   long writtenBytes() {
     return writer.writtenBytes() + (commits == null ? 0 : commits.writtenBytes());
   }
@@ -46,9 +42,7 @@ record Workload(
    */
   private static final long CUT_AFTER_NANOS = 3_000_000_000L;
 
-  /**
-   * A fixed seed, so that every run writes the same bytes to the same offsets.
-   */
+  /** A fixed seed, so that every run writes the same bytes to the same offsets. */
   private static final long SEED = 0x65746364L;
 
   /**
@@ -96,7 +90,8 @@ record Workload(
   }
 
   /**
-   * Rounds a size up to whole blocks, as O_DIRECT requires. If the block size is unknown, uses the page size, which works on every device that we know of.
+   * Rounds a size up to whole blocks, as O_DIRECT requires. If the block size is unknown, uses the
+   * page size, which works on every device that we know of.
    */
   static int wholeBlocks(int size, TargetFacts target) {
     TargetFacts.BlockDevice device = target.device();
@@ -106,7 +101,9 @@ record Workload(
   }
 
   /**
-   * Advances the WAL within its segment so that a segment cut happens about 3s into the measurement, or halfway through a shorter measurement. etcd's raft loop also waits for cuts, but at typical rates a new segment would take minutes to fill.
+   * Advances the WAL within its segment so that a segment cut happens about 3s into the
+   * measurement, or halfway through a shorter measurement. etcd's raft loop also waits for cuts,
+   * but at typical rates a new segment would take minutes to fill.
    */
   void beginMeasuring(DiskOptions options) throws PosixException {
     double proposals = Double.POSITIVE_INFINITY;
@@ -120,9 +117,7 @@ record Workload(
     writer.endSegmentAfter((long) (proposals * (options.sizeBytes() + FRAME_BYTES)));
   }
 
-  /**
-   * Returns the number of WAL bytes that a run with these options will write, or 0 if unknown.
-   */
+  /** Returns the number of WAL bytes that a run with these options will write, or 0 if unknown. */
   static double plannedBytes(DiskOptions options) {
     double proposals = Double.POSITIVE_INFINITY;
     if (options.ratePerSecond() > 0 && options.durationNanos() > 0) {
@@ -136,8 +131,6 @@ record Workload(
     return Double.isInfinite(proposals) ? 0 : proposals * (options.sizeBytes() + FRAME_BYTES);
   }
 
-  /**
-   * Size of an entry's frame in bytes, including its hard state. See RecordEncoder.
-   */
+  /** Size of an entry's frame in bytes, including its hard state. See RecordEncoder. */
   static final int FRAME_BYTES = 72;
 }

@@ -17,7 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the kernel's statistics for the TCP connections in this network namespace. Opens its netlink socket on the first read. Thread-safe.
+ * Reads the kernel's statistics for the TCP connections in this network namespace. Opens its
+ * netlink socket on the first read. Thread-safe.
  */
 public final class ConnectionReader implements AutoCloseable {
 
@@ -25,9 +26,10 @@ public final class ConnectionReader implements AutoCloseable {
   private static final long MILLI = 1_000_000;
 
   /**
-   * Limits memory use, because anyone can connect to a port. A member has about ten sockets per peer.
+   * Limits memory use, because anyone can connect to a port. A member has about ten sockets per
+   * peer.
    */
-  static final int MOST_SOCKETS = 2048;
+  static final int MAX_SOCKETS = 2048;
 
   private @Nullable SocketDiag kernel;
   private boolean closed;
@@ -52,7 +54,7 @@ public final class ConnectionReader implements AutoCloseable {
       open.read(
           ports,
           socket -> {
-            if (connections.size() <= MOST_SOCKETS) {
+            if (connections.size() <= MAX_SOCKETS) {
               connections.add(connection(socket));
             }
           });
@@ -62,8 +64,8 @@ public final class ConnectionReader implements AutoCloseable {
       kernel = null;
       throw failed;
     }
-    if (connections.size() > MOST_SOCKETS) {
-      throw new IOException("the ports have more than " + MOST_SOCKETS + " sockets");
+    if (connections.size() > MAX_SOCKETS) {
+      throw new IOException("the ports have more than " + MAX_SOCKETS + " sockets");
     }
     return connections;
   }
@@ -75,7 +77,7 @@ public final class ConnectionReader implements AutoCloseable {
         socket.localPort(),
         address(socket.remoteAddress()),
         socket.remotePort(),
-        socket.listening() ? State.LISTENING : socket.dialling() ? State.DIALLING : State.OPEN,
+        socket.listening() ? State.LISTENING : socket.connecting() ? State.DIALLING : State.OPEN,
         new Sending(
             socket.listening() ? 0 : socket.queuedBytes(),
             (int) socket.tcpInfo(TcpInfo.UNACKED),
@@ -86,7 +88,7 @@ public final class ConnectionReader implements AutoCloseable {
             MILLI * socket.tcpInfo(TcpInfo.LAST_ACK_RECEIVED)),
         new Path(
             MICRO * socket.tcpInfo(TcpInfo.ROUND_TRIP),
-            leastRoundTrip(socket.tcpInfo(TcpInfo.LEAST_ROUND_TRIP)),
+            minRoundTrip(socket.tcpInfo(TcpInfo.LEAST_ROUND_TRIP)),
             MICRO * socket.tcpInfo(TcpInfo.RESEND),
             (int) socket.tcpInfo(TcpInfo.SEND_MSS),
             (int) socket.tcpInfo(TcpInfo.PATH_MTU)),
@@ -96,15 +98,14 @@ public final class ConnectionReader implements AutoCloseable {
   }
 
   /**
-   * Converts the minimum round-trip time to nanoseconds, or to 0 if the kernel reports it as unknown (0xffffffff).
+   * Converts the minimum round-trip time to nanoseconds, or to 0 if the kernel reports it as
+   * unknown (0xffffffff).
    */
-  private static long leastRoundTrip(long micros) {
+  private static long minRoundTrip(long micros) {
     return micros == 0xffff_ffffL ? 0 : MICRO * micros;
   }
 
-  /**
-   * Formats an IP address. The JDK converts an IPv4-mapped IPv6 address to IPv4.
-   */
+  /** Formats an IP address. The JDK converts an IPv4-mapped IPv6 address to IPv4. */
   private static String address(byte[] bytes) {
     try {
       return InetAddress.getByAddress(bytes).getHostAddress();

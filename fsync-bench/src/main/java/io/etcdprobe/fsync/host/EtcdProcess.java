@@ -19,42 +19,35 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Represents a local process that runs an etcd member: either etcd or {@code k3s server}, which embeds etcd. A container sees the processes of other containers only if it shares the host's PID namespace.
+ * Represents a local process that runs an etcd member: either etcd or {@code k3s server}, which
+ * embeds etcd. A container sees the processes of other containers only if it shares the host's PID
+ * namespace.
  *
  * <p>The methods read {@code /proc}, which may block while the process hangs.
  */
 public final class EtcdProcess {
 
   /**
-   * Maximum file size to read. No etcd command line, environment or configuration file is this long.
+   * Maximum file size to read. No etcd command line, environment or configuration file is this
+   * long.
    */
-  private static final int LONGEST_BYTES = 256 << 10;
+  private static final int MAX_FILE_BYTES = 256 << 10;
 
-  /**
-   * Memory limit for all stored command lines, because any user can start processes named etcd.
-   */
+  /** Memory limit for all stored command lines, because any user can start processes named etcd. */
   private static final int KEPT_BYTES = 2 << 20;
 
-  /**
-   * Memory overhead of a string, excluding its characters.
-   */
+  /** Memory overhead of a string, excluding its characters. */
   private static final int STRING_BYTES = 48;
 
-  /**
-   * Maximum number of words in a command line. etcd has fewer options and values than this.
-   */
-  private static final int MOST_WORDS = 1000;
+  /** Maximum number of words in a command line. etcd has fewer options and values than this. */
+  private static final int MAX_WORDS = 1000;
 
   private static final int PATH_BYTES = 4096;
 
-  /**
-   * Path of the database inside the data directory (server/storage/backend.go).
-   */
+  /** Path of the database inside the data directory (server/storage/backend.go). */
   private static final String DATABASE = "/member/snap/db";
 
-  /**
-   * Matches the file name of a WAL segment (server/storage/wal/util.go, walName).
-   */
+  /** Matches the file name of a WAL segment (server/storage/wal/util.go, walName). */
   private static final Pattern SEGMENT = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{16}\\.wal");
 
   /**
@@ -62,11 +55,11 @@ public final class EtcdProcess {
    */
   private static final Pattern LOCAL_ROUTE = Pattern.compile("-- ([0-9.]+)\n +/32 host LOCAL");
 
-  private final Path folder;
+  private final Path procDirectory;
   private final List<String> commandLine;
 
-  private EtcdProcess(Path folder, List<String> commandLine) {
-    this.folder = folder;
+  private EtcdProcess(Path procDirectory, List<String> commandLine) {
+    this.procDirectory = procDirectory;
     this.commandLine = commandLine;
   }
 
@@ -77,9 +70,7 @@ public final class EtcdProcess {
     return all(Path.of("/proc"));
   }
 
-  /**
-   * Returns the etcd processes that are visible in the given proc file system.
-   */
+  /** Returns the etcd processes that are visible in the given proc file system. */
   public static List<EtcdProcess> all(Path proc) {
     List<EtcdProcess> found = new ArrayList<>();
     long room = KEPT_BYTES;
@@ -112,25 +103,22 @@ public final class EtcdProcess {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  /**
-   * Returns the program and its arguments. k3s hides its arguments.
-   */
+  /** Returns the program and its arguments. k3s hides its arguments. */
   public List<String> commandLine() {
     return commandLine;
   }
 
-  /**
-   * Returns whether the process is still running.
-   */
+  /** Returns whether the process is still running. */
   public boolean isRunning() {
-    return commandLine.equals(commandLine(folder));
+    return commandLine.equals(commandLine(procDirectory));
   }
 
   /**
-   * Returns the ETCD_ environment variables that the process started with, or null if we may not read them.
+   * Returns the ETCD_ environment variables that the process started with, or null if we may not
+   * read them.
    */
   public @Nullable Map<String, String> environment() {
-    String text = contents(folder.resolve("environ"));
+    String text = contents(procDirectory.resolve("environ"));
     if (text == null) {
       return null;
     }
@@ -148,7 +136,9 @@ public final class EtcdProcess {
   }
 
   /**
-   * Returns the configuration file of the member embedded in k3s, which is in the data directory (k3s, pkg/daemons/executor, ToConfigFile). Returns null if there is no such member or we lack permission.
+   * Returns the configuration file of the member embedded in k3s, which is in the data directory
+   * (k3s, pkg/daemons/executor, ToConfigFile). Returns null if there is no such member or we lack
+   * permission.
    */
   public @Nullable String embeddedConfigFile() {
     String directory = isK3s() ? dataDirectory() : null;
@@ -160,28 +150,33 @@ public final class EtcdProcess {
    *
    * @param data the directory that contains the database
    * @param wal the directory that contains the WAL
-   * @param membersMounts whether the paths go through the member's own mounts. Our mounts may be read-only even though the member can write
+   * @param membersMounts whether the paths go through the member's own mounts. Our mounts may be
+   *     read-only even though the member can write
    */
   public record Directories(Path data, Path wal, boolean membersMounts) {}
 
   /**
-   * Returns the directories of the open database and WAL, or null if the process has none open or we lack permission. The paths go through /proc, so they reach into a container but are valid only while the process runs.
+   * Returns the directories of the open database and WAL, or null if the process has none open or
+   * we lack permission. The paths go through /proc, so they reach into a container but are valid
+   * only while the process runs.
    */
   public @Nullable Directories directories() {
-    Directories its = openDirectories();
-    return its == null ? null : new Directories(inRoot(its.data), inRoot(its.wal), true);
+    Directories opened = openDirectories();
+    return opened == null ? null : new Directories(inRoot(opened.data), inRoot(opened.wal), true);
   }
 
   /**
-   * Returns the database and WAL directories as paths that stay valid after the process exits. Returns null if those paths point to different directories for us, for example when etcd runs in a container.
+   * Returns the database and WAL directories as paths that stay valid after the process exits.
+   * Returns null if those paths point to different directories for us, for example when etcd runs
+   * in a container.
    */
   public @Nullable Directories sharedDirectories() {
-    Directories its = openDirectories();
+    Directories opened = openDirectories();
     try {
-      return its != null
-              && Files.isSameFile(inRoot(its.data), its.data)
-              && Files.isSameFile(inRoot(its.wal), its.wal)
-          ? its
+      return opened != null
+              && Files.isSameFile(inRoot(opened.data), opened.data)
+              && Files.isSameFile(inRoot(opened.wal), opened.wal)
+          ? opened
           : null;
     } catch (IOException notHere) {
       return null;
@@ -189,13 +184,13 @@ public final class EtcdProcess {
   }
 
   private Path inRoot(Path path) {
-    return folder.resolve("root" + path);
+    return procDirectory.resolve("root" + path);
   }
 
   private @Nullable Directories openDirectories() {
     String data = null;
     String wal = null;
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve("fd"))) {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(procDirectory.resolve("fd"))) {
       for (Path file : files) {
         String target = target(file);
         if (target.endsWith(DATABASE)) {
@@ -215,7 +210,7 @@ public final class EtcdProcess {
 
   /** Returns the data directory of the open database, as the process sees it, or null. */
   public @Nullable String dataDirectory() {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve("fd"))) {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(procDirectory.resolve("fd"))) {
       for (Path file : files) {
         String target = target(file);
         if (target.endsWith(DATABASE)) {
@@ -248,12 +243,12 @@ public final class EtcdProcess {
 
   /** Resolves a file name against the working directory of the process. */
   public Path absolute(String file) {
-    return Path.of("/", target(folder.resolve("cwd"))).resolve(file);
+    return Path.of("/", target(procDirectory.resolve("cwd"))).resolve(file);
   }
 
   /** Returns the root directory of the process, as a path below /proc. */
   public Path root() {
-    return folder.resolve("root");
+    return procDirectory.resolve("root");
   }
 
   /**
@@ -263,47 +258,42 @@ public final class EtcdProcess {
     return fileName(commandLine.getFirst()).startsWith("k3s");
   }
 
-  /**
-   * Returns whether we have permission to read the environment and files of the process.
-   */
+  /** Returns whether we have permission to read the environment and files of the process. */
   public boolean isInspectable() {
-    return !target(folder.resolve("exe")).isEmpty();
+    return !target(procDirectory.resolve("exe")).isEmpty();
   }
 
-  /**
-   * Returns the user that the process runs as.
-   */
+  /** Returns the user that the process runs as. */
   public ProcessOwner owner() {
-    return ProcessOwner.of(folder);
+    return ProcessOwner.of(procDirectory);
   }
 
   /**
-   * Returns whether the process runs as root or as our own user, so it cannot gain privileges through us.
+   * Returns whether the process runs as root or as our own user, so it cannot gain privileges
+   * through us.
    */
   public boolean isTrusted() {
     long uid = owner().uid();
-    return uid == 0 || (uid > 0 && uid == ProcessOwner.of(folder.resolveSibling("self")).uid());
+    return uid == 0
+        || (uid > 0 && uid == ProcessOwner.of(procDirectory.resolveSibling("self")).uid());
   }
 
   /**
-   * Returns whether the process's owner may have set up its mounts and addresses, as in rootless Docker.
+   * Returns whether the process's owner may have set up its mounts and addresses, as in rootless
+   * Docker.
    */
   public boolean isRootless() {
     return !isTrusted() && !shares("user");
   }
 
-  /**
-   * Returns the contents of the process's {@code cgroup} file, or an empty string.
-   */
+  /** Returns the contents of the process's {@code cgroup} file, or an empty string. */
   public String cgroups() {
-    return Objects.requireNonNullElse(contents(folder.resolve("cgroup")), "");
+    return Objects.requireNonNullElse(contents(procDirectory.resolve("cgroup")), "");
   }
 
-  /**
-   * Returns the IPv4 addresses in the process's network namespace, except loopback addresses.
-   */
+  /** Returns the IPv4 addresses in the process's network namespace, except loopback addresses. */
   public List<String> addresses() {
-    String routes = Objects.requireNonNullElse(contents(folder.resolve("net/fib_trie")), "");
+    String routes = Objects.requireNonNullElse(contents(procDirectory.resolve("net/fib_trie")), "");
     return LOCAL_ROUTE
         .matcher(routes)
         .results()
@@ -314,14 +304,17 @@ public final class EtcdProcess {
   }
 
   /**
-   * Translates an absolute path as the process sees it into a path that we can use. Prefers a path that stays valid after the process exits: the same path, or the source of the container's volume. Otherwise the result goes through {@link #root()}.
+   * Translates an absolute path as the process sees it into a path that we can use. Prefers a path
+   * that stays valid after the process exits: the same path, or the source of the container's
+   * volume. Otherwise the result goes through {@link #root()}.
    */
   public Path ourPath(Path path) {
-    Path ourRoot = folder.resolve("../..").normalize();
+    Path ourRoot = procDirectory.resolve("../..").normalize();
     List<Path> candidates = new ArrayList<>(List.of(path));
     if (!isRootless()) {
       candidates.addAll(
-          BindMounts.sources(path, mountinfo(folder), mountinfo(folder.resolveSibling("self"))));
+          BindMounts.sources(
+              path, mountinfo(procDirectory), mountinfo(procDirectory.resolveSibling("self"))));
     }
     for (Path candidate : candidates) {
       try {
@@ -341,17 +334,20 @@ public final class EtcdProcess {
   }
 
   /**
-   * Returns a directory on the WAL's volume that a probe may write to, or null. Prefers the data directory, because etcd warns about unknown files in the WAL directory. For an untrusted process, returns the nearest directory that its owner can write to but cannot replace with a link.
+   * Returns a directory on the WAL's volume that a probe may write to, or null. Prefers the data
+   * directory, because etcd warns about unknown files in the WAL directory. For an untrusted
+   * process, returns the nearest directory that its owner can write to but cannot replace with a
+   * link.
    */
   public @Nullable Path probeDirectory() {
-    Directories its = openDirectories();
-    if (its == null || isRootless()) {
+    Directories opened = openDirectories();
+    if (opened == null || isRootless()) {
       return null;
     }
     try {
-      Object volume = Files.getAttribute(inRoot(its.wal), "unix:dev");
+      Object volume = Files.getAttribute(inRoot(opened.wal), "unix:dev");
       Path best = null;
-      for (Path path = its.wal;
+      for (Path path = opened.wal;
           path.getParent() != null && volume.equals(Files.getAttribute(inRoot(path), "unix:dev"));
           path = path.getParent()) {
         if (isTrusted() || owner().canWriteSafely(root(), path)) {
@@ -371,16 +367,15 @@ public final class EtcdProcess {
     }
   }
 
-  /**
-   * Returns whether the process shares our network namespace, or true if that is unknown.
-   */
+  /** Returns whether the process shares our network namespace, or true if that is unknown. */
   public boolean inOurNetwork() {
     return shares("net");
   }
 
   private boolean shares(String namespace) {
-    String its = target(folder.resolve("ns/" + namespace));
-    return its.isEmpty() || its.equals(target(folder.resolveSibling("self/ns/" + namespace)));
+    String opened = target(procDirectory.resolve("ns/" + namespace));
+    return opened.isEmpty()
+        || opened.equals(target(procDirectory.resolveSibling("self/ns/" + namespace)));
   }
 
   private static String target(Path link) {
@@ -392,16 +387,15 @@ public final class EtcdProcess {
   }
 
   /**
-   * Returns the words of a command line. Any words beyond the limit are joined into the last element.
+   * Returns the words of a command line. Any words beyond the limit are joined into the last
+   * element.
    */
   private static @Nullable List<String> commandLine(Path process) {
     String text = contents(process.resolve("cmdline"));
-    return text == null ? null : List.of(text.split("\0", MOST_WORDS));
+    return text == null ? null : List.of(text.split("\0", MAX_WORDS));
   }
 
-  /**
-   * Returns a file's contents, or null if the file is unreadable or too long.
-   */
+  /** Returns a file's contents, or null if the file is unreadable or too long. */
   private static @Nullable String contents(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       return contents(in);
@@ -411,7 +405,7 @@ public final class EtcdProcess {
   }
 
   private static @Nullable String contents(InputStream in) throws IOException {
-    byte[] bytes = in.readNBytes(LONGEST_BYTES + 1);
-    return bytes.length > LONGEST_BYTES ? null : new String(bytes, StandardCharsets.UTF_8);
+    byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+    return bytes.length > MAX_FILE_BYTES ? null : new String(bytes, StandardCharsets.UTF_8);
   }
 }

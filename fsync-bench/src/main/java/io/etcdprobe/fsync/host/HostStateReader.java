@@ -14,13 +14,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the state of the machine and of the volume that holds a directory. Keeps no file open between reads, so the volume can be unmounted and replaced. Not thread-safe.
+ * Reads the state of the machine and of the volume that holds a directory. Keeps no file open
+ * between reads, so the volume can be unmounted and replaced. Not thread-safe.
  */
 public final class HostStateReader {
 
-  /**
-   * Number of reads between checks of the mount options and limits, which rarely change.
-   */
+  /** Number of reads between checks of the mount options and limits, which rarely change. */
   private static final int INSPECT_EVERY = 300;
 
   private final Path directory;

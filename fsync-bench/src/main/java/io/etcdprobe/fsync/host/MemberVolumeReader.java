@@ -18,7 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the state of the volumes that hold a member's database and WAL. Opens no files on them, so the directories need not be readable. May block if a file system hangs. Not thread-safe.
+ * Reads the state of the volumes that hold a member's database and WAL. Opens no files on them, so
+ * the directories need not be readable. May block if a file system hangs. Not thread-safe.
  */
 public final class MemberVolumeReader {
 
@@ -28,9 +29,7 @@ public final class MemberVolumeReader {
   private final Directories directories;
   private final @Nullable Path probed;
 
-  /**
-   * Block device names, keyed by the device number of their file system.
-   */
+  /** Block device names, keyed by the device number of their file system. */
   private final Map<String, Optional<String>> devices = new HashMap<>();
 
   /**

@@ -18,7 +18,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Identifies the user that a process runs as. Any user can start a process named etcd, so we access its files and directories only if that user could too. The checks use mode bits and ignore ACLs.
+ * Identifies the user that a process runs as. Any user can start a process named etcd, so we access
+ * its files and directories only if that user could too. The checks use mode bits and ignore ACLs.
  *
  * @param uid the real user ID, or -1 if it is unknown
  * @param groups the real and the supplementary group IDs
@@ -39,9 +40,7 @@ public record ProcessOwner(long uid, Set<Long> groups) {
   private static final int LINK = 0120000;
   private static final int STICKY = 01000;
 
-  /**
-   * Makes an immutable copy of the groups.
-   */
+  /** Makes an immutable copy of the groups. */
   public ProcessOwner {
     groups = Set.copyOf(groups);
   }
@@ -79,10 +78,12 @@ public record ProcessOwner(long uid, Set<Long> groups) {
   }
 
   /**
-   * Opens a regular file that this user may read. Holds each directory open while checking the next path element, so the user cannot redirect the lookup by replacing a directory with a link.
+   * Opens a regular file that this user may read. Holds each directory open while checking the next
+   * path element, so the user cannot redirect the lookup by replacing a directory with a link.
    *
    * @param root the directory that absolute paths and links are resolved against
-   * @param verified whether the user is known to reach this file by another path, such as a bind mount. The checks then start at the first directory that the user can change
+   * @param verified whether the user is known to reach this file by another path, such as a bind
+   *     mount. The checks then start at the first directory that the user can change
    * @throws IOException if the file can't be opened, or the user may not read it
    */
   public InputStream open(Path root, Path file, boolean verified) throws IOException {
@@ -133,7 +134,8 @@ public record ProcessOwner(long uid, Set<Long> groups) {
   }
 
   /**
-   * Returns whether this user can write to a directory but cannot redirect its path to another location.
+   * Returns whether this user can write to a directory but cannot redirect its path to another
+   * location.
    *
    * @param root the directory that the path is resolved against
    * @param directory an absolute path without links

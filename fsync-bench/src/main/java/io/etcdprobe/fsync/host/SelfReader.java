@@ -13,20 +13,21 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads this process's CPU time, memory use, thread count and file descriptor count. An unavailable value is 0. Values from the kernel are cached for 5s, because reading them also costs CPU time. Not thread-safe.
+ * Reads this process's CPU time, memory use, thread count and file descriptor count. An unavailable
+ * value is 0. Values from the kernel are cached for 5s, because reading them also costs CPU time.
+ * Not thread-safe.
  */
 public final class SelfReader {
 
   /**
-   * Length of the kernel's user-space clock tick (USER_HZ). It is the same on every architecture that the JDK supports.
+   * Length of the kernel's user-space clock tick (USER_HZ). It is the same on every architecture
+   * that the JDK supports.
    */
   private static final long TICK_NANOS = 10_000_000;
 
   private static final long FRESH_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /**
-   * A snapshot of the values read from the kernel.
-   */
+  /** A snapshot of the values read from the kernel. */
   private record Kernel(
       long atNanos, long cpuNanos, long resident, long anonymous, int threads, int descriptors) {}
 
@@ -88,7 +89,8 @@ public final class SelfReader {
   }
 
   /**
-   * Returns the CPU time from fields 14 and 15 of /proc/PID/stat. The process name before them may contain any character.
+   * Returns the CPU time from fields 14 and 15 of /proc/PID/stat. The process name before them may
+   * contain any character.
    */
   static long cpuNanos(@Nullable String stat) {
     if (stat == null) {
@@ -98,9 +100,7 @@ public final class SelfReader {
     return fields.length < 14 ? 0 : (number(fields[11]) + number(fields[12])) * TICK_NANOS;
   }
 
-  /**
-   * Returns the value of a field in /proc/PID/status, in the unit that the file uses.
-   */
+  /** Returns the value of a field in /proc/PID/status, in the unit that the file uses. */
   static long kibibytes(@Nullable String status, String name) {
     int at = status == null ? -1 : ("\n" + status).indexOf("\n" + name);
     if (status == null || at < 0) {
@@ -118,9 +118,7 @@ public final class SelfReader {
     return digits ? Long.parseLong(text) : 0;
   }
 
-  /**
-   * Returns the number of open file descriptors, excluding the one used to list them.
-   */
+  /** Returns the number of open file descriptors, excluding the one used to list them. */
   private int descriptors() {
     int count = 0;
     try (DirectoryStream<Path> open = Files.newDirectoryStream(self.resolve("fd"))) {

@@ -1,5 +1,7 @@
 /**
- * Provides the readings that the sidecar takes about once a second: the state of the machine ({@link io.etcdprobe.fsync.host.HostStateReader}) and of its own process ({@link io.etcdprobe.fsync.host.SelfReader}). This package writes nothing and starts no programs.
+ * Provides the readings that the sidecar takes about once a second: the state of the machine
+ * ({@link io.etcdprobe.fsync.host.HostStateReader}) and of its own process ({@link
+ * io.etcdprobe.fsync.host.SelfReader}). This package writes nothing and starts no programs.
  *
  * {@snippet :
  * HostStateReader host = new HostStateReader(Path.of("/var/lib/etcd"));

@@ -26,9 +26,7 @@ final class IntervalLog {
     recorder.record(nanos);
   }
 
-  /**
-   * Reports the current interval if a full second has passed.
-   */
+  /** Reports the current interval if a full second has passed. */
   void reportIfDue(long now, RequestObserver observer) {
     if (now - startNanos >= SECOND) {
       report(observer);
@@ -36,9 +34,7 @@ final class IntervalLog {
     }
   }
 
-  /**
-   * Reports the latencies recorded since the last report.
-   */
+  /** Reports the latencies recorded since the last report. */
   void report(RequestObserver observer) {
     Instant end = Instant.now();
     for (Map.Entry<Operation, LatencyRecorder> entry : recorders.entrySet()) {

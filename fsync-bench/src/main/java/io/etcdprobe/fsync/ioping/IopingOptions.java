@@ -31,7 +31,8 @@ public record IopingOptions(
   /**
    * Controls how the target is opened and requests are submitted.
    *
-   * @param cached whether to use the page cache, without dropping it before reads or calling fdatasync after writes
+   * @param cached whether to use the page cache, without dropping it before reads or calling
+   *     fdatasync after writes
    * @param direct whether to bypass the page cache (O_DIRECT)
    * @param sync whether to open the target with O_SYNC
    * @param dataSync whether to open the target with O_DSYNC
@@ -46,9 +47,7 @@ public record IopingOptions(
       boolean async,
       Set<VectorRequest.Flag> flags) {
 
-    /**
-     * Makes an immutable copy of the flags.
-     */
+    /** Makes an immutable copy of the flags. */
     public IoMode {
       flags = Set.copyOf(flags);
     }
@@ -57,7 +56,8 @@ public record IopingOptions(
   /**
    * Controls whether requests write, and what they may overwrite.
    *
-   * @param writes how many times the user gave the write option. Three times allows overwriting existing files and devices
+   * @param writes how many times the user gave the write option. Three times allows overwriting
+   *     existing files and devices
    * @param alternate whether to alternate between writes and reads
    * @param force whether to write even to etcd's own files and into the last free space of a volume
    */
@@ -66,7 +66,8 @@ public record IopingOptions(
   /**
    * The range of the target that requests access.
    *
-   * @param keep whether to use a file with a fixed name in the target directory, and keep it afterward
+   * @param keep whether to use a file with a fixed name in the target directory, and keep it
+   *     afterward
    * @param workBytes the size of the range, or 0 for the whole target
    * @param temporaryBytes the size of the file created when the target is a directory
    * @param offset the start of the range, in bytes
@@ -80,7 +81,8 @@ public record IopingOptions(
    * @param burst the number of requests made without a pause, or 0 for no bursts
    * @param workNanos the maximum run time, or 0 for no limit
    * @param count the maximum number of requests, or 0 for no limit
-   * @param fromIntended whether to time each request from when it was due, and to catch up on late requests
+   * @param fromIntended whether to time each request from when it was due, and to catch up on late
+   *     requests
    */
   public record Pacing(
       long intervalNanos, long burst, long workNanos, long count, boolean fromIntended) {}
@@ -106,7 +108,8 @@ public record IopingOptions(
       long spikeNanos) {}
 
   /**
-   * Returns options for {@link JitWarmup}. The requests are of the same kind, but small and without pauses or limits. If periodic statistics are enabled, each request ends a period.
+   * Returns options for {@link JitWarmup}. The requests are of the same kind, but small and without
+   * pauses or limits. If periodic statistics are enabled, each request ends a period.
    */
   IopingOptions jitWarmup() {
     return new IopingOptions(
@@ -134,10 +137,8 @@ public record IopingOptions(
     return write.writes() > 0;
   }
 
-  /**
-   * Returns whether the user confirmed that the target may be overwritten.
-   */
-  boolean insists() {
+  /** Returns whether the user confirmed that the target may be overwritten. */
+  boolean confirmsOverwrite() {
     return write.writes() >= 3;
   }
 }

@@ -21,13 +21,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a series of requests against one target, on the thread that calls {@link #make}.
  *
- * <p>A request is timed from just before the system call to just after it, including the fdatasync after an uncached write. Nothing is allocated in between. Each request is due one interval after the previous one was due. If a request takes longer than the interval, the schedule slips, as in ioping. If requests are timed from their due time, the schedule does not slip and late requests are sent immediately.
+ * <p>A request is timed from just before the system call to just after it, including the fdatasync
+ * after an uncached write. Nothing is allocated in between. Each request is due one interval after
+ * the previous one was due. If a request takes longer than the interval, the schedule slips, as in
+ * ioping. If requests are timed from their due time, the schedule does not slip and late requests
+ * are sent immediately.
  */
 public final class IopingRun implements AutoCloseable {
 
-  /**
-   * Maximum bytes that the kernel transfers in one call: 2 GiB minus one page.
-   */
+  /** Maximum bytes that the kernel transfers in one call: 2 GiB minus one page. */
   private static final long LARGEST_TRANSFER = 0x7ffff000L;
 
   private final IopingOptions options;
@@ -60,7 +62,9 @@ public final class IopingRun implements AutoCloseable {
   }
 
   /**
-   * Warms up the JIT compiler, then opens and prepares the target. The same thread must call {@link #make}. The target is prepared last, so that the newly written file is in the CPU caches, as it is for ioping.
+   * Warms up the JIT compiler, then opens and prepares the target. The same thread must call {@link
+   * #make}. The target is prepared last, so that the newly written file is in the CPU caches, as it
+   * is for ioping.
    *
    * @param warnings receives messages about options that cannot be applied as given
    * @param warmup receives the warm-up requests
@@ -142,7 +146,7 @@ public final class IopingRun implements AutoCloseable {
     if (!options.writing()) {
       return;
     }
-    if (!options.insists()) {
+    if (!options.confirmsOverwrite()) {
       throw new IopingException(
           IopingException.PREPARATION, "think twice, then use -WWW to shred this target");
     }
@@ -194,7 +198,8 @@ public final class IopingRun implements AutoCloseable {
   }
 
   /**
-   * Makes small requests to an in-memory file until their latency stops falling, because the first calls in a JVM are slow. The results are ignored.
+   * Makes small requests to an in-memory file until their latency stops falling, because the first
+   * calls in a JVM are slow. The results are ignored.
    */
   private static void warmUp(
       IopingOptions options,
@@ -253,9 +258,7 @@ public final class IopingRun implements AutoCloseable {
     }
   }
 
-  /**
-   * Stops the run after the current request. May be called from any thread.
-   */
+  /** Stops the run after the current request. May be called from any thread. */
   public void stop() {
     stopped = true;
     LockSupport.unpark(maker);

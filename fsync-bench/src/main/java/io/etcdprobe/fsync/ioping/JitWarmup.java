@@ -6,34 +6,33 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Repeats a step until it stops getting faster and the JIT compilers are idle.
  *
- * <p>The JVM compiles a method on another thread after a few hundred calls. The exact time depends on the CPU load and on the compile queue, which is long just after startup. The warm-up therefore pauses briefly after each round. It compares only the fastest step of each round, because other steps may have been interrupted. It also checks the process's CPU time during the pause, because a compiler that is still working would slow down the requests.
+ * <p>The JVM compiles a method on another thread after a few hundred calls. The exact time depends
+ * on the CPU load and on the compile queue, which is long just after startup. The warm-up therefore
+ * pauses briefly after each round. It compares only the fastest step of each round, because other
+ * steps may have been interrupted. It also checks the process's CPU time during the pause, because
+ * a compiler that is still working would slow down the requests.
  */
 final class JitWarmup {
 
-  /**
-   * One warm-up step. An exception ends the warm-up.
-   */
+  /** One warm-up step. An exception ends the warm-up. */
   interface Step {
     boolean make() throws IopingException;
   }
 
   private static final int STEPS_PER_ROUND = 100;
-  private static final int MOST_ROUNDS = 100;
+  private static final int MAX_ROUNDS = 100;
 
-  /**
-   * An improvement of the fastest step by more than 1/50 indicates that code was compiled.
-   */
+  /** An improvement of the fastest step by more than 1/50 indicates that code was compiled. */
   private static final int SIGNIFICANT = 50;
 
-  /**
-   * Number of consecutive rounds without improvement that ends the warm-up.
-   */
+  /** Number of consecutive rounds without improvement that ends the warm-up. */
   private static final int STABLE_ROUNDS = 4;
 
   private static final long PAUSE_NANOS = 1_000_000;
 
   /**
-   * Maximum CPU time during a pause for the process to count as idle. The pause itself costs a tenth of this.
+   * Maximum CPU time during a pause for the process to count as idle. The pause itself costs a
+   * tenth of this.
    */
   private static final long IDLE_NANOS = PAUSE_NANOS / 4;
 
@@ -41,16 +40,16 @@ final class JitWarmup {
 
   void run(Step step) throws IopingException {
     int stable = 0;
-    for (int round = 1; round <= MOST_ROUNDS && stable < STABLE_ROUNDS; round++) {
+    for (int round = 1; round <= MAX_ROUNDS && stable < STABLE_ROUNDS; round++) {
       long before = fastest;
-      play(step);
+      runRound(step);
       // Ignore smaller improvements, which may be noise or clock resolution.
-      boolean quicker = before - fastest > before / SIGNIFICANT;
-      stable = quicker || busyInAPause() ? 0 : stable + 1;
+      boolean faster = before - fastest > before / SIGNIFICANT;
+      stable = faster || busyInAPause() ? 0 : stable + 1;
     }
   }
 
-  private void play(Step step) throws IopingException {
+  private void runRound(Step step) throws IopingException {
     long start = System.nanoTime();
     for (int i = 0; i < STEPS_PER_ROUND && step.make(); i++) {
       long end = System.nanoTime();
@@ -60,8 +59,8 @@ final class JitWarmup {
   }
 
   private boolean busyInAPause() {
-    long before = Posix.processorNanos();
+    long before = Posix.cpuNanos();
     LockSupport.parkNanos(this, PAUSE_NANOS);
-    return Posix.processorNanos() - before > IDLE_NANOS;
+    return Posix.cpuNanos() - before > IDLE_NANOS;
   }
 }

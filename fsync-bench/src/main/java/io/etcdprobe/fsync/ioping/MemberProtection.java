@@ -10,13 +10,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Refuses writes that would harm an etcd member, either by changing its files or by using the last free space on its volume. The {@code disk} command refuses the same writes. {@code --force} allows them.
+ * Refuses writes that would harm an etcd member, either by changing its files or by using the last
+ * free space on its volume. The {@code disk} command refuses the same writes. {@code --force}
+ * allows them.
  */
 final class MemberProtection {
 
-  /**
-   * Largest file size that needs no free space check. This is ioping's default size.
-   */
+  /** Largest file size that needs no free space check. This is ioping's default size. */
   private static final long HARMLESS_BYTES = 1 << 20;
 
   private MemberProtection() {}
@@ -25,7 +25,8 @@ final class MemberProtection {
    * Checks that an existing file may be overwritten.
    *
    * @param file the file that would be overwritten
-   * @throws IopingException if the file belongs to a member, or has hard links that may belong to one
+   * @throws IopingException if the file belongs to a member, or has hard links that may belong to
+   *     one
    */
   static void checkFile(IopingOptions options, Path file, FileStatus status)
       throws IopingException {
@@ -45,7 +46,8 @@ final class MemberProtection {
    * Checks that the run may create a file in a directory.
    *
    * @param directory the directory in which the file would be created
-   * @throws IopingException if the directory belongs to a member, or the file would use the {@link ReservedSpace}
+   * @throws IopingException if the directory belongs to a member, or the file would use the {@link
+   *     ReservedSpace}
    */
   static void checkDirectory(IopingOptions options, PosixDirectory directory)
       throws IopingException, PosixException {

@@ -6,7 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Names the file system of a device number as ioping does. Uses the first mount of the device, and resolves its source if that is a path.
+ * Names the file system of a device number as ioping does. Uses the first mount of the device, and
+ * resolves its source if that is a path.
  *
  * @param type the file system type, or empty if unknown
  * @param source the mount source, or empty if unknown

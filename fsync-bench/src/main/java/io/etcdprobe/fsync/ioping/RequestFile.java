@@ -110,7 +110,8 @@ record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
   }
 
   /**
-   * Creates an unnamed file. If the file system does not support that, creates a named file and unlinks it immediately.
+   * Creates an unnamed file. If the file system does not support that, creates a named file and
+   * unlinks it immediately.
    */
   private static PosixFile nameless(IopingOptions options, PosixDirectory directory)
       throws PosixException {
@@ -134,9 +135,7 @@ record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
     }
   }
 
-  /**
-   * EISDIR, the error returned by a kernel that does not support O_TMPFILE.
-   */
+  /** EISDIR, the error returned by a kernel that does not support O_TMPFILE. */
   private static final int IS_DIRECTORY = 21;
 
   private static PosixFile kept(IopingOptions options, PosixDirectory directory)

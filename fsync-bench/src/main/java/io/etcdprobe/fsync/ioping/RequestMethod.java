@@ -5,7 +5,8 @@ import io.etcdprobe.fsync.posix.PlainRequest;
 import io.etcdprobe.fsync.posix.VectorRequest;
 
 /**
- * Selects the system calls used for requests. Both methods return the byte count or the negative error number.
+ * Selects the system calls used for requests. Both methods return the byte count or the negative
+ * error number.
  */
 sealed interface RequestMethod {
 
@@ -13,9 +14,7 @@ sealed interface RequestMethod {
 
   long write(long offset) throws AsyncRequest.SubmitException;
 
-  /**
-   * Uses pread(2) and pwrite(2).
-   */
+  /** Uses pread(2) and pwrite(2). */
   record Plain(PlainRequest request) implements RequestMethod {
     @Override
     public long read(long offset) {
@@ -28,9 +27,7 @@ sealed interface RequestMethod {
     }
   }
 
-  /**
-   * Uses preadv2(2) and pwritev2(2), which accept per-request flags.
-   */
+  /** Uses preadv2(2) and pwritev2(2), which accept per-request flags. */
   record Vectored(VectorRequest request) implements RequestMethod {
     @Override
     public long read(long offset) {
@@ -43,9 +40,7 @@ sealed interface RequestMethod {
     }
   }
 
-  /**
-   * Uses io_submit(2) and io_getevents(2).
-   */
+  /** Uses io_submit(2) and io_getevents(2). */
   record Asynchronous(AsyncRequest request) implements RequestMethod {
     @Override
     public long read(long offset) throws AsyncRequest.SubmitException {

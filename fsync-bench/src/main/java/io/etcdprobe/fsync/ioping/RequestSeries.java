@@ -19,13 +19,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes consecutive requests to one file. Not thread-safe.
  *
- * <p>All per-request work is in {@link #step}, so a warm-up of a few hundred steps gets all of it compiled. Code in an enclosing loop would be interpreted for tens of thousands of requests.
+ * <p>All per-request work is in {@link #step}, so a warm-up of a few hundred steps gets all of it
+ * compiled. Code in an enclosing loop would be interpreted for tens of thousands of requests.
  */
 final class RequestSeries {
 
-  /**
-   * The file that receives the requests, and the system calls and buffer used to access it.
-   */
+  /** The file that receives the requests, and the system calls and buffer used to access it. */
   record Target(
       PlainRequest plain,
       RequestMethod path,
@@ -127,23 +126,17 @@ final class RequestSeries {
             && (next - deadline >= 0 || System.nanoTime() - deadline >= 0));
   }
 
-  /**
-   * Returns when the next request is due, as a nanoTime value.
-   */
+  /** Returns when the next request is due, as a nanoTime value. */
   long next() {
     return next;
   }
 
-  /**
-   * Returns when the last request ended, as a nanoTime value.
-   */
+  /** Returns when the last request ended, as a nanoTime value. */
   long ended() {
     return endNanos;
   }
 
-  /**
-   * Ends the series and returns the statistics of all requests. Call only once.
-   */
+  /** Ends the series and returns the statistics of all requests. Call only once. */
   RequestStatistics finish() {
     total.merge(part);
     if (intervals != null) {
@@ -152,9 +145,7 @@ final class RequestSeries {
     return total.finish(System.nanoTime(), options.bytes());
   }
 
-  /**
-   * Returns the latency distribution of all requests, or null if quantiles are disabled.
-   */
+  /** Returns the latency distribution of all requests, or null if quantiles are disabled. */
   @Nullable LatencyProfile latencies() {
     if (recorder == null) {
       return null;
@@ -180,7 +171,7 @@ final class RequestSeries {
     if (options.mode().cached()) {
       // Printing evicted the call's code from the CPU caches. Reload it, or the request would take
       // about 1µs longer.
-      target.plain.approach();
+      target.plain.warmUpCallPath();
     }
     try {
       time(write, offset);
@@ -200,9 +191,7 @@ final class RequestSeries {
     return partial();
   }
 
-  /**
-   * Times one request. Only the measured system calls run between the two clock reads.
-   */
+  /** Times one request. Only the measured system calls run between the two clock reads. */
   private void time(boolean write, long offset) throws AsyncRequest.SubmitException {
     RequestMethod path = target.path;
     long start = System.nanoTime();

@@ -11,9 +11,7 @@ import java.util.List;
 /** Keeps the requests that took longer than a threshold, with the origin of each delay. */
 final class SpikeLog implements AutoCloseable {
 
-  /**
-   * Maximum number of slow requests to store. Further ones are only counted.
-   */
+  /** Maximum number of slow requests to store. Further ones are only counted. */
   private static final int REMEMBERED = 10_000;
 
   private record SlowRequest(long index, Operation operation, Instant at, long start, long nanos) {}

@@ -6,7 +6,9 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Generates random offsets and buffer contents. Like ioping, it uses xorshift128+ (Vigna, "Further scramblings of Marsaglia's xorshift generators") seeded by splitmix64, so the same seed gives both tools the same requests.
+ * Generates random offsets and buffer contents. Like ioping, it uses xorshift128+ (Vigna, "Further
+ * scramblings of Marsaglia's xorshift generators") seeded by splitmix64, so the same seed gives
+ * both tools the same requests.
  */
 final class XorShiftRandom {
 
@@ -18,9 +20,7 @@ final class XorShiftRandom {
    */
   private final long[] chunk = new long[512];
 
-  /**
-   * Creates a generator from any seed value.
-   */
+  /** Creates a generator from any seed value. */
   XorShiftRandom(long seed) {
     first = mixed(seed);
     second = mixed(seed + GOLDEN_GAMMA);
@@ -36,9 +36,7 @@ final class XorShiftRandom {
     return z ^ (z >>> 31);
   }
 
-  /**
-   * Returns the next 64 random bits.
-   */
+  /** Returns the next 64 random bits. */
   long next() {
     long s1 = first;
     long s0 = second;
@@ -48,16 +46,12 @@ final class XorShiftRandom {
     return second + s0;
   }
 
-  /**
-   * Returns a random number from {@code 0} to {@code bound - 1}.
-   */
+  /** Returns a random number from {@code 0} to {@code bound - 1}. */
   long below(long bound) {
     return Long.remainderUnsigned(next(), bound);
   }
 
-  /**
-   * Fills the first {@code length} bytes of a buffer with random data.
-   */
+  /** Fills the first {@code length} bytes of a buffer with random data. */
   void fill(MemorySegment buffer, long length) {
     long words = length / Long.BYTES;
     for (long done = 0; done < words; ) {

@@ -3,19 +3,16 @@ package io.etcdprobe.fsync.posix;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Page-aligned memory for requests that bypass the page cache. It is allocated outside the heap and does not count toward the JVM's direct memory limit.
+ * Page-aligned memory for requests that bypass the page cache. It is allocated outside the heap and
+ * does not count toward the JVM's direct memory limit.
  */
 @SuppressWarnings("restricted") // Safe, because the segment gets exactly the size that was mapped.
 public final class AlignedMemory implements AutoCloseable {
 
-  /**
-   * The mmap protection flags PROT_READ | PROT_WRITE.
-   */
+  /** The mmap protection flags PROT_READ | PROT_WRITE. */
   private static final long READ_WRITE = 1 | 2;
 
-  /**
-   * The mmap flags MAP_PRIVATE | MAP_ANONYMOUS.
-   */
+  /** The mmap flags MAP_PRIVATE | MAP_ANONYMOUS. */
   private static final long PRIVATE_ANONYMOUS = 0x2 | 0x20;
 
   private final MemorySegment segment;
@@ -39,9 +36,7 @@ public final class AlignedMemory implements AutoCloseable {
     return new AlignedMemory(MemorySegment.ofAddress(address).reinterpret(bytes));
   }
 
-  /**
-   * Returns the memory, which must not be used after {@link #close}.
-   */
+  /** Returns the memory, which must not be used after {@link #close}. */
   public MemorySegment segment() {
     return segment;
   }

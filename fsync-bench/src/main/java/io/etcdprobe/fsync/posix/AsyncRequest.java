@@ -11,7 +11,9 @@ import java.lang.invoke.MethodHandle;
 import java.util.Set;
 
 /**
- * Reads and writes one buffer through the kernel's asynchronous I/O interface, one request at a time. Each request calls io_submit(2) and then io_getevents(2), for which the C library has no wrappers. Not thread-safe.
+ * Reads and writes one buffer through the kernel's asynchronous I/O interface, one request at a
+ * time. Each request calls io_submit(2) and then io_getevents(2), for which the C library has no
+ * wrappers. Not thread-safe.
  */
 public final class AsyncRequest implements AutoCloseable {
 
@@ -57,7 +59,8 @@ public final class AsyncRequest implements AutoCloseable {
   /**
    * Creates an asynchronous I/O context.
    *
-   * @throws PosixException if the kernel does not support asynchronous I/O or has no resources left for it
+   * @throws PosixException if the kernel does not support asynchronous I/O or has no resources left
+   *     for it
    */
   public static AsyncRequest setUp() throws PosixException {
     try (Arena arena = Arena.ofConfined()) {
@@ -85,16 +88,12 @@ public final class AsyncRequest implements AutoCloseable {
     block.set(JAVA_LONG, 32, buffer.byteSize());
   }
 
-  /**
-   * Reads once and returns the byte count or the negative error number.
-   */
+  /** Reads once and returns the byte count or the negative error number. */
   public long read(long offset) throws SubmitException {
     return request(READ, offset);
   }
 
-  /**
-   * Writes once and returns the byte count or the negative error number.
-   */
+  /** Writes once and returns the byte count or the negative error number. */
   public long write(long offset) throws SubmitException {
     return request(WRITE, offset);
   }

@@ -9,7 +9,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
 /**
- * Formats error messages and times as the C library does in the C locale. Scripts that parse ioping's output expect this format regardless of the user's locale.
+ * Formats error messages and times as the C library does in the C locale. Scripts that parse
+ * ioping's output expect this format regardless of the user's locale.
  */
 @SuppressWarnings("restricted") // Safe, because the C library is known to return a string.
 public final class CLocale {
@@ -19,9 +20,7 @@ public final class CLocale {
 
   private static final long LONGEST_ERROR = 1024;
 
-  /**
-   * Buffer size for struct tm, which needs 56 bytes on 64-bit Linux.
-   */
+  /** Buffer size for struct tm, which needs 56 bytes on 64-bit Linux. */
   private static final long TM_BYTES = 64;
 
   private static final int LONGEST_TIME = 8192;
@@ -40,9 +39,7 @@ public final class CLocale {
     }
   }
 
-  /**
-   * Returns the message for an error number (strerror).
-   */
+  /** Returns the message for an error number (strerror). */
   public static String errorText(int number) {
     try {
       MemorySegment text =
@@ -54,9 +51,7 @@ public final class CLocale {
     }
   }
 
-  /**
-   * Formats local times with a fixed strftime format. Not thread-safe.
-   */
+  /** Formats local times with a fixed strftime format. Not thread-safe. */
   public static final class TimeFormat {
 
     private static final MethodHandle LOCAL_TIME =
@@ -80,7 +75,8 @@ public final class CLocale {
     }
 
     /**
-     * Formats seconds since the epoch as local time. Returns an empty string if the number or the result is too large.
+     * Formats seconds since the epoch as local time. Returns an empty string if the number or the
+     * result is too large.
      */
     public String render(long epochSecond) {
       try {

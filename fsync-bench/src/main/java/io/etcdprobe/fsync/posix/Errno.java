@@ -3,7 +3,8 @@ package io.etcdprobe.fsync.posix;
 import java.util.Set;
 
 /**
- * The error numbers that etcd-probe distinguishes. They are the same on every Linux architecture that the JDK supports.
+ * The error numbers that etcd-probe distinguishes. They are the same on every Linux architecture
+ * that the JDK supports.
  */
 public enum Errno {
   EPERM(1, "operation not permitted"),
@@ -28,13 +29,12 @@ public enum Errno {
   ESTALE(116, "stale file handle"),
   EUCLEAN(117, "the file system is damaged"),
   EDQUOT(122, "disk quota exceeded"),
-  /**
-   * Any other error number.
-   */
+  /** Any other error number. */
   OTHER(-1, "error");
 
   /**
-   * Block device errors that are treated as EIO: EBADE, ENODATA, ENOLINK, EILSEQ, ETIMEDOUT and EREMOTEIO.
+   * Block device errors that are treated as EIO: EBADE, ENODATA, ENOLINK, EILSEQ, ETIMEDOUT and
+   * EREMOTEIO.
    */
   private static final Set<Integer> OF_BLOCK_DEVICES = Set.of(52, 61, 67, 84, 110, 121);
 
@@ -47,7 +47,8 @@ public enum Errno {
   }
 
   /**
-   * Returns the constant for an error number, or {@link #OTHER} if there is none. Errors from a failed medium, cable or storage target (Linux: blk-core.c, blk_errors) map to {@link #EIO}.
+   * Returns the constant for an error number, or {@link #OTHER} if there is none. Errors from a
+   * failed medium, cable or storage target (Linux: blk-core.c, blk_errors) map to {@link #EIO}.
    */
   public static Errno of(int number) {
     if (OF_BLOCK_DEVICES.contains(number)) {
@@ -61,16 +62,12 @@ public enum Errno {
     return OTHER;
   }
 
-  /**
-   * Returns the error number, or -1 for {@link #OTHER}.
-   */
+  /** Returns the error number, or -1 for {@link #OTHER}. */
   public int number() {
     return number;
   }
 
-  /**
-   * Returns whether a write or sync of an open file can fail with this error number.
-   */
+  /** Returns whether a write or sync of an open file can fail with this error number. */
   static boolean canComeFromADisk(int number) {
     return switch (of(number)) {
       case EPERM,
@@ -90,9 +87,7 @@ public enum Errno {
     };
   }
 
-  /**
-   * Returns a human-readable description of the error.
-   */
+  /** Returns a human-readable description of the error. */
   public String text() {
     return text;
   }

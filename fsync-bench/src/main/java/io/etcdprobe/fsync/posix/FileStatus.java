@@ -18,7 +18,8 @@ import java.nio.file.Path;
  * @param deviceNumber {@code major:minor} of the device that holds the file, as in mountinfo
  * @param inode the inode number on that device
  * @param self the file's own {@code major:minor}, if it is a device
- * @param bornNanos the creation time in nanoseconds since the epoch, or 0 if unknown. It distinguishes files that reuse an inode number
+ * @param bornNanos the creation time in nanoseconds since the epoch, or 0 if unknown. It
+ *     distinguishes files that reuse an inode number
  */
 public record FileStatus(
     Type type,
@@ -30,9 +31,7 @@ public record FileStatus(
     String self,
     long bornNanos) {
 
-  /**
-   * The type of a file.
-   */
+  /** The type of a file. */
   public enum Type {
     /** A regular file. */
     FILE,
@@ -53,15 +52,14 @@ public record FileStatus(
   private static final int AT_SYMLINK_NOFOLLOW = 0x100;
   private static final int BASIC_STATS_AND_BIRTH = 0xfff;
 
-  /**
-   * Returns the status of the file at a path, following symbolic links.
-   */
+  /** Returns the status of the file at a path, following symbolic links. */
   public static FileStatus of(Path path) throws PosixException {
     return read(AT_FDCWD, path.toString(), 0, path.toString());
   }
 
   /**
-   * Returns the status of the file at a path. If the file is a symbolic link, returns the status of the link itself.
+   * Returns the status of the file at a path. If the file is a symbolic link, returns the status of
+   * the link itself.
    */
   public static FileStatus ofName(Path path) throws PosixException {
     return read(AT_FDCWD, path.toString(), AT_SYMLINK_NOFOLLOW, path.toString());
@@ -75,9 +73,7 @@ public record FileStatus(
     return read(descriptor, "", AT_EMPTY_PATH, name);
   }
 
-  /**
-   * Returns whether both statuses describe the same file, even if its size has changed.
-   */
+  /** Returns whether both statuses describe the same file, even if its size has changed. */
   public boolean sameFile(FileStatus other) {
     return inode == other.inode
         && bornNanos == other.bornNanos

@@ -17,9 +17,13 @@ import java.util.Optional;
 /**
  * Provides access to C library functions.
  *
- * <p>The JVM generates code for each distinct call signature, which adds milliseconds to startup. Rarely called functions therefore share one signature, {@link Function}. Functions that a measured loop calls, or that only one command needs, have their own signature and are linked on first use.
+ * <p>The JVM generates code for each distinct call signature, which adds milliseconds to startup.
+ * Rarely called functions therefore share one signature, {@link Function}. Functions that a
+ * measured loop calls, or that only one command needs, have their own signature and are linked on
+ * first use.
  *
- * <p>No call that can block is linked as "critical", because a critical call would delay garbage collection until the disk responds.
+ * <p>No call that can block is linked as "critical", because a critical call would delay garbage
+ * collection until the disk responds.
  */
 @SuppressWarnings("restricted") // Native access is the purpose of this class.
 final class LibC {
@@ -29,9 +33,7 @@ final class LibC {
   private static final VarHandle ERRNO =
       STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
 
-  /**
-   * The shared call handle. It captures errno before the JVM can overwrite it.
-   */
+  /** The shared call handle. It captures errno before the JVM can overwrite it. */
   private static final MethodHandle CALL =
       LINKER.downcallHandle(
           FunctionDescriptor.of(
@@ -58,16 +60,12 @@ final class LibC {
   static final Function FCNTL = new Function("fcntl");
   static final Function SIGNAL = new Function("signal");
 
-  /**
-   * Available since glibc 2.28.
-   */
+  /** Available since glibc 2.28. */
   static final Function STATX = new Function("statx", 332, 291);
 
   static final Function CLOCK_GETTIME = new Function("clock_gettime");
 
-  /**
-   * Available since glibc 2.27.
-   */
+  /** Available since glibc 2.27. */
   static final Function MEMFD_CREATE = new Function("memfd_create", 319, 279);
 
   static final Function ADJTIMEX = new Function("adjtimex");
@@ -79,29 +77,26 @@ final class LibC {
   static final Function SENDTO = new Function("sendto");
   static final Function RECV = new Function("recv");
 
-  /**
-   * Unlike most functions, this one returns the error number instead of setting errno.
-   */
+  /** Unlike most functions, this one returns the error number instead of setting errno. */
   static final Function FADVISE = new Function("posix_fadvise");
 
-  /**
-   * Returns the address of the calling thread's errno.
-   */
+  /** Returns the address of the calling thread's errno. */
   static final Function ERRNO_LOCATION = new Function("__errno_location");
 
   /**
-   * A C function with up to six integer or pointer arguments, always called with six. This works on 64-bit x86 and ARM Linux because each argument has its own register, regardless of width, and a function ignores unused registers.
+   * A C function with up to six integer or pointer arguments, always called with six. This works on
+   * 64-bit x86 and ARM Linux because each argument has its own register, regardless of width, and a
+   * function ignores unused registers.
    *
-   * <p>If an argument is a memory address, the caller must keep that memory alive until the call returns.
+   * <p>If an argument is a memory address, the caller must keep that memory alive until the call
+   * returns.
    */
   static final class Function {
 
     private final String name;
     private final MemorySegment entry;
 
-    /**
-     * The number of the system call to use instead, or -1 if the C library has the function.
-     */
+    /** The number of the system call to use instead, or -1 if the C library has the function. */
     private final long systemCall;
 
     private Function(String name) {
@@ -111,7 +106,8 @@ final class LibC {
     }
 
     /**
-     * Looks up a function with up to five parameters that older C libraries lack. If it is missing, the system call is made directly.
+     * Looks up a function with up to five parameters that older C libraries lack. If it is missing,
+     * the system call is made directly.
      *
      * @param x86 the system call number on x86-64
      * @param arm the system call number on aarch64
@@ -123,15 +119,14 @@ final class LibC {
       this.systemCall = found.isPresent() ? -1 : OpenFlag.ARM ? arm : x86;
     }
 
-    /**
-     * Returns the address of the function.
-     */
+    /** Returns the address of the function. */
     long address() {
       return entry.address();
     }
 
     /**
-     * Calls the function. After a failure, pass the state to {@link LibC#errno} to get the error number.
+     * Calls the function. After a failure, pass the state to {@link LibC#errno} to get the error
+     * number.
      */
     long call(MemorySegment state, long a, long b, long c, long d, long e, long f) {
       try {
@@ -174,7 +169,9 @@ final class LibC {
   }
 
   /**
-   * Holds the two calls of the measured loop. They do not capture errno, because that would allocate a memory slice on each call until the code is fully compiled. {@link #errnoNow} reads errno afterward.
+   * Holds the two calls of the measured loop. They do not capture errno, because that would
+   * allocate a memory slice on each call until the code is fully compiled. {@link #errnoNow} reads
+   * errno afterward.
    */
   static final class Measured {
 
@@ -182,7 +179,9 @@ final class LibC {
     static final MethodHandle FDATASYNC = plain("fdatasync", JAVA_INT, JAVA_INT);
 
     /**
-     * Finds errno with a "critical" call, which avoids a thread state change that could overwrite errno. It is linked in advance, together with the other calls, because linking always overwrites errno.
+     * Finds errno with a "critical" call, which avoids a thread state change that could overwrite
+     * errno. It is linked in advance, together with the other calls, because linking always
+     * overwrites errno.
      */
     private static final MethodHandle ERRNO_NOW =
         LINKER.downcallHandle(
@@ -193,7 +192,9 @@ final class LibC {
     private Measured() {}
 
     /**
-     * Returns the errno of the calling thread's last failed call that did not capture it. In rare cases the JVM pauses the thread as that call returns, and the value may come from another call. Callers therefore treat an implausible value as an I/O error.
+     * Returns the errno of the calling thread's last failed call that did not capture it. In rare
+     * cases the JVM pauses the thread as that call returns, and the value may come from another
+     * call. Callers therefore treat an implausible value as an I/O error.
      */
     static int errnoNow() {
       try {
@@ -208,16 +209,15 @@ final class LibC {
   private LibC() {}
 
   /**
-   * Links a function with its own signature, without capturing errno. Only some commands need such calls.
+   * Links a function with its own signature, without capturing errno. Only some commands need such
+   * calls.
    */
   static MethodHandle plain(String name, MemoryLayout result, MemoryLayout... parameters) {
     return LINKER.downcallHandle(
         LINKER.defaultLookup().findOrThrow(name), FunctionDescriptor.of(result, parameters));
   }
 
-  /**
-   * Links a function with its own signature, and captures errno on each call.
-   */
+  /** Links a function with its own signature, and captures errno on each call. */
   static MethodHandle capturing(String name, MemoryLayout result, MemoryLayout... parameters) {
     return LINKER.downcallHandle(
         LINKER.defaultLookup().findOrThrow(name),
@@ -225,9 +225,7 @@ final class LibC {
         Linker.Option.captureCallState("errno"));
   }
 
-  /**
-   * Links a direct system call, without capturing errno.
-   */
+  /** Links a direct system call, without capturing errno. */
   static MethodHandle systemCall(MemoryLayout... parameters) {
     MemoryLayout[] all = new MemoryLayout[parameters.length + 1];
     all[0] = JAVA_LONG;
@@ -238,22 +236,22 @@ final class LibC {
         Linker.Option.firstVariadicArg(1));
   }
 
-  /**
-   * Allocates memory for capturing errno. The garbage collector frees it.
-   */
+  /** Allocates memory for capturing errno. The garbage collector frees it. */
   static MemorySegment newState() {
     return Arena.ofAuto().allocate(STATE);
   }
 
   /**
-   * Returns the errno captured in a state. It is valid only if the last call with that state failed.
+   * Returns the errno captured in a state. It is valid only if the last call with that state
+   * failed.
    */
   static int errno(MemorySegment state) {
     return (int) ERRNO.get(state, 0L);
   }
 
   /**
-   * Returns the memory where the C library stores the calling thread's errno. Read it immediately after a failed call that does not capture errno.
+   * Returns the memory where the C library stores the calling thread's errno. Read it immediately
+   * after a failed call that does not capture errno.
    */
   static MemorySegment errnoOfThisThread() {
     return MemorySegment.ofAddress(ERRNO_LOCATION.call(newState()))
@@ -261,7 +259,8 @@ final class LibC {
   }
 
   /**
-   * Wraps the Throwable that a method handle declares. None is expected, because native calls do not throw.
+   * Wraps the Throwable that a method handle declares. None is expected, because native calls do
+   * not throw.
    */
   static AssertionError impossible(Throwable thrown) {
     if (thrown instanceof Error error) {

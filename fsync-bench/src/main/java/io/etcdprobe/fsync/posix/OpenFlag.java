@@ -3,7 +3,8 @@ package io.etcdprobe.fsync.posix;
 import java.util.Set;
 
 /**
- * Optional flags for open(2), in addition to the ones that we always set. Their values differ between architectures.
+ * Optional flags for open(2), in addition to the ones that we always set. Their values differ
+ * between architectures.
  */
 public enum OpenFlag {
   /** Every write returns only when its data is durable. */
@@ -12,14 +13,10 @@ public enum OpenFlag {
   /** Every write returns only when its data and metadata are durable. */
   SYNC(0x101000, 0x101000),
 
-  /**
-   * Opens a block device only if it is not in use, for example by a mount or a RAID array.
-   */
+  /** Opens a block device only if it is not in use, for example by a mount or a RAID array. */
   UNUSED_DEVICE(0x80, 0x80),
 
-  /**
-   * Bypasses the page cache. The offset, length and memory address must be block-aligned.
-   */
+  /** Bypasses the page cache. The offset, length and memory address must be block-aligned. */
   DIRECT(0x4000, 0x10000),
 
   /**

@@ -7,9 +7,12 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
 /**
- * Reads and writes one buffer with pread64(2) and pwrite64(2), and provides related calls. Only the thread that created the object may use it. The buffer must outlive the object.
+ * Reads and writes one buffer with pread64(2) and pwrite64(2), and provides related calls. Only the
+ * thread that created the object may use it. The buffer must outlive the object.
  *
- * <p>The system calls are made directly. In a multithreaded process, the C library's wrappers add two atomic operations to support thread cancellation. That would add 5% to a request served from the page cache.
+ * <p>The system calls are made directly. In a multithreaded process, the C library's wrappers add
+ * two atomic operations to support thread cancellation. That would add 5% to a request served from
+ * the page cache.
  */
 public final class PlainRequest {
 
@@ -19,9 +22,7 @@ public final class PlainRequest {
   private static final long FDATASYNC = ARM ? 83 : 75;
   private static final long FADVISE = ARM ? 223 : 221;
 
-  /**
-   * The fadvise constant POSIX_FADV_DONTNEED.
-   */
+  /** The fadvise constant POSIX_FADV_DONTNEED. */
   private static final long DO_NOT_NEED = 4;
 
   private static final long NO_DESCRIPTOR = -1;
@@ -34,47 +35,42 @@ public final class PlainRequest {
   private final long address;
   private final long length;
 
-  /**
-   * Prepares requests that each transfer the whole buffer.
-   */
+  /** Prepares requests that each transfer the whole buffer. */
   public PlainRequest(PosixFile file, MemorySegment buffer) {
     descriptor = file.descriptor();
     address = buffer.address();
     length = buffer.byteSize();
   }
 
-  /**
-   * Reads once and returns the byte count or the negative error number.
-   */
+  /** Reads once and returns the byte count or the negative error number. */
   public long read(long offset) {
     return call(READ, address, length, offset);
   }
 
-  /**
-   * Writes once and returns the byte count or the negative error number.
-   */
+  /** Writes once and returns the byte count or the negative error number. */
   public long write(long offset) {
     return call(WRITE, address, length, offset);
   }
 
-  /**
-   * Makes the data durable. Returns 0 or the negative error number.
-   */
+  /** Makes the data durable. Returns 0 or the negative error number. */
   public long sync() {
     return call(FDATASYNC, 0, 0, 0);
   }
 
   /**
-   * Asks the kernel to drop the next request's pages from the page cache. Returns 0 or the negative error number.
+   * Asks the kernel to drop the next request's pages from the page cache. Returns 0 or the negative
+   * error number.
    */
   public long dropCache(long offset) {
     return call(FADVISE, offset, length, DO_NOT_NEED);
   }
 
   /**
-   * Warms up the CPU caches with a read on an invalid descriptor, which the kernel rejects immediately. This loads the code between the caller and the kernel, but not the kernel's file I/O code.
+   * Warms up the CPU caches with a read on an invalid descriptor, which the kernel rejects
+   * immediately. This loads the code between the caller and the kernel, but not the kernel's file
+   * I/O code.
    */
-  public void approach() {
+  public void warmUpCallPath() {
     invoke(READ, NO_DESCRIPTOR, address, 0, 0);
   }
 
@@ -87,9 +83,7 @@ public final class PlainRequest {
     return -errno.get(JAVA_INT, 0);
   }
 
-  /**
-   * Makes the system call. This is a separate method so that it is small enough to be inlined.
-   */
+  /** Makes the system call. This is a separate method so that it is small enough to be inlined. */
   private long invoke(long number, long file, long a, long b, long c) {
     try {
       return (long) CALL.invokeExact(number, file, a, b, c);

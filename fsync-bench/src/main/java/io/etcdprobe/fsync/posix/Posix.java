@@ -6,9 +6,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Provides system calls for the process and the thread that do not involve files.
- */
+/** Provides system calls for the process and the thread that do not involve files. */
 public final class Posix {
 
   private static final int PR_SET_TIMERSLACK = 29;
@@ -39,7 +37,8 @@ public final class Posix {
   }
 
   /**
-   * Installs a no-op handler for SIGHUP. The JVM refuses to handle an ignored signal, and the default action would terminate the process before the JVM installs its own handler.
+   * Installs a no-op handler for SIGHUP. The JVM refuses to handle an ignored signal, and the
+   * default action would terminate the process before the JVM installs its own handler.
    */
   public static void catchHangup() {
     // getpagesize(2) works as a no-op handler because it takes no arguments and has no side
@@ -47,10 +46,8 @@ public final class Posix {
     LibC.SIGNAL.call(LibC.newState(), SIGHUP, LibC.GETPAGESIZE.address());
   }
 
-  /**
-   * Returns the total CPU time of all threads of this process, in nanoseconds.
-   */
-  public static long processorNanos() {
+  /** Returns the total CPU time of all threads of this process, in nanoseconds. */
+  public static long cpuNanos() {
     try (Arena arena = Arena.ofConfined()) {
       // struct timespec: seconds and nanoseconds, eight bytes each.
       MemorySegment time = arena.allocate(16, 8);
@@ -59,17 +56,17 @@ public final class Posix {
     }
   }
 
-  /**
-   * Returns the system's memory page size in bytes.
-   */
+  /** Returns the system's memory page size in bytes. */
   public static int pageBytes() {
     return (int) LibC.GETPAGESIZE.call(LibC.newState());
   }
 
   /**
-   * Makes the calling thread's timers fire on time. By default, the kernel may delay each timer by 50µs to save wake-ups (prctl, PR_SET_TIMERSLACK). That delay would be added to the measured response time.
+   * Makes the calling thread's timers fire on time. By default, the kernel may delay each timer by
+   * 50µs to save wake-ups (prctl, PR_SET_TIMERSLACK). That delay would be added to the measured
+   * response time.
    */
-  public static void sharpenTimers() {
+  public static void minimizeTimerSlack() {
     MemorySegment state = LibC.newState();
     // If the call fails, the default timer slack remains. That affects only the response time.
     LibC.PRCTL.call(state, PR_SET_TIMERSLACK, 1);

@@ -13,7 +13,9 @@ import java.util.Set;
 /**
  * An open directory, through which all files in it are created and removed.
  *
- * <p>All calls use the directory's descriptor, so renaming or replacing its path cannot redirect them. File names must be single path components, and symbolic links in the directory are never followed. {@link #create} and {@link #makeDirectory} fail if the name already exists.
+ * <p>All calls use the directory's descriptor, so renaming or replacing its path cannot redirect
+ * them. File names must be single path components, and symbolic links in the directory are never
+ * followed. {@link #create} and {@link #makeDirectory} fail if the name already exists.
  */
 public final class PosixDirectory implements AutoCloseable {
 
@@ -36,9 +38,7 @@ public final class PosixDirectory implements AutoCloseable {
     return open(AT_FDCWD, path.toString());
   }
 
-  /**
-   * Opens the directory at a path, following symbolic links.
-   */
+  /** Opens the directory at a path, following symbolic links. */
   public static PosixDirectory openFollowing(Path path) throws PosixException {
     return new PosixDirectory(
         openAt(AT_FDCWD, path.toString(), OpenFlag.DIRECTORY, 0), path.toString());
@@ -48,9 +48,7 @@ public final class PosixDirectory implements AutoCloseable {
     return openAt(AT_FDCWD, path, flags, 0);
   }
 
-  /**
-   * Opens a subdirectory.
-   */
+  /** Opens a subdirectory. */
   public PosixDirectory openDirectory(String child) throws PosixException {
     return open(descriptor, component(child));
   }
@@ -60,9 +58,7 @@ public final class PosixDirectory implements AutoCloseable {
         openAt(parent, path, OpenFlag.DIRECTORY | OpenFlag.NO_FOLLOW, 0), path);
   }
 
-  /**
-   * Creates a subdirectory that only this user can access. The name must not exist yet.
-   */
+  /** Creates a subdirectory that only this user can access. The name must not exist yet. */
   public void makeDirectory(String child) throws PosixException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment state = LibC.newState();
@@ -77,7 +73,8 @@ public final class PosixDirectory implements AutoCloseable {
   }
 
   /**
-   * Creates a file that only this user can access, and opens it for writing. The name must not exist yet.
+   * Creates a file that only this user can access, and opens it for writing. The name must not
+   * exist yet.
    */
   public PosixFile create(String child, Set<OpenFlag> flags) throws PosixException {
     int bits = OpenFlag.bits(flags) | OpenFlag.CREATE | OpenFlag.EXCLUSIVE | OpenFlag.NO_FOLLOW;
@@ -85,7 +82,8 @@ public final class PosixDirectory implements AutoCloseable {
   }
 
   /**
-   * Creates an unnamed file (O_TMPFILE) that only this user can access. It disappears when it is closed.
+   * Creates an unnamed file (O_TMPFILE) that only this user can access. It disappears when it is
+   * closed.
    *
    * @throws PosixException if the file system does not support unnamed files
    */
@@ -94,9 +92,7 @@ public final class PosixDirectory implements AutoCloseable {
     return new PosixFile(openAt(descriptor, ".", bits, 0600), name);
   }
 
-  /**
-   * Opens a file for writing, creating it if necessary.
-   */
+  /** Opens a file for writing, creating it if necessary. */
   public PosixFile openOrCreate(String child, Set<OpenFlag> flags) throws PosixException {
     int bits = OpenFlag.bits(flags) | OpenFlag.CREATE | OpenFlag.NO_FOLLOW;
     return new PosixFile(openAt(descriptor, component(child), bits, 0600), child);
@@ -156,7 +152,8 @@ public final class PosixDirectory implements AutoCloseable {
   }
 
   /**
-   * Tries to take the directory's advisory lock (flock). The kernel releases the lock when this process exits for any reason.
+   * Tries to take the directory's advisory lock (flock). The kernel releases the lock when this
+   * process exits for any reason.
    *
    * @return false if another process holds the lock
    * @throws PosixException if the file system does not support flock
@@ -180,23 +177,17 @@ public final class PosixDirectory implements AutoCloseable {
     check((int) LibC.FLOCK.call(state, descriptor, UNLOCK), state, "flock", name);
   }
 
-  /**
-   * Returns the status of the directory itself.
-   */
+  /** Returns the status of the directory itself. */
   public FileStatus status() throws PosixException {
     return FileStatus.ofDescriptor(descriptor, name);
   }
 
-  /**
-   * Returns the status of an entry in this directory, without following symbolic links.
-   */
+  /** Returns the status of an entry in this directory, without following symbolic links. */
   public FileStatus status(String child) throws PosixException {
     return FileStatus.ofName(descriptor, component(child));
   }
 
-  /**
-   * Returns the size and free space of the directory's file system.
-   */
+  /** Returns the size and free space of the directory's file system. */
   public Volume volume() throws PosixException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment statvfs = arena.allocate(256, 8);
@@ -206,16 +197,12 @@ public final class PosixDirectory implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns a path that refers to this directory even after it is renamed.
-   */
+  /** Returns a path that refers to this directory even after it is renamed. */
   public Path stablePath() {
     return Path.of("/proc/self/fd/" + descriptor);
   }
 
-  /**
-   * Returns the names of the entries in this directory, in no particular order.
-   */
+  /** Returns the names of the entries in this directory, in no particular order. */
   public List<String> list() throws IOException {
     List<String> names = new ArrayList<>();
     try (DirectoryStream<Path> children = Files.newDirectoryStream(stablePath())) {

@@ -2,9 +2,7 @@ package io.etcdprobe.fsync.posix;
 
 import java.io.IOException;
 
-/**
- * Signals that a system call failed. The message names the call, the file and the error.
- */
+/** Signals that a system call failed. The message names the call, the file and the error. */
 public sealed class PosixException extends IOException permits AsyncRequest.SubmitException {
 
   private static final long serialVersionUID = 1L;
@@ -31,37 +29,27 @@ public sealed class PosixException extends IOException permits AsyncRequest.Subm
     return new PosixException(call, file, errno.number());
   }
 
-  /**
-   * Creates an exception for the use of an object that is already closed.
-   */
+  /** Creates an exception for the use of an object that is already closed. */
   public static PosixException closed(String what) {
     return of("use", what, Errno.EBADF);
   }
 
-  /**
-   * Returns the name of the system call.
-   */
+  /** Returns the name of the system call. */
   public String call() {
     return call;
   }
 
-  /**
-   * Returns the raw error number.
-   */
+  /** Returns the raw error number. */
   public int number() {
     return number;
   }
 
-  /**
-   * Returns the error as an enum constant.
-   */
+  /** Returns the error as an enum constant. */
   public Errno errno() {
     return errno;
   }
 
-  /**
-   * Returns a human-readable description of the error.
-   */
+  /** Returns a human-readable description of the error. */
   public String text() {
     return text(number);
   }

@@ -17,9 +17,7 @@ public final class PosixFile implements AutoCloseable {
 
   private static final int SET_FLAGS = 4;
 
-  /**
-   * The ioctl request BLKGETSIZE64, which is the same on x86-64 and aarch64.
-   */
+  /** The ioctl request BLKGETSIZE64, which is the same on x86-64 and aarch64. */
   private static final long GET_DEVICE_SIZE = 0x80081272L;
 
   private final int descriptor;
@@ -33,16 +31,15 @@ public final class PosixFile implements AutoCloseable {
   }
 
   /**
-   * Opens the file at a path, following symbolic links. The file is read-only unless {@link OpenFlag#READ_WRITE} is given.
+   * Opens the file at a path, following symbolic links. The file is read-only unless {@link
+   * OpenFlag#READ_WRITE} is given.
    */
   public static PosixFile open(Path path, Set<OpenFlag> flags) throws PosixException {
     int bits = OpenFlag.bits(flags) & ~OpenFlag.WRITE_ONLY;
     return new PosixFile(PosixDirectory.openAnywhere(path.toString(), bits), path.toString());
   }
 
-  /**
-   * Creates a private in-memory file that disappears when it is closed.
-   */
+  /** Creates a private in-memory file that disappears when it is closed. */
   public static PosixFile inMemory(String name) throws PosixException {
     MemorySegment state = LibC.newState();
     try (Arena arena = Arena.ofConfined()) {
@@ -55,7 +52,8 @@ public final class PosixFile implements AutoCloseable {
   }
 
   /**
-   * Writes {@code length} bytes at the current file position. Continues after a short write until all bytes are written.
+   * Writes {@code length} bytes at the current file position. Continues after a short write until
+   * all bytes are written.
    */
   public void write(MemorySegment buffer, long length) throws PosixException {
     long written = 0;
@@ -92,9 +90,7 @@ public final class PosixFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Makes the data durable, along with the metadata needed to read it back.
-   */
+  /** Makes the data durable, along with the metadata needed to read it back. */
   public void fdatasync() throws PosixException {
     int result;
     try {
@@ -116,7 +112,8 @@ public final class PosixFile implements AutoCloseable {
   }
 
   /**
-   * Allocates the first {@code size} bytes of the file, which also sets its size (fallocate mode 0).
+   * Allocates the first {@code size} bytes of the file, which also sets its size (fallocate mode
+   * 0).
    */
   public void fallocate(long size) throws PosixException {
     checked("fallocate", (int) LibC.FALLOCATE.call(state, descriptor, 0, 0, size));
@@ -128,7 +125,8 @@ public final class PosixFile implements AutoCloseable {
   }
 
   /**
-   * Asks the kernel to drop clean pages in the first {@code length} bytes from the page cache (POSIX_FADV_DONTNEED).
+   * Asks the kernel to drop clean pages in the first {@code length} bytes from the page cache
+   * (POSIX_FADV_DONTNEED).
    */
   public void dropCache(long length) throws PosixException {
     int error = advise(0, length, 4);
@@ -186,9 +184,7 @@ public final class PosixFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the size in bytes of the file system that holds this file.
-   */
+  /** Returns the size in bytes of the file system that holds this file. */
   public long fileSystemBytes() throws PosixException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment statvfs = arena.allocate(256, 8);
@@ -201,15 +197,14 @@ public final class PosixFile implements AutoCloseable {
     return descriptor;
   }
 
-  /**
-   * Returns the name that the file was opened with.
-   */
+  /** Returns the name that the file was opened with. */
   public String name() {
     return name;
   }
 
   /**
-   * Closes the file if it is still open. Errors are ignored because all important data was synced earlier.
+   * Closes the file if it is still open. Errors are ignored because all important data was synced
+   * earlier.
    */
   @Override
   public synchronized void close() {
@@ -221,7 +216,8 @@ public final class PosixFile implements AutoCloseable {
   }
 
   /**
-   * Checks the result of a function that returns an int. The upper half of the register is undefined for such functions.
+   * Checks the result of a function that returns an int. The upper half of the register is
+   * undefined for such functions.
    */
   private void checked(String call, int result) throws PosixException {
     checked(call, (long) result);

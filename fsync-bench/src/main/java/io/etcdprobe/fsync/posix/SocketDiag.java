@@ -13,9 +13,12 @@ import java.util.Collection;
 import java.util.function.Consumer;
 
 /**
- * Reads the TCP sockets of all processes in this network namespace with netlink's sock_diag(7), which needs no privileges. The kernel searches its connection table and returns only the sockets with the given ports.
+ * Reads the TCP sockets of all processes in this network namespace with netlink's sock_diag(7),
+ * which needs no privileges. The kernel searches its connection table and returns only the sockets
+ * with the given ports.
  *
- * <p>The layouts and constants come from linux/netlink.h, sock_diag.h, inet_diag.h and tcp.h. They are the same on x86-64 and aarch64.
+ * <p>The layouts and constants come from linux/netlink.h, sock_diag.h, inet_diag.h and tcp.h. They
+ * are the same on x86-64 and aarch64.
  */
 public final class SocketDiag implements AutoCloseable {
 
@@ -41,17 +44,13 @@ public final class SocketDiag implements AutoCloseable {
   private static final int FILTER = 1;
   private static final int TCP_INFO = 2;
 
-  /**
-   * The kernel's TCP state numbers, used as bit positions in the request.
-   */
+  /** The kernel's TCP state numbers, used as bit positions in the request. */
   private static final int ESTABLISHED = 1;
 
   private static final int SYN_SENT = 2;
   private static final int LISTEN = 10;
 
-  /**
-   * Opcodes of the filter program (inet_diag.h, INET_DIAG_BC_...).
-   */
+  /** Opcodes of the filter program (inet_diag.h, INET_DIAG_BC_...). */
   private static final int JUMP = 1;
 
   private static final int SOURCE_AT_LEAST = 2;
@@ -60,45 +59,41 @@ public final class SocketDiag implements AutoCloseable {
   private static final int TARGET_AT_MOST = 5;
 
   /**
-   * Filter size per port. The source and the destination each need two 8-byte conditions and a 4-byte jump.
+   * Filter size per port. The source and the destination each need two 8-byte conditions and a
+   * 4-byte jump.
    */
   private static final int PORT_BYTES = 2 * (2 * 8 + 4);
 
   private static final int BUFFER_BYTES = 64 * 1024;
-  private static final int MOST_PORTS = 64;
+  private static final int MAX_PORTS = 64;
 
-  /**
-   * Timeout for the kernel's response, which normally arrives immediately.
-   */
+  /** Timeout for the kernel's response, which normally arrives immediately. */
   private static final long TIMEOUT_SECONDS = 1;
 
   /**
-   * A view of one socket in the kernel's response. It is valid only during the callback that receives it.
+   * A view of one socket in the kernel's response. It is valid only during the callback that
+   * receives it.
    */
   public static final class Socket {
 
-    private final ByteBuffer answer;
+    private final ByteBuffer response;
     private final int at;
     private final int infoAt;
     private final int infoBytes;
 
-    private Socket(ByteBuffer answer, int at, int infoAt, int infoBytes) {
-      this.answer = answer;
+    private Socket(ByteBuffer response, int at, int infoAt, int infoBytes) {
+      this.response = response;
       this.at = at;
       this.infoAt = infoAt;
       this.infoBytes = infoBytes;
     }
 
-    /**
-     * Returns the kernel's unique ID for the socket.
-     */
+    /** Returns the kernel's unique ID for the socket. */
     public long id() {
-      return answer.getLong(at + 44);
+      return response.getLong(at + 44);
     }
 
-    /**
-     * Returns whether the socket is listening for connections.
-     */
+    /** Returns whether the socket is listening for connections. */
     public boolean listening() {
       return state() == LISTEN;
     }
@@ -106,141 +101,106 @@ public final class SocketDiag implements AutoCloseable {
     /**
      * Returns whether the socket is waiting for the response to a connection request (SYN_SENT).
      */
-    public boolean dialling() {
+    public boolean connecting() {
       return state() == SYN_SENT;
     }
 
     private int state() {
-      return answer.get(at + 1);
+      return response.get(at + 1);
     }
 
-    /**
-     * Returns the local port.
-     */
+    /** Returns the local port. */
     public int localPort() {
       return port(4);
     }
 
-    /**
-     * Returns the remote port.
-     */
+    /** Returns the remote port. */
     public int remotePort() {
       return port(6);
     }
 
-    /**
-     * Reads a port number in network byte order.
-     */
+    /** Reads a port number in network byte order. */
     private int port(int offset) {
-      return Byte.toUnsignedInt(answer.get(at + offset)) << 8
-          | Byte.toUnsignedInt(answer.get(at + offset + 1));
+      return Byte.toUnsignedInt(response.get(at + offset)) << 8
+          | Byte.toUnsignedInt(response.get(at + offset + 1));
     }
 
-    /**
-     * Returns the local address, 4 or 16 bytes long.
-     */
+    /** Returns the local address, 4 or 16 bytes long. */
     public byte[] localAddress() {
       return address(8);
     }
 
-    /**
-     * Returns the remote address, 4 or 16 bytes long.
-     */
+    /** Returns the remote address, 4 or 16 bytes long. */
     public byte[] remoteAddress() {
       return address(24);
     }
 
     private byte[] address(int offset) {
-      byte[] address = new byte[answer.get(at) == AF_INET ? 4 : 16];
-      answer.get(at + offset, address);
+      byte[] address = new byte[response.get(at) == AF_INET ? 4 : 16];
+      response.get(at + offset, address);
       return address;
     }
 
     /**
-     * Returns the bytes that the process has written but the remote host has not acknowledged (idiag_wqueue).
+     * Returns the bytes that the process has written but the remote host has not acknowledged
+     * (idiag_wqueue).
      */
     public long queuedBytes() {
-      return Integer.toUnsignedLong(answer.getInt(at + 60));
+      return Integer.toUnsignedLong(response.getInt(at + 60));
     }
 
-    /**
-     * Returns an unsigned field of struct tcp_info, or 0 if this kernel does not provide it.
-     */
+    /** Returns an unsigned field of struct tcp_info, or 0 if this kernel does not provide it. */
     public long tcpInfo(TcpInfo field) {
       if (field.offset + field.bytes > infoBytes) {
         return 0;
       }
       int place = infoAt + field.offset;
       return switch (field.bytes) {
-        case 1 -> Byte.toUnsignedLong(answer.get(place));
-        case 4 -> Integer.toUnsignedLong(answer.getInt(place));
-        default -> answer.getLong(place);
+        case 1 -> Byte.toUnsignedLong(response.get(place));
+        case 4 -> Integer.toUnsignedLong(response.getInt(place));
+        default -> response.getLong(place);
       };
     }
   }
 
   /**
-   * Fields of struct tcp_info (linux/tcp.h). Newer kernels append fields but never move existing ones.
+   * Fields of struct tcp_info (linux/tcp.h). Newer kernels append fields but never move existing
+   * ones.
    */
   public enum TcpInfo {
-    /**
-     * Number of consecutive retransmission timeouts for the oldest segment.
-     */
+    /** Number of consecutive retransmission timeouts for the oldest segment. */
     RETRANSMITS(2, 1),
-    /**
-     * Retransmission timeout, in microseconds.
-     */
+    /** Retransmission timeout, in microseconds. */
     RESEND(8, 4),
-    /**
-     * Maximum segment size for sending, in bytes.
-     */
+    /** Maximum segment size for sending, in bytes. */
     SEND_MSS(16, 4),
-    /**
-     * Number of unacknowledged segments, either in flight or lost.
-     */
+    /** Number of unacknowledged segments, either in flight or lost. */
     UNACKED(24, 4),
-    /**
-     * Time since data was last received, in milliseconds.
-     */
+    /** Time since data was last received, in milliseconds. */
     LAST_DATA_RECEIVED(52, 4),
-    /**
-     * Time since an acknowledgment was last received, in milliseconds.
-     */
+    /** Time since an acknowledgment was last received, in milliseconds. */
     LAST_ACK_RECEIVED(56, 4),
-    /**
-     * Path MTU, in bytes.
-     */
+    /** Path MTU, in bytes. */
     PATH_MTU(60, 4),
-    /**
-     * Smoothed round-trip time, in microseconds.
-     */
+    /** Smoothed round-trip time, in microseconds. */
     ROUND_TRIP(68, 4),
-    /**
-     * Number of segments retransmitted over the life of the connection.
-     */
+    /** Number of segments retransmitted over the life of the connection. */
     TOTAL_RETRANSMITS(100, 4),
-    /**
-     * Total data received, in bytes.
-     */
+    /** Total data received, in bytes. */
     BYTES_RECEIVED(128, 8),
-    /**
-     * Minimum recent round-trip time, in microseconds.
-     */
+    /** Minimum recent round-trip time, in microseconds. */
     LEAST_ROUND_TRIP(148, 4),
-    /**
-     * Number of data segments sent.
-     */
+    /** Number of data segments sent. */
     DATA_SEGMENTS_SENT(156, 4),
     /**
-     * Number of segments that the remote host reported as duplicates (DSACK). Requires Linux 4.19 or later.
+     * Number of segments that the remote host reported as duplicates (DSACK). Requires Linux 4.19
+     * or later.
      */
     DUPLICATES(216, 4);
 
     private final int offset;
 
-    /**
-     * Size of the field in bytes: 1, 4 or 8.
-     */
+    /** Size of the field in bytes: 1, 4 or 8. */
     private final int bytes;
 
     TcpInfo(int offset, int bytes) {
@@ -254,9 +214,10 @@ public final class SocketDiag implements AutoCloseable {
   private final MemorySegment buffer = arena.allocate(BUFFER_BYTES, 8);
 
   /**
-   * A ByteBuffer view of the buffer. It is faster in interpreted code, which is how this class mostly runs.
+   * A ByteBuffer view of the buffer. It is faster in interpreted code, which is how this class
+   * mostly runs.
    */
-  private final ByteBuffer answer = buffer.asByteBuffer().order(ByteOrder.nativeOrder());
+  private final ByteBuffer response = buffer.asByteBuffer().order(ByteOrder.nativeOrder());
 
   private final int descriptor;
   private int sequence;
@@ -278,19 +239,20 @@ public final class SocketDiag implements AutoCloseable {
   }
 
   /**
-   * Passes each listening, connecting or connected socket whose local or remote port matches to a consumer, once.
+   * Passes each listening, connecting or connected socket whose local or remote port matches to a
+   * consumer, once.
    *
    * @param ports at most 64 port numbers from 1 to 65535
    * @throws PosixException if the kernel rejects the request
    */
   public synchronized void read(Collection<Integer> ports, Consumer<Socket> found)
       throws PosixException {
-    if (ports.isEmpty() || ports.size() > MOST_PORTS) {
+    if (ports.isEmpty() || ports.size() > MAX_PORTS) {
       throw new IllegalArgumentException(ports.size() + " ports");
     }
     for (int family : new int[] {AF_INET, AF_INET6}) {
       request(family, ports);
-      while (!take(found)) {
+      while (!receive(found)) {
         // Keep receiving until the response is complete.
       }
     }
@@ -318,7 +280,9 @@ public final class SocketDiag implements AutoCloseable {
   }
 
   /**
-   * Writes the filter program, which accepts a socket if its source or destination port is one of the ports. A jump to the end accepts, and a jump 4 bytes past the end rejects. The kernel requires every jump target to lie on the path taken when all conditions are true.
+   * Writes the filter program, which accepts a socket if its source or destination port is one of
+   * the ports. A jump to the end accepts, and a jump 4 bytes past the end rejects. The kernel
+   * requires every jump target to lie on the path taken when all conditions are true.
    */
   private static void fill(MemorySegment filter, Collection<Integer> ports) {
     int end = (int) filter.byteSize();
@@ -342,19 +306,15 @@ public final class SocketDiag implements AutoCloseable {
     operation(filter, at + 4, 0, 0, port);
   }
 
-  /**
-   * Writes one filter instruction (struct inet_diag_bc_op).
-   */
+  /** Writes one filter instruction (struct inet_diag_bc_op). */
   private static void operation(MemorySegment filter, int at, int code, int yes, int no) {
     filter.set(JAVA_BYTE, at, (byte) code);
     filter.set(JAVA_BYTE, at + 1, (byte) yes);
     filter.set(JAVA_SHORT_UNALIGNED, at + 2, (short) no);
   }
 
-  /**
-   * Receives one part of the response and returns whether it was the last.
-   */
-  private boolean take(Consumer<Socket> found) throws PosixException {
+  /** Receives one part of the response and returns whether it was the last. */
+  private boolean receive(Consumer<Socket> found) throws PosixException {
     long length = LibC.RECV.call(state, descriptor, buffer.address(), BUFFER_BYTES, MSG_TRUNC);
     if (length < 0) {
       throw failure("recv");
@@ -364,17 +324,17 @@ public final class SocketDiag implements AutoCloseable {
     }
     int at = 0;
     while (at + HEADER_BYTES <= length) {
-      int bytes = answer.getInt(at);
-      int type = Short.toUnsignedInt(answer.getShort(at + 4));
+      int bytes = response.getInt(at);
+      int type = Short.toUnsignedInt(response.getShort(at + 4));
       if (bytes < HEADER_BYTES || at + bytes > length) {
         throw PosixException.of("recv", "netlink", Errno.EIO);
       }
-      boolean matches = answer.getInt(at + 8) == sequence;
+      boolean matches = response.getInt(at + 8) == sequence;
       if (matches && type == DONE) {
         return true;
       }
       if (matches && type == ERROR) {
-        throw new PosixException("sock_diag", "netlink", -answer.getInt(at + HEADER_BYTES));
+        throw new PosixException("sock_diag", "netlink", -response.getInt(at + HEADER_BYTES));
       }
       if (matches && type == SOCK_DIAG_BY_FAMILY && bytes >= HEADER_BYTES + SOCKET_BYTES) {
         found.accept(socket(at + HEADER_BYTES, at + bytes));
@@ -387,16 +347,16 @@ public final class SocketDiag implements AutoCloseable {
   private Socket socket(int from, int end) {
     int at = from + SOCKET_BYTES;
     while (at + ATTRIBUTE_BYTES <= end) {
-      int bytes = Short.toUnsignedInt(answer.getShort(at));
+      int bytes = Short.toUnsignedInt(response.getShort(at));
       if (bytes < ATTRIBUTE_BYTES || at + bytes > end) {
         break;
       }
-      if (answer.getShort(at + 2) == TCP_INFO) {
-        return new Socket(answer, from, at + ATTRIBUTE_BYTES, bytes - ATTRIBUTE_BYTES);
+      if (response.getShort(at + 2) == TCP_INFO) {
+        return new Socket(response, from, at + ATTRIBUTE_BYTES, bytes - ATTRIBUTE_BYTES);
       }
       at += aligned(bytes);
     }
-    return new Socket(answer, from, 0, 0);
+    return new Socket(response, from, 0, 0);
   }
 
   private static int aligned(int bytes) {

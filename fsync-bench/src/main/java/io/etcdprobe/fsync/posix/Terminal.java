@@ -5,9 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
-/**
- * Identifies a standard stream and queries the terminal that it may be connected to.
- */
+/** Identifies a standard stream and queries the terminal that it may be connected to. */
 public enum Terminal {
   /** Standard input. */
   STDIN(0),
@@ -17,9 +15,7 @@ public enum Terminal {
   /** Standard error. */
   STDERR(2);
 
-  /**
-   * The ioctl request TIOCGWINSZ, which is the same on x86-64 and aarch64.
-   */
+  /** The ioctl request TIOCGWINSZ, which is the same on x86-64 and aarch64. */
   private static final long GET_WINDOW_SIZE = 0x5413;
 
   private final int descriptor;
@@ -28,24 +24,18 @@ public enum Terminal {
     this.descriptor = descriptor;
   }
 
-  /**
-   * Returns whether the stream is connected to a terminal.
-   */
+  /** Returns whether the stream is connected to a terminal. */
   public boolean interactive() {
     MemorySegment state = LibC.newState();
     return (int) LibC.ISATTY.call(state, descriptor) == 1;
   }
 
-  /**
-   * Returns the terminal's width in columns, or 0 if unknown.
-   */
+  /** Returns the terminal's width in columns, or 0 if unknown. */
   public int columns() {
     return size(1);
   }
 
-  /**
-   * Returns the terminal's height in lines, or 0 if unknown.
-   */
+  /** Returns the terminal's height in lines, or 0 if unknown. */
   public int rows() {
     return size(0);
   }

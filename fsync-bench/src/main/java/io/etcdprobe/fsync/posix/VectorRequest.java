@@ -12,7 +12,8 @@ import java.util.Set;
 /**
  * Reads and writes one buffer with per-request flags (preadv2(2), pwritev2(2)). Not thread-safe.
  *
- * <p>Each call captures errno, because EAGAIN is an expected result here rather than a failure. That allocates a few bytes per call.
+ * <p>Each call captures errno, because EAGAIN is an expected result here rather than a failure.
+ * That allocates a few bytes per call.
  */
 public final class VectorRequest {
 
@@ -49,9 +50,7 @@ public final class VectorRequest {
   private final int descriptor;
   private final int flags;
 
-  /**
-   * Prepares requests that each transfer the whole buffer.
-   */
+  /** Prepares requests that each transfer the whole buffer. */
   public VectorRequest(PosixFile file, MemorySegment buffer, Set<Flag> flags) {
     descriptor = file.descriptor();
     vector.set(ADDRESS, 0, buffer);
@@ -59,9 +58,7 @@ public final class VectorRequest {
     this.flags = Flag.bits(flags);
   }
 
-  /**
-   * Reads once and returns the byte count or the negative error number.
-   */
+  /** Reads once and returns the byte count or the negative error number. */
   public long read(long offset) {
     try {
       return result((long) READ.invokeExact(state, descriptor, vector, 1, offset, flags));
@@ -70,9 +67,7 @@ public final class VectorRequest {
     }
   }
 
-  /**
-   * Writes once and returns the byte count or the negative error number.
-   */
+  /** Writes once and returns the byte count or the negative error number. */
   public long write(long offset) {
     try {
       return result((long) WRITE.invokeExact(state, descriptor, vector, 1, offset, flags));

@@ -20,9 +20,7 @@ public record Volume(
 
   private static final long READ_ONLY = 1;
 
-  /**
-   * Buffer size for struct statvfs, with room to spare.
-   */
+  /** Buffer size for struct statvfs, with room to spare. */
   private static final long STATVFS_BYTES = 256;
 
   /**
@@ -33,7 +31,8 @@ public record Volume(
   }
 
   /**
-   * Returns the file system that holds a file or directory. Follows symbolic links. The file need not be readable.
+   * Returns the file system that holds a file or directory. Follows symbolic links. The file need
+   * not be readable.
    */
   public static Volume of(Path path) throws PosixException {
     MemorySegment state = LibC.newState();
@@ -49,7 +48,8 @@ public record Volume(
   }
 
   /**
-   * Parses struct statvfs on 64-bit Linux. Its 8-byte fields are f_bsize, f_frsize, f_blocks, f_bfree, f_bavail, f_files, f_ffree, f_favail, f_fsid and f_flag.
+   * Parses struct statvfs on 64-bit Linux. Its 8-byte fields are f_bsize, f_frsize, f_blocks,
+   * f_bfree, f_bavail, f_files, f_ffree, f_favail, f_fsid and f_flag.
    */
   static Volume of(MemorySegment statvfs) {
     long fragment = statvfs.getAtIndex(JAVA_LONG, 1);

@@ -1,6 +1,4 @@
-/**
- * Uses java.lang.foreign to make system calls that java.nio does not offer.
- */
+/** Uses java.lang.foreign to make system calls that java.nio does not offer. */
 @NullMarked
 package io.etcdprobe.fsync.posix;
 

@@ -20,17 +20,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Samples a volume at a low rate for as long as the process runs.
  *
- * <p>A sample is one write(2) and one fdatasync(2) of a record prepared by {@link ProbeSegment}, at a time set by {@link SampleSchedule}. Each sample records when it was due, so its response time includes any wait. If a sample takes longer than a heartbeat interval and this process was not paused, the probe backs off to as little as one sample every 32s, so that it does not make the problem worse. {@link #report} shows a hanging call while it still hangs.
+ * <p>A sample is one write(2) and one fdatasync(2) of a record prepared by {@link ProbeSegment}, at
+ * a time set by {@link SampleSchedule}. Each sample records when it was due, so its response time
+ * includes any wait. If a sample takes longer than a heartbeat interval and this process was not
+ * paused, the probe backs off to as little as one sample every 32s, so that it does not make the
+ * problem worse. {@link #report} shows a hanging call while it still hangs.
  *
- * <p>After each sample, the probe checks that its file and directory have not been moved or replaced, and that there is free space. If a write or sync fails, the file system is full or read-only, or the file is gone, the probe releases its file, reports the reason and starts again later. It never retries a failed sync, because a retry may succeed even though data was lost.
+ * <p>After each sample, the probe checks that its file and directory have not been moved or
+ * replaced, and that there is free space. If a write or sync fails, the file system is full or
+ * read-only, or the file is gone, the probe releases its file, reports the reason and starts again
+ * later. It never retries a failed sync, because a retry may succeed even though data was lost.
  *
- * <p>{@link DiskSampler} performs the steps. The probe runs one daemon thread, {@code disk-probe}, in addition to the thread of {@link PauseWatch}.
+ * <p>{@link DiskSampler} performs the steps. The probe runs one daemon thread, {@code disk-probe},
+ * in addition to the thread of {@link PauseWatch}.
  */
 public final class DiskProbe implements AutoCloseable {
 
-  /**
-   * Maximum time that starting and closing wait for a hanging disk.
-   */
+  /** Maximum time that starting and closing wait for a hanging disk. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private static final NanoClock CLOCK = System::nanoTime;
@@ -62,7 +68,9 @@ public final class DiskProbe implements AutoCloseable {
    *
    * @param sink receives each sample, on the probe's thread
    * @param pauses records the pauses of this process. The caller must close it
-   * @throws ProbeException if the directory can never be used because it is missing, is not writable, belongs to etcd or is sampled by another process. A slow or failing disk does not prevent the start
+   * @throws ProbeException if the directory can never be used because it is missing, is not
+   *     writable, belongs to etcd or is sampled by another process. A slow or failing disk does not
+   *     prevent the start
    */
   public static DiskProbe start(
       DiskProbeOptions options, Consumer<DiskSample> sink, PauseWatch pauses)
@@ -90,17 +98,18 @@ public final class DiskProbe implements AutoCloseable {
   }
 
   /**
-   * Returns the error that made the probe stop by itself, or null if there is none. If the disk responds in time, {@link #start} throws this exception instead.
+   * Returns the error that made the probe stop by itself, or null if there is none. If the disk
+   * responds in time, {@link #start} throws this exception instead.
    */
   public @Nullable ProbeException refusal() {
     return sampling.refusal();
   }
 
   private void run() {
-    Posix.sharpenTimers();
+    Posix.minimizeTimerSlack();
     sampling.begin();
     begun.countDown();
-    TimedWrite.practise(CLOCK, sizeBytes, sampling::stopped);
+    TimedWrite.warmUp(CLOCK, sizeBytes, sampling::stopped);
     while (!sampling.stopped()) {
       sampling.turn();
     }
@@ -113,7 +122,8 @@ public final class DiskProbe implements AutoCloseable {
   }
 
   /**
-   * Stops sampling and removes the probe's files. Returns within 2s even if the disk hangs. In that case the files are removed later, when the blocked thread resumes or at the next start.
+   * Stops sampling and removes the probe's files. Returns within 2s even if the disk hangs. In that
+   * case the files are removed later, when the blocked thread resumes or at the next start.
    */
   @Override
   public void close() {

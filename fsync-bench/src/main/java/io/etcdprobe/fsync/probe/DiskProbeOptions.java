@@ -8,29 +8,31 @@ import java.time.Duration;
 /**
  * Options of the low-rate disk probe.
  *
- * @param directory a directory on the volume that holds etcd's data, outside its {@code member} directory
+ * @param directory a directory on the volume that holds etcd's data, outside its {@code member}
+ *     directory
  * @param interval the average time between two samples, from 100ms to 5m
- * @param jitter the fraction of the interval within which each sample is placed at random, 0 to 1. This keeps the probe from synchronizing with other members' probes or with periodic jobs
+ * @param jitter the fraction of the interval within which each sample is placed at random, 0 to 1.
+ *     This keeps the probe from synchronizing with other members' probes or with periodic jobs
  * @param sizeBytes the size of the data in one record, 1 to 65,536
  * @param timing the member's election timing
  */
 public record DiskProbeOptions(
     Path directory, Duration interval, double jitter, int sizeBytes, ElectionTiming timing) {
 
-  /**
-   * The default jitter, half of the interval.
-   */
+  /** The default jitter, half of the interval. */
   public static final double DEFAULT_JITTER = 0.5;
 
   /**
-   * Number of journal blocks that ext4 writes for each new data block: the descriptor, inode and commit blocks.
+   * Number of journal blocks that ext4 writes for each new data block: the descriptor, inode and
+   * commit blocks.
    */
   private static final int JOURNAL_BLOCKS = 3;
 
   private static final double BLOCK_BYTES = 4096;
 
   /**
-   * Estimates the bytes written to the disk per day, including the blocks that ext4 writes when it commits its journal. Other file systems write less.
+   * Estimates the bytes written to the disk per day, including the blocks that ext4 writes when it
+   * commits its journal. Other file systems write less.
    */
   long bytesPerDay() {
     double record = sizeBytes + ProbeSegment.FRAME_BYTES;

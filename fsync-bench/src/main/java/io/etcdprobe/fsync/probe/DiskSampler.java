@@ -24,25 +24,22 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Samples one volume step by step. Call {@link #begin}, then {@link #turn} repeatedly, then {@link #end}. The clock, random numbers, volume and sleep function are injected, so a test can simulate years, stalls and hangs instantly. {@link DiskProbe} supplies the real ones and runs the thread.
+ * Samples one volume step by step. Call {@link #begin}, then {@link #turn} repeatedly, then {@link
+ * #end}. The clock, random numbers, volume and sleep function are injected, so a test can simulate
+ * years, stalls and hangs instantly. {@link DiskProbe} supplies the real ones and runs the thread.
  *
- * <p>One thread performs the steps. Any thread may call {@link #report}, {@link #follow}, {@link #refusal} and {@link #stop}, which never wait for the disk.
+ * <p>One thread performs the steps. Any thread may call {@link #report}, {@link #follow}, {@link
+ * #refusal} and {@link #stop}, which never wait for the disk.
  */
 final class DiskSampler {
 
-  /**
-   * Maximum time between two samples or attempts while backing off.
-   */
+  /** Maximum time between two samples or attempts while backing off. */
   static final Duration LONGEST_INTERVAL = Duration.ofSeconds(32);
 
-  /**
-   * A sample is prepared this long before it is due.
-   */
+  /** A sample is prepared this long before it is due. */
   private static final long LEAD_NANOS = Duration.ofMillis(2).toNanos();
 
-  /**
-   * An operation other than a sample that may block on the disk.
-   */
+  /** An operation other than a sample that may block on the disk. */
   private interface Step {
     void run() throws ProbeException, ProbeUnavailableException, PosixException;
   }
@@ -105,43 +102,35 @@ final class DiskSampler {
     heartbeatNanos = timing.heartbeatNanos();
   }
 
-  /**
-   * Returns the error that made sampling stop by itself, or null if there is none.
-   */
+  /** Returns the error that made sampling stop by itself, or null if there is none. */
   @Nullable ProbeException refusal() {
     return refusal;
   }
 
-  /**
-   * Stops sampling after the current step.
-   */
+  /** Stops sampling after the current step. */
   void stop() {
     closing = true;
   }
 
-  /**
-   * Returns whether sampling has stopped, either on request or by itself.
-   */
+  /** Returns whether sampling has stopped, either on request or by itself. */
   boolean stopped() {
     return closing;
   }
 
-  /**
-   * Creates the probe's first file. If that fails, {@link #turn} tries again.
-   */
+  /** Creates the probe's first file. If that fails, {@link #turn} tries again. */
   void begin() {
     try {
       step(volume::open);
     } catch (ProbeException failed) {
-      if (canNeverDo(failed)) {
-        is(ProbeState.FAILED, String.valueOf(failed.getMessage()));
+      if (isPermanent(failed)) {
+        setState(ProbeState.FAILED, String.valueOf(failed.getMessage()));
         refusal = failed;
         closing = true;
       } else {
         cannotBegin(failed);
       }
-    } catch (ProbeUnavailableException hindrance) {
-      giveUp(hindrance.text());
+    } catch (ProbeUnavailableException unavailable) {
+      giveUp(unavailable.text());
     } catch (PosixException failed) {
       refused(failed);
     } catch (RuntimeException | Error defect) {
@@ -149,7 +138,7 @@ final class DiskSampler {
     }
   }
 
-  private static boolean canNeverDo(ProbeException failed) {
+  private static boolean isPermanent(ProbeException failed) {
     if (failed.getCause() instanceof PosixException refused) {
       return switch (refused.errno()) {
         case ENOENT, ENOTDIR, ELOOP, EACCES, EPERM -> true;
@@ -160,7 +149,8 @@ final class DiskSampler {
   }
 
   /**
-   * Waits until the next sample is due and takes it. Returns without a sample if the thread is woken early.
+   * Waits until the next sample is due and takes it. Returns without a sample if the thread is
+   * woken early.
    */
   void turn() {
     origins.expect(schedule.due());
@@ -169,9 +159,7 @@ final class DiskSampler {
     }
   }
 
-  /**
-   * Waits until the given nanoTime value. Returns false if the thread was woken early.
-   */
+  /** Waits until the given nanoTime value. Returns false if the thread was woken early. */
   private boolean waited(long until) {
     long left = until - clock.nanoTime();
     if (left > 0) {
@@ -180,9 +168,7 @@ final class DiskSampler {
     return until - clock.nanoTime() <= 0;
   }
 
-  /**
-   * Takes the sample that is due, including the checks before and after it.
-   */
+  /** Takes the sample that is due, including the checks before and after it. */
   private void sample() {
     boolean begun = false;
     boolean completed = false;
@@ -200,11 +186,11 @@ final class DiskSampler {
       schedule.begin();
       begun = true;
       write.take(file);
-      completed = took(at, due) && !closing && kept();
+      completed = recordSample(at, due) && !closing && maintainFile();
     } catch (ProbeException failed) {
       cannotBegin(failed);
-    } catch (ProbeUnavailableException hindrance) {
-      giveUp(hindrance.text());
+    } catch (ProbeUnavailableException unavailable) {
+      giveUp(unavailable.text());
     } catch (PosixException failed) {
       refused(failed);
     } catch (RuntimeException | Error defect) {
@@ -235,16 +221,14 @@ final class DiskSampler {
       return;
     }
     if (schedule.backingOff()) {
-      is(ProbeState.BACKING_OFF, problem + "; " + rate());
+      setState(ProbeState.BACKING_OFF, problem + "; " + rate());
     } else {
-      is(ProbeState.RUNNING, "");
+      setState(ProbeState.RUNNING, "");
     }
   }
 
-  /**
-   * Sets the probe's state, unless sampling has been stopped.
-   */
-  private void is(ProbeState state, String reason) {
+  /** Sets the probe's state, unless sampling has been stopped. */
+  private void setState(ProbeState state, String reason) {
     if (!closing) {
       account.is(state, reason);
     }
@@ -257,9 +241,10 @@ final class DiskSampler {
   }
 
   /**
-   * Records a sample and passes it to the sink. Returns false if it was a stall that this process did not cause.
+   * Records a sample and passes it to the sink. Returns false if it was a stall that this process
+   * did not cause.
    */
-  private boolean took(Instant at, long due) {
+  private boolean recordSample(Instant at, long due) {
     long nanos = write.end() - write.start();
     boolean longer = nanos > heartbeatNanos;
     StallOrigin origin = longer ? origins.originOf(write.start(), write.end()) : StallOrigin.DISK;
@@ -286,9 +271,10 @@ final class DiskSampler {
   }
 
   /**
-   * Replaces the file if it is full, and checks the current file. Returns whether that took no longer than a heartbeat interval.
+   * Replaces the file if it is full, and checks the current file. Returns whether that took no
+   * longer than a heartbeat interval.
    */
-  private boolean kept() throws ProbeException, ProbeUnavailableException, PosixException {
+  private boolean maintainFile() throws ProbeException, ProbeUnavailableException, PosixException {
     long nanos = 0;
     RecordFile file = volume.file();
     if (file != null && file.full()) {
@@ -324,9 +310,7 @@ final class DiskSampler {
     giveUp(String.valueOf(failed.getMessage()));
   }
 
-  /**
-   * Handles a disk error. Abandons the segment, because data synced earlier may also be lost.
-   */
+  /** Handles a disk error. Abandons the segment, because data synced earlier may also be lost. */
   private void refused(PosixException failed) {
     account.addFailure();
     giveUp(
@@ -341,7 +325,7 @@ final class DiskSampler {
   }
 
   private void giveUp(String why) {
-    is(ProbeState.FAILED, why);
+    setState(ProbeState.FAILED, why);
     problem = why;
     try {
       step(volume::release);
@@ -354,9 +338,7 @@ final class DiskSampler {
     }
   }
 
-  /**
-   * Returns the report so far. Any thread may call it, and it never waits for the disk.
-   */
+  /** Returns the report so far. Any thread may call it, and it never waits for the disk. */
   DiskProbeReport report() {
     long now = clock.nanoTime();
     return account.report(
@@ -369,7 +351,8 @@ final class DiskSampler {
   }
 
   /**
-   * Returns how long the current sample or other disk operation has been running, or 0 if there is none.
+   * Returns how long the current sample or other disk operation has been running, or 0 if there is
+   * none.
    */
   private long underWayNanos(long now) {
     long since = write.underWaySince();
@@ -383,9 +366,7 @@ final class DiskSampler {
     volume.release();
   }
 
-  /**
-   * Sets the final state, OFF, without waiting for the disk.
-   */
+  /** Sets the final state, OFF, without waiting for the disk. */
   void ended() {
     account.is(ProbeState.OFF, "ended");
   }

@@ -8,9 +8,7 @@ import io.etcdprobe.core.watch.sidecar.ProbeState;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Holds a probe's counters and current state. One thread writes, and any thread may read.
- */
+/** Holds a probe's counters and current state. One thread writes, and any thread may read. */
 @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread writes the counters.
 final class ProbeAccount {
 

@@ -11,13 +11,12 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Manages the probe's file in a dedicated directory on a real volume.
- */
+/** Manages the probe's file in a dedicated directory on a real volume. */
 final class ProbeFiles implements ProbedVolume {
 
   /**
-   * Size of the probe's file. It is small so that it needs little space and is fast to create. At one sample per second, it fills in about an hour.
+   * Size of the probe's file. It is small so that it needs little space and is fast to create. At
+   * one sample per second, it fills in about an hour.
    */
   static final long SEGMENT_BYTES = 4L << 20;
 
@@ -33,7 +32,8 @@ final class ProbeFiles implements ProbedVolume {
   /**
    * Prepares the probe's files without creating them.
    *
-   * @param directory the parent directory. If it is a symbolic link, the link is resolved again for each workspace. A link that later replaces a real directory is never followed
+   * @param directory the parent directory. If it is a symbolic link, the link is resolved again for
+   *     each workspace. A link that later replaces a real directory is never followed
    * @param size the size of the data in one record, in bytes
    */
   ProbeFiles(Path directory, int size) {
@@ -98,7 +98,7 @@ final class ProbeFiles implements ProbedVolume {
       throw new ProbeUnavailableException(
           directory + " is on a file system that has become read-only");
     }
-    SpaceGuard.requireToGoOn(directory, volume);
+    SpaceGuard.requireToContinue(directory, volume);
   }
 
   @Override

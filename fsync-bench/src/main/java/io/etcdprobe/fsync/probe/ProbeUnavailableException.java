@@ -1,7 +1,9 @@
 package io.etcdprobe.fsync.probe;
 
 /**
- * Signals that the probe's file is temporarily unavailable, for example because the volume is full. This does not mean that the disk is faulty or the directory is wrong. The message is for the user.
+ * Signals that the probe's file is temporarily unavailable, for example because the volume is full.
+ * This does not mean that the disk is faulty or the directory is wrong. The message is for the
+ * user.
  */
 final class ProbeUnavailableException extends Exception {
 
@@ -14,9 +16,7 @@ final class ProbeUnavailableException extends Exception {
     this.text = message;
   }
 
-  /**
-   * Returns the message for the user.
-   */
+  /** Returns the message for the user. */
   String text() {
     return text;
   }

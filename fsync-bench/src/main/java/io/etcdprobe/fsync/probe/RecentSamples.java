@@ -12,21 +12,20 @@ import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * Keeps the samples of the last five minutes and the latest stalls. The samples are few, so they are stored individually. Histograms are built only on request, and at most every 15s unless there was a stall, because building them takes 2ms, which is more than a second of sampling costs. Thread-safe.
+ * Keeps the samples of the last five minutes and the latest stalls. The samples are few, so they
+ * are stored individually. Histograms are built only on request, and at most every 15s unless there
+ * was a stall, because building them takes 2ms, which is more than a second of sampling costs.
+ * Thread-safe.
  */
 final class RecentSamples {
 
-  /**
-   * The time window of the recent metrics in the report.
-   */
+  /** The time window of the recent metrics in the report. */
   static final Duration WINDOW = Duration.ofMinutes(5);
 
   private static final int STALLS = 20;
   private static final long FRESH_NANOS = Duration.ofSeconds(15).toNanos();
 
-  /**
-   * Up to this number of samples, the histograms are rebuilt for every new sample.
-   */
+  /** Up to this number of samples, the histograms are rebuilt for every new sample. */
   private static final int FEW = 10;
 
   /**
@@ -67,15 +66,14 @@ final class RecentSamples {
     }
   }
 
-  /**
-   * Returns the latest stalls, newest first.
-   */
+  /** Returns the latest stalls, newest first. */
   synchronized List<Stall> stalls() {
     return List.copyOf(stalls);
   }
 
   /**
-   * Returns the distributions as of the given nanoTime value. The result may be cached for up to 15s.
+   * Returns the distributions as of the given nanoTime value. The result may be cached for up to
+   * 15s.
    */
   synchronized Profiles profiles(long now) {
     dropOld(now);
@@ -91,10 +89,10 @@ final class RecentSamples {
     return profiles;
   }
 
-  private LatencyProfile profile(ToLongFunction<DiskSample> figure) {
+  private LatencyProfile profile(ToLongFunction<DiskSample> metric) {
     long highest = 2;
     for (DiskSample sample : samples) {
-      highest = Math.max(highest, figure.applyAsLong(sample));
+      highest = Math.max(highest, metric.applyAsLong(sample));
     }
     // Size the histogram to the data. Most windows need only a third of the memory of a full-range
     // histogram.
@@ -102,7 +100,7 @@ final class RecentSamples {
         new Histogram(1, Math.min(highest, LatencyRecorder.MAX_NANOS), LatencyRecorder.DIGITS);
     long clamped = 0;
     for (DiskSample sample : samples) {
-      long nanos = figure.applyAsLong(sample);
+      long nanos = metric.applyAsLong(sample);
       clamped += nanos > LatencyRecorder.MAX_NANOS ? 1 : 0;
       histogram.recordValue(Math.clamp(nanos, 1, LatencyRecorder.MAX_NANOS));
     }

@@ -5,16 +5,20 @@ import java.util.random.RandomGenerator;
 /**
  * Schedules the samples of the disk probe.
  *
- * <p>Time is divided into slots of one interval. Each sample is due at a random time in the first part of its slot. The schedule is open-loop, so it does not depend on how long samples take. While the disk is healthy, every slot has a sample. A slow or failed sample doubles the stride (the number of slots per sample), up to a maximum interval. {@link #WELL_TO_RETURN} good samples in a row halve it. Slots that the stride leaves out, or that pass while an earlier sample is running, count as skipped and are never made up.
+ * <p>Time is divided into slots of one interval. Each sample is due at a random time in the first
+ * part of its slot. The schedule is open-loop, so it does not depend on how long samples take.
+ * While the disk is healthy, every slot has a sample. A slow or failed sample doubles the stride
+ * (the number of slots per sample), up to a maximum interval. {@link #GOOD_SAMPLES_TO_RECOVER} good
+ * samples in a row halve it. Slots that the stride leaves out, or that pass while an earlier sample
+ * is running, count as skipped and are never made up.
  *
- * <p>The class reads no clock. Callers pass in nanoTime values, which are compared only by their difference. Thread-safe.
+ * <p>The class reads no clock. Callers pass in nanoTime values, which are compared only by their
+ * difference. Thread-safe.
  */
 final class SampleSchedule {
 
-  /**
-   * Number of consecutive good samples that halves the stride.
-   */
-  static final int WELL_TO_RETURN = 3;
+  /** Number of consecutive good samples that halves the stride. */
+  static final int GOOD_SAMPLES_TO_RECOVER = 3;
 
   private final long origin;
   private final long intervalNanos;
@@ -35,7 +39,8 @@ final class SampleSchedule {
    * @param origin the start of slot 0
    * @param intervalNanos the length of a slot
    * @param jitter the fraction of a slot within which its sample is placed at random, 0 to 1
-   * @param longestNanos the maximum time between two samples. Backoff doubles a shorter interval until it would exceed this
+   * @param longestNanos the maximum time between two samples. Backoff doubles a shorter interval
+   *     until it would exceed this
    */
   SampleSchedule(
       long origin, long intervalNanos, double jitter, long longestNanos, RandomGenerator random) {
@@ -56,33 +61,28 @@ final class SampleSchedule {
     return Math.floorDiv(now - origin, intervalNanos);
   }
 
-  /**
-   * Returns when the next sample is due.
-   */
+  /** Returns when the next sample is due. */
   synchronized long due() {
     return due;
   }
 
-  /**
-   * Records that the due sample has started.
-   */
+  /** Records that the due sample has started. */
   synchronized void begin() {
     last = slot;
     made++;
   }
 
-  /**
-   * Records that the due sample could not be taken.
-   */
+  /** Records that the due sample could not be taken. */
   synchronized void miss() {
     last = slot;
   }
 
   /**
-   * Records a good sample. The next sample is due one stride later, or in the current slot if that time has passed.
+   * Records a good sample. The next sample is due one stride later, or in the current slot if that
+   * time has passed.
    */
   synchronized void completed(long now) {
-    if (stride > 1 && ++completed >= WELL_TO_RETURN) {
+    if (stride > 1 && ++completed >= GOOD_SAMPLES_TO_RECOVER) {
       stride /= 2;
       completed = 0;
     }
@@ -90,7 +90,8 @@ final class SampleSchedule {
   }
 
   /**
-   * Records a slow or failed sample. Doubles the stride and schedules the next sample one full stride from now.
+   * Records a slow or failed sample. Doubles the stride and schedules the next sample one full
+   * stride from now.
    */
   synchronized void failed(long now) {
     stride = Math.min(longestStride, stride * 2);
@@ -99,23 +100,20 @@ final class SampleSchedule {
   }
 
   /**
-   * Returns the number of slots that passed without a sample. The value never decreases, so a slot whose sample arrives late stays counted until another slot is skipped.
+   * Returns the number of slots that passed without a sample. The value never decreases, so a slot
+   * whose sample arrives late stays counted until another slot is skipped.
    */
   synchronized long skipped(long now) {
     skipped = Math.max(skipped, last + 1 - made + Math.max(0, slotOf(now) - (last + 1)));
     return skipped;
   }
 
-  /**
-   * Returns the current average time between two samples.
-   */
+  /** Returns the current average time between two samples. */
   synchronized long intervalNanos() {
     return stride * intervalNanos;
   }
 
-  /**
-   * Returns whether samples are less frequent than configured.
-   */
+  /** Returns whether samples are less frequent than configured. */
   synchronized boolean backingOff() {
     return stride > 1;
   }

@@ -8,9 +8,10 @@ import java.nio.file.Path;
 final class SpaceGuard {
 
   /**
-   * Extra free space required to start, as a multiple of the file size. The margin keeps the file from being removed and recreated repeatedly.
+   * Extra free space required to start, as a multiple of the file size. The margin keeps the file
+   * from being removed and recreated repeatedly.
    */
-  private static final int TO_BEGIN = 4;
+  private static final int START_MARGIN_FACTOR = 4;
 
   private SpaceGuard() {}
 
@@ -22,7 +23,10 @@ final class SpaceGuard {
    */
   static void requireToBegin(Path directory, Volume volume, long fileBytes)
       throws ProbeUnavailableException {
-    require(directory, volume, ReservedSpace.bytes(volume.sizeBytes()) + TO_BEGIN * fileBytes);
+    require(
+        directory,
+        volume,
+        ReservedSpace.bytes(volume.sizeBytes()) + START_MARGIN_FACTOR * fileBytes);
   }
 
   /**
@@ -30,7 +34,7 @@ final class SpaceGuard {
    *
    * @throws ProbeUnavailableException if there is not enough free space
    */
-  static void requireToGoOn(Path directory, Volume volume) throws ProbeUnavailableException {
+  static void requireToContinue(Path directory, Volume volume) throws ProbeUnavailableException {
     require(directory, volume, ReservedSpace.bytes(volume.sizeBytes()));
   }
 

@@ -7,23 +7,23 @@ import io.etcdprobe.fsync.posix.PosixException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Performs one durable write and records its timestamps. Nothing is allocated, logged or locked between the first and last clock reads.
+ * Performs one durable write and records its timestamps. Nothing is allocated, logged or locked
+ * between the first and last clock reads.
  *
  * <p>Not thread-safe, except for {@link #underWaySince}.
  */
 final class TimedWrite {
 
-  /**
-   * The value of {@link #underWaySince} when no write is in progress.
-   */
+  /** The value of {@link #underWaySince} when no write is in progress. */
   static final long IDLE = Long.MIN_VALUE;
 
   /**
-   * Number of warm-up samples. It is enough for the JVM to link, specialize and compile the sampling code.
+   * Number of warm-up samples. It is enough for the JVM to link, specialize and compile the
+   * sampling code.
    */
-  private static final int PRACTICE = 2_500;
+  private static final int WARMUP_SAMPLES = 2_500;
 
-  private static final long PRACTICE_BYTES = 1 << 18;
+  private static final long WARMUP_BYTES = 1 << 18;
 
   private final NanoClock clock;
   private volatile long underWaySince = IDLE;
@@ -35,9 +35,7 @@ final class TimedWrite {
     this.clock = clock;
   }
 
-  /**
-   * Writes and syncs the file's prepared record, and records the timestamps.
-   */
+  /** Writes and syncs the file's prepared record, and records the timestamps. */
   void take(RecordFile file) throws PosixException {
     start = clock.nanoTime();
     underWaySince = start;
@@ -52,16 +50,17 @@ final class TimedWrite {
   }
 
   /**
-   * Warms up the JIT compiler with a few thousand in-memory samples. At one sample per second, the JVM would need hours to compile the code and would allocate memory until then.
+   * Warms up the JIT compiler with a few thousand in-memory samples. At one sample per second, the
+   * JVM would need hours to compile the code and would allocate memory until then.
    *
    * @param clock the clock used for the samples
    * @param sizeBytes the size of the data in one record
    * @param enough stops the warm-up early when it returns true
    */
-  static void practise(NanoClock clock, int sizeBytes, BooleanSupplier enough) {
-    try (ProbeSegment memory = ProbeSegment.inMemory(PRACTICE_BYTES, sizeBytes)) {
+  static void warmUp(NanoClock clock, int sizeBytes, BooleanSupplier enough) {
+    try (ProbeSegment memory = ProbeSegment.inMemory(WARMUP_BYTES, sizeBytes)) {
       TimedWrite write = new TimedWrite(clock);
-      for (int i = 0; i < PRACTICE && !enough.getAsBoolean(); i++) {
+      for (int i = 0; i < WARMUP_SAMPLES && !enough.getAsBoolean(); i++) {
         if (memory.full()) {
           memory.rewind();
         }
@@ -75,29 +74,24 @@ final class TimedWrite {
   }
 
   /**
-   * Returns the start of the current write as a nanoTime value, or {@link #IDLE}. May be called from any thread.
+   * Returns the start of the current write as a nanoTime value, or {@link #IDLE}. May be called
+   * from any thread.
    */
   long underWaySince() {
     return underWaySince;
   }
 
-  /**
-   * Returns the time just before write(2).
-   */
+  /** Returns the time just before write(2). */
   long start() {
     return start;
   }
 
-  /**
-   * Returns the time between write(2) and fdatasync(2).
-   */
+  /** Returns the time between write(2) and fdatasync(2). */
   long written() {
     return written;
   }
 
-  /**
-   * Returns the time just after fdatasync(2).
-   */
+  /** Returns the time just after fdatasync(2). */
   long end() {
     return end;
   }

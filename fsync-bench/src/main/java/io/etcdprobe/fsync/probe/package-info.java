@@ -1,5 +1,6 @@
 /**
- * Implements the low-rate disk probe. It makes about one durable write per second on the volume of a running etcd member, and can run for years.
+ * Implements the low-rate disk probe. It makes about one durable write per second on the volume of
+ * a running etcd member, and can run for years.
  *
  * {@snippet :
  * var options =
@@ -9,7 +10,11 @@
  * }
  * }
  *
- * <p>The probe writes one small file ({@link io.etcdprobe.fsync.pattern.wal.ProbeSegment}) in a dedicated directory that {@link io.etcdprobe.fsync.workspace} manages. {@link io.etcdprobe.fsync.probe.SampleSchedule} places samples at random times on an open-loop schedule, and backs off while the disk has problems. A problem with the file, directory or volume is reported as a state with a reason, and never stops a running probe.
+ * <p>The probe writes one small file ({@link io.etcdprobe.fsync.pattern.wal.ProbeSegment}) in a
+ * dedicated directory that {@link io.etcdprobe.fsync.workspace} manages. {@link
+ * io.etcdprobe.fsync.probe.SampleSchedule} places samples at random times on an open-loop schedule,
+ * and backs off while the disk has problems. A problem with the file, directory or volume is
+ * reported as a state with a reason, and never stops a running probe.
  */
 @NullMarked
 package io.etcdprobe.fsync.probe;

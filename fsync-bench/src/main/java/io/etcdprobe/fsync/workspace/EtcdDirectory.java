@@ -7,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Recognizes the directories of an etcd member. etcd-probe never writes in them.
- */
+/** Recognizes the directories of an etcd member. etcd-probe never writes in them. */
 public final class EtcdDirectory {
 
   private EtcdDirectory() {}
@@ -29,7 +27,8 @@ public final class EtcdDirectory {
   }
 
   /**
-   * Returns whether a directory is etcd's {@code member}, {@code member/wal} or {@code member/snap} directory, or is anywhere below {@code member}.
+   * Returns whether a directory is etcd's {@code member}, {@code member/wal} or {@code member/snap}
+   * directory, or is anywhere below {@code member}.
    */
   public static boolean is(PosixDirectory open) throws IOException {
     List<String> names = open.list();
@@ -51,7 +50,8 @@ public final class EtcdDirectory {
   }
 
   /**
-   * Returns whether this is an etcd member directory. The root directory never is, because {@code /snap} belongs to snapd and {@code /wal} can be a mounted disk.
+   * Returns whether this is an etcd member directory. The root directory never is, because {@code
+   * /snap} belongs to snapd and {@code /wal} can be a mounted disk.
    */
   static boolean isMember(Path directory, boolean wal, boolean snap) {
     return (wal && snap && directory.getParent() != null)

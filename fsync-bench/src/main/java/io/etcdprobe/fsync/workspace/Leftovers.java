@@ -20,7 +20,8 @@ final class Leftovers {
   private Leftovers() {}
 
   /**
-   * Returns the PID of the process that owns the workspace in the directory, formatted as {@code " (pid 12)"}. Returns an empty string unless there is exactly one workspace.
+   * Returns the PID of the process that owns the workspace in the directory, formatted as {@code "
+   * (pid 12)"}. Returns an empty string unless there is exactly one workspace.
    */
   static String owner(PosixDirectory directory) throws IOException {
     List<Matcher> found =
@@ -44,9 +45,11 @@ final class Leftovers {
   }
 
   /**
-   * Removes leftover workspaces from a directory that the caller has locked. Returns one message for the user per leftover.
+   * Removes leftover workspaces from a directory that the caller has locked. Returns one message
+   * for the user per leftover.
    *
-   * @param spared names of workspaces to keep because they contain files that etcd-probe did not create
+   * @param spared names of workspaces to keep because they contain files that etcd-probe did not
+   *     create
    */
   static List<String> remove(PosixDirectory directory, Set<String> spared) throws IOException {
     List<String> notices = new ArrayList<>();
@@ -62,7 +65,8 @@ final class Leftovers {
   }
 
   /**
-   * Returns one message for the user per workspace on a file system that does not support locks. These workspaces are not removed, because they may still be in use.
+   * Returns one message for the user per workspace on a file system that does not support locks.
+   * These workspaces are not removed, because they may still be in use.
    */
   static List<String> undecided(PosixDirectory directory) throws IOException {
     return directory.list().stream()

@@ -4,14 +4,15 @@ import io.etcdprobe.fsync.posix.Volume;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds error messages for ENOSPC. Each message names the exhausted resource (space, inodes, or storage that the file system does not report) and ends with advice for the user.
+ * Builds error messages for ENOSPC. Each message names the exhausted resource (space, inodes, or
+ * storage that the file system does not report) and ends with advice for the user.
  */
 public final class NoSpace {
 
   /**
    * If ENOSPC occurs with at least this much free space, the cause is not a lack of free blocks.
    */
-  private static final long MUCH_BYTES = 64L << 20;
+  private static final long AMPLE_FREE_BYTES = 64L << 20;
 
   private NoSpace() {}
 
@@ -42,7 +43,7 @@ public final class NoSpace {
       return "has no free inodes (df -i), though %d MiB are free. Remove some files"
           .formatted(volume.freeBytes() >> 20);
     }
-    return volume.freeBytes() < MUCH_BYTES
+    return volume.freeBytes() < AMPLE_FREE_BYTES
         ? null
         : ("reports no space, though %d MiB are free, so a thin pool, a sparse image or btrfs"
                 + " metadata may be full. Free some space there")

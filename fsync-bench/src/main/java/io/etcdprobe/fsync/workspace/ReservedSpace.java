@@ -1,13 +1,11 @@
 package io.etcdprobe.fsync.workspace;
 
-/**
- * Calculates the free space that measurements must leave on a volume for etcd.
- */
+/** Calculates the free space that measurements must leave on a volume for etcd. */
 public final class ReservedSpace {
 
-  private static final long LEAST_BYTES = 64L << 20;
-  private static final long MOST_BYTES = 1L << 30;
-  private static final int PART = 20;
+  private static final long MIN_BYTES = 64L << 20;
+  private static final long MAX_BYTES = 1L << 30;
+  private static final int SIZE_DIVISOR = 20;
 
   private ReservedSpace() {}
 
@@ -16,6 +14,6 @@ public final class ReservedSpace {
    * MiB, so that etcd can allocate its next WAL segment.
    */
   public static long bytes(long sizeBytes) {
-    return Math.clamp(sizeBytes / PART, LEAST_BYTES, MOST_BYTES);
+    return Math.clamp(sizeBytes / SIZE_DIVISOR, MIN_BYTES, MAX_BYTES);
   }
 }

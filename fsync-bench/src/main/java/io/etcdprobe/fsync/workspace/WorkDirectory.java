@@ -15,9 +15,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * One directory of a workspace. Any thread may use it until it is closed. No file can be created after that, so no new files appear after {@link #removeAll}.
+ * One directory of a workspace. Any thread may use it until it is closed. No file can be created
+ * after that, so no new files appear after {@link #removeAll}.
  *
- * <p>It identifies its files by file status as well as by name, and never removes a file that another program created.
+ * <p>It identifies its files by file status as well as by name, and never removes a file that
+ * another program created.
  */
 public final class WorkDirectory implements AutoCloseable {
 
@@ -33,9 +35,7 @@ public final class WorkDirectory implements AutoCloseable {
     this.directory = directory;
   }
 
-  /**
-   * Creates a file and opens it for writing. The file must not already exist.
-   */
+  /** Creates a file and opens it for writing. The file must not already exist. */
   public synchronized PosixFile create(String name, Set<OpenFlag> flags) throws PosixException {
     if (!OUR_FILES.matcher(name).matches()) {
       throw new IllegalArgumentException("a workspace holds no file of this name: " + name);
@@ -51,17 +51,13 @@ public final class WorkDirectory implements AutoCloseable {
     }
   }
 
-  /**
-   * Reopens a file that this workspace created.
-   */
+  /** Reopens a file that this workspace created. */
   public synchronized PosixFile open(String name, Set<OpenFlag> flags) throws PosixException {
     requireOpen();
     return directory.openFile(name, flags);
   }
 
-  /**
-   * Renames a file that this workspace created.
-   */
+  /** Renames a file that this workspace created. */
   public synchronized void rename(String from, String to) throws PosixException {
     requireOpen();
     directory.rename(from, to);
@@ -71,9 +67,7 @@ public final class WorkDirectory implements AutoCloseable {
     }
   }
 
-  /**
-   * Removes a file that this workspace created.
-   */
+  /** Removes a file that this workspace created. */
   public synchronized void unlink(String name) throws PosixException {
     requireOpen();
     directory.unlink(name);
@@ -104,9 +98,7 @@ public final class WorkDirectory implements AutoCloseable {
     return directory.status();
   }
 
-  /**
-   * Returns the names of the files in this directory.
-   */
+  /** Returns the names of the files in this directory. */
   public List<String> list() throws IOException {
     return directory.list();
   }
@@ -118,7 +110,8 @@ public final class WorkDirectory implements AutoCloseable {
   }
 
   /**
-   * Prevents the creation of new files and removes the files that this workspace created. Returns the names of all other files, which are kept.
+   * Prevents the creation of new files and removes the files that this workspace created. Returns
+   * the names of all other files, which are kept.
    *
    * @throws PosixException if a file could not be removed, after trying to remove all of them
    */
@@ -144,7 +137,8 @@ public final class WorkDirectory implements AutoCloseable {
   }
 
   /**
-   * Removes every file with a known workspace file name from the workspace of a dead process. Returns the names of the remaining files.
+   * Removes every file with a known workspace file name from the workspace of a dead process.
+   * Returns the names of the remaining files.
    */
   static List<String> removeOurs(PosixDirectory directory) throws IOException {
     List<String> left = new ArrayList<>();

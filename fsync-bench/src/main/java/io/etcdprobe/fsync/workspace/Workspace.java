@@ -49,19 +49,24 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Creates a workspace in a directory, after removing the workspaces of killed runs. The directory may be a symbolic link, because etcd allows that too. Links inside it are never followed.
+   * Creates a workspace in a directory, after removing the workspaces of killed runs. The directory
+   * may be a symbolic link, because etcd allows that too. Links inside it are never followed.
    *
-   * @throws ProbeException if the directory is missing, is not a directory, is not writable, belongs to an etcd member, or is being measured by another run
+   * @throws ProbeException if the directory is missing, is not a directory, is not writable,
+   *     belongs to an etcd member, or is being measured by another run
    */
   public static Workspace open(Path directory) throws ProbeException {
     return open(directory, true, Set.of(), false);
   }
 
   /**
-   * Creates a workspace for the sidecar's disk probe. The probe writes little and runs indefinitely, so {@link #open} may still use the same directory. A second probe is rejected.
+   * Creates a workspace for the sidecar's disk probe. The probe writes little and runs
+   * indefinitely, so {@link #open} may still use the same directory. A second probe is rejected.
    *
-   * @param follow whether the directory may be a symbolic link. Pass false if it was not a link earlier, because a link then means that the directory was replaced
-   * @param spared names of workspaces to keep, because {@link #removeFiles} found files in them that etcd-probe did not create
+   * @param follow whether the directory may be a symbolic link. Pass false if it was not a link
+   *     earlier, because a link then means that the directory was replaced
+   * @param spared names of workspaces to keep, because {@link #removeFiles} found files in them
+   *     that etcd-probe did not create
    */
   public static Workspace openShared(Path directory, boolean follow, Set<String> spared)
       throws ProbeException {
@@ -196,7 +201,8 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Locks the measured directory. Returns false if the file system does not support locks, in which case leftovers cannot be distinguished from running measurements.
+   * Locks the measured directory. Returns false if the file system does not support locks, in which
+   * case leftovers cannot be distinguished from running measurements.
    */
   private static boolean lock(Path directory, PosixDirectory parent)
       throws ProbeException, IOException {
@@ -219,30 +225,22 @@ public final class Workspace implements AutoCloseable {
             + ". Wait until it ends, or stop it.");
   }
 
-  /**
-   * Returns the messages for the user that were produced while opening the workspace.
-   */
+  /** Returns the messages for the user that were produced while opening the workspace. */
   public List<String> notices() {
     return notices;
   }
 
-  /**
-   * Returns the directory for WAL files.
-   */
+  /** Returns the directory for WAL files. */
   public WorkDirectory wal() {
     return wal;
   }
 
-  /**
-   * Returns the directory for all files other than the WAL.
-   */
+  /** Returns the directory for all files other than the WAL. */
   public WorkDirectory root() {
     return root;
   }
 
-  /**
-   * Returns the size and free space of the file system.
-   */
+  /** Returns the size and free space of the file system. */
   public Volume volume() throws PosixException {
     return parent.volume();
   }
@@ -270,7 +268,8 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Checks that the workspace still exists. Writes to open files succeed even after the workspace is removed, so they do not reveal a removal.
+   * Checks that the workspace still exists. Writes to open files succeed even after the workspace
+   * is removed, so they do not reveal a removal.
    *
    * @throws PosixException with ENOENT if the workspace was removed
    */
@@ -278,15 +277,14 @@ public final class Workspace implements AutoCloseable {
     parent.status(name);
   }
 
-  /**
-   * Returns the name of the workspace inside the measured directory.
-   */
+  /** Returns the name of the workspace inside the measured directory. */
   public String name() {
     return name;
   }
 
   /**
-   * Removes all files and closes the workspace. Call this only after all threads have stopped using the workspace.
+   * Removes all files and closes the workspace. Call this only after all threads have stopped using
+   * the workspace.
    */
   @Override
   public synchronized void close() {
@@ -297,7 +295,8 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Removes the workspace and its files, even while threads are still writing. Later attempts to create files fail, and later calls do nothing. A missing measured directory is not an error.
+   * Removes the workspace and its files, even while threads are still writing. Later attempts to
+   * create files fail, and later calls do nothing. A missing measured directory is not an error.
    *
    * @return a message for the user about files that could not be removed, or null if none remain
    */
@@ -324,7 +323,8 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Returns whether the workspace was kept because it contains files that etcd-probe did not create.
+   * Returns whether the workspace was kept because it contains files that etcd-probe did not
+   * create.
    */
   public synchronized boolean holdsForeign() {
     return holdsForeign;

@@ -52,8 +52,7 @@ class DiskRunIT {
   @ParameterizedTest
   @EnumSource(WritePattern.class)
   @Timeout(60)
-  void makesRequestedNumberOfWritesAndRemovesItsFiles(WritePattern pattern)
-      throws Exception {
+  void makesRequestedNumberOfWritesAndRemovesItsFiles(WritePattern pattern) throws Exception {
     DiskReport report = measure(options(pattern, 0, 23, 0));
 
     assertThat(report.workload().counts().proposals()).isEqualTo(23);
@@ -128,7 +127,8 @@ class DiskRunIT {
   }
 
   /**
-   * Including the burst would inflate the latency of the rate-limited writes and the number of stalls.
+   * Including the burst would inflate the latency of the rate-limited writes and the number of
+   * stalls.
    */
   @Test
   @Timeout(60)
@@ -160,14 +160,12 @@ class DiskRunIT {
               });
       assertThat(report.workload().interrupted()).isTrue();
       assertThat(report.backToBack()).isNotNull();
-      assertThat(report.backToBack().nanos()).isLessThan(Burst.MOST_NANOS);
+      assertThat(report.backToBack().nanos()).isLessThan(Burst.MAX_NANOS);
     }
     assertThat(directory).isEmptyDirectory();
   }
 
-  /**
-   * The run is planned for three hours, so it ends in time only if the full volume stops it.
-   */
+  /** The run is planned for three hours, so it ends in time only if the full volume stops it. */
   @Test
   @Timeout(60)
   void stopsToLeaveSpaceForEtcdWhenOtherProcessesFillVolume() throws Exception {

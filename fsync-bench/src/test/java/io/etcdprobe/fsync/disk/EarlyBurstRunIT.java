@@ -23,9 +23,7 @@ class EarlyBurstRunIT {
 
   private static final double SECOND = 1e9;
 
-  /**
-   * Limits so loose that any working disk passes, even on a busy machine.
-   */
+  /** Limits so loose that any working disk passes, even on a busy machine. */
   private static final DiskBounds WIDE =
       new DiskBounds(
           new Limits(10 * SECOND, 50 * SECOND),
@@ -70,7 +68,8 @@ class EarlyBurstRunIT {
     }
 
     assertThat(report.verdict().status()).as(report.verdict().summary()).isEqualTo(Status.OK);
-    assertThat(report.latency(Phase.BACKEND_COMMIT).count()).isBetween(40L, EarlyEnd.FEWEST / 2L);
+    assertThat(report.latency(Phase.BACKEND_COMMIT).count())
+        .isBetween(40L, EarlyEnd.MIN_SAMPLES / 2L);
     assertThat(report.backToBack()).isNotNull();
     assertThat(report.latency(Phase.SEGMENT_CUT).count()).isEqualTo(1);
     assertThat(parts)

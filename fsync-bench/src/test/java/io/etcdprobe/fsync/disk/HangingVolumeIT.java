@@ -20,9 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests runs on a volume that stops responding, using a short grace period.
- */
+/** Tests runs on a volume that stops responding, using a short grace period. */
 @Timeout(60)
 class HangingVolumeIT {
 
@@ -92,9 +90,7 @@ class HangingVolumeIT {
         true);
   }
 
-  /**
-   * Returns an observer that freezes the volume after the first second.
-   */
+  /** Returns an observer that freezes the volume after the first second. */
   private static DiskObserver freezing(LoopVolume volume) {
     return new DiskObserver() {
       private boolean frozen;

@@ -140,9 +140,7 @@ class MeasuredLoopTest {
     return recorders.profiles(new EarlyEnd(DiskBounds.defaults(ElectionTiming.DEFAULT), false));
   }
 
-  /**
-   * A fake disk that stalls at a predefined write.
-   */
+  /** A fake disk that stalls at a predefined write. */
   private static final class Scripted implements DurableWriter {
     private int stallAt = -1;
     private long stallNanos;

@@ -25,9 +25,7 @@ import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Tests runs on a fake disk that responds instantly unless it is set to hang.
- */
+/** Tests runs on a fake disk that responds instantly unless it is set to hang. */
 @Timeout(60)
 class MeasuredRunTest {
 
@@ -101,17 +99,15 @@ class MeasuredRunTest {
     }
   }
 
-  /**
-   * With large proposals, a thousand commits would need more space than the burst may use.
-   */
+  /** With large proposals, a thousand commits would need more space than the burst may use. */
   @Test
   void skipsBurstForLargeProposals() {
-    Histogram quick = new Histogram(3);
-    quick.recordValueWithCount(1_000, 100);
+    Histogram fast = new Histogram(3);
+    fast.recordValueWithCount(1_000, 100);
 
-    assertThat(new EarlyBurstRun(options(16_000, SECOND), workload).endsWarmup(quick, SECOND))
+    assertThat(new EarlyBurstRun(options(16_000, SECOND), workload).endsWarmup(fast, SECOND))
         .isTrue();
-    assertThat(new EarlyBurstRun(options(16_001, SECOND), workload).endsWarmup(quick, SECOND))
+    assertThat(new EarlyBurstRun(options(16_001, SECOND), workload).endsWarmup(fast, SECOND))
         .isFalse();
   }
 
@@ -126,9 +122,7 @@ class MeasuredRunTest {
         });
   }
 
-  /**
-   * A fake WAL and database whose writes complete instantly.
-   */
+  /** A fake WAL and database whose writes complete instantly. */
   private static final class ScriptedDisk implements DurableWriter, Backend {
     private final CountDownLatch released = new CountDownLatch(1);
     private int hangsAt = -1;

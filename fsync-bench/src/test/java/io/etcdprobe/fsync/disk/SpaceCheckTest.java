@@ -15,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests how much free space a run requires, including the space reserved for a member on the same volume.
+ * Tests how much free space a run requires, including the space reserved for a member on the same
+ * volume.
  */
 class SpaceCheckTest {
 
@@ -30,7 +31,8 @@ class SpaceCheckTest {
   }
 
   /**
-   * A 100s run needs 335 MiB, plus a reserve of 5% of 10,000 MiB. With less space, the run must be shorter.
+   * A 100s run needs 335 MiB, plus a reserve of 5% of 10,000 MiB. With less space, the run must be
+   * shorter.
    */
   @Test
   void checksWhetherLongestRunFits() {

@@ -33,7 +33,8 @@ class TimelineRecorderTest {
 
     List<Point> points = recorder.timeline().points();
 
-    assertThat(points).hasSizeBetween(Math.min(seconds, RunTimeline.MOST / 2), RunTimeline.MOST);
+    assertThat(points)
+        .hasSizeBetween(Math.min(seconds, RunTimeline.MAX_POINTS / 2), RunTimeline.MAX_POINTS);
     assertThat(points.getFirst().startNanos()).isZero();
     assertThat(points.getLast().endNanos()).isEqualTo(seconds * SECOND);
     for (int i = 1; i < points.size(); i++) {

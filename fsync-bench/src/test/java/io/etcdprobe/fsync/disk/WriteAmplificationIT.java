@@ -14,9 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the ratio of bytes written to the device to bytes made durable.
- */
+/** Tests the ratio of bytes written to the device to bytes made durable. */
 class WriteAmplificationIT {
 
   @TempDir Path scratch;

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests reading the kernel's statistics for real TCP connections.
- */
+/** Tests reading the kernel's statistics for real TCP connections. */
 @Timeout(60)
 class ConnectionReaderTest {
 
@@ -65,7 +63,7 @@ class ConnectionReaderTest {
     List<Socket> sockets = new ArrayList<>();
     try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         ConnectionReader reader = new ConnectionReader()) {
-      while (sockets.size() < ConnectionReader.MOST_SOCKETS) {
+      while (sockets.size() < ConnectionReader.MAX_SOCKETS) {
         sockets.add(new Socket(server.getInetAddress(), server.getLocalPort()));
         sockets.add(server.accept());
       }

@@ -9,17 +9,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests finding etcd processes in a fake {@code /proc}.
- */
+/** Tests finding etcd processes in a fake {@code /proc}. */
 class EtcdProcessTest {
 
   @TempDir Path proc;
 
   private Path process(int id, String commandLine) throws IOException {
-    Path folder = Files.createDirectories(proc.resolve("" + id));
-    Files.writeString(folder.resolve("cmdline"), commandLine);
-    return folder;
+    Path dir = Files.createDirectories(proc.resolve("" + id));
+    Files.writeString(dir.resolve("cmdline"), commandLine);
+    return dir;
   }
 
   private EtcdProcess only() {
@@ -84,7 +82,8 @@ class EtcdProcessTest {
   }
 
   /**
-   * k3s overwrites its arguments with a process title, so the file is located through the open database.
+   * k3s overwrites its arguments with a process title, so the file is located through the open
+   * database.
    */
   @Test
   void findsConfigFileOfMemberEmbeddedInK3s() throws Exception {
@@ -105,16 +104,16 @@ class EtcdProcessTest {
     Files.createSymbolicLink(files.resolve("9"), data.resolve("member/snap/db"));
     Files.createSymbolicLink(
         files.resolve("10"), data.resolve("member/wal/0000000000000000-0000000000000000.wal"));
-    Path its = etcd.resolve("root" + data);
+    Path inContainer = etcd.resolve("root" + data);
     for (String directory : List.of("member/snap", "member/wal")) {
       Files.createDirectories(data.resolve(directory));
-      Files.createDirectories(its.resolve(directory));
+      Files.createDirectories(inContainer.resolve(directory));
     }
 
     assertThat(only().sharedDirectories()).isNull();
 
-    Files.move(its, proc.resolve("moved"));
-    Files.createSymbolicLink(its, data);
+    Files.move(inContainer, proc.resolve("moved"));
+    Files.createSymbolicLink(inContainer, data);
     assertThat(only().sharedDirectories())
         .isEqualTo(
             new EtcdProcess.Directories(
@@ -127,8 +126,8 @@ class EtcdProcessTest {
     Path root = Files.createDirectories(etcd.resolve("root/etc"));
     Files.writeString(root.resolve("etcd.yaml"), "in the container");
     Files.createSymbolicLink(etcd.resolve("cwd"), Path.of("/no-such-home"));
-    Path folder = Files.createDirectories(etcd.resolve("root/no-such-home/conf"));
-    Files.writeString(folder.resolve("etcd.yaml"), "beside it");
+    Path dir = Files.createDirectories(etcd.resolve("root/no-such-home/conf"));
+    Files.writeString(dir.resolve("etcd.yaml"), "beside it");
     Files.write(root.resolve("large"), new byte[(256 << 10) + 1]);
 
     assertThat(only().text("/etc/etcd.yaml")).isEqualTo("in the container");

@@ -7,9 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PosixExceptionTest {
 
-  /**
-   * The numbers come from asm-generic/errno.h. An unreadable medium causes ENODATA.
-   */
+  /** The numbers come from asm-generic/errno.h. An unreadable medium causes ENODATA. */
   @ParameterizedTest
   @CsvSource({
     "5, EIO, input/output error",

@@ -283,7 +283,7 @@ class DiskProbeIT {
     try (Workspace workspace = Workspace.open(directory);
         ProbeSegment segment =
             ProbeSegment.create(workspace.wal(), ProbeSegment.nameOf(0), 1 << 20, 2300)) {
-      TimedWrite.practise(System::nanoTime, 2300, () -> false);
+      TimedWrite.warmUp(System::nanoTime, 2300, () -> false);
       TimedWrite shot = new TimedWrite(System::nanoTime);
       long[] allocated = new long[300];
       for (int i = 0; i < allocated.length; i++) {
@@ -335,9 +335,7 @@ class DiskProbeIT {
     return Objects.requireNonNull(volume);
   }
 
-  /**
-   * Fills a file system until only the given number of bytes is free.
-   */
+  /** Fills a file system until only the given number of bytes is free. */
   private static void fill(Path on, long leftBytes) throws IOException {
     try (PosixDirectory volume = PosixDirectory.open(on);
         PosixFile filler = volume.create("filler", Set.of())) {

@@ -23,17 +23,13 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the disk probe with a scripted disk and clock, so that hours pass in milliseconds.
- */
+/** Tests the disk probe with a scripted disk and clock, so that hours pass in milliseconds. */
 class DiskSamplerTest {
 
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
 
-  /**
-   * Starts 10s before overflow, because a real clock can start at any value and wrap around.
-   */
+  /** Starts 10s before overflow, because a real clock can start at any value and wrap around. */
   private final ScriptedTime time = new ScriptedTime(Long.MAX_VALUE - 10 * SECOND);
 
   private final ScriptedVolume volume = new ScriptedVolume(time);
@@ -55,9 +51,7 @@ class DiskSamplerTest {
         new SplittableRandom(seed));
   }
 
-  /**
-   * Assigns the origin that the test has set to every stall.
-   */
+  /** Assigns the origin that the test has set to every stall. */
   private final class ScriptedOrigins implements StallOrigins {
 
     @Override
@@ -123,7 +117,7 @@ class DiskSamplerTest {
           assertThat(stall.nanos()).isEqualTo(300 * MILLI + 20_000);
           assertThat(stall.at()).isEqualTo(last().at());
         });
-    turns(SampleSchedule.WELL_TO_RETURN);
+    turns(SampleSchedule.GOOD_SAMPLES_TO_RECOVER);
     assertThat(sampling.report().state()).isEqualTo(ProbeState.RUNNING);
     assertThat(sampling.report().intervalNanos()).isEqualTo(SECOND);
   }
@@ -198,7 +192,7 @@ class DiskSamplerTest {
     turns(1);
     assertThat(volume.opened()).isEqualTo(2);
     assertThat(sampling.report().samples()).isEqualTo(4);
-    turns(SampleSchedule.WELL_TO_RETURN);
+    turns(SampleSchedule.GOOD_SAMPLES_TO_RECOVER);
     assertThat(sampling.report().state()).isEqualTo(ProbeState.RUNNING);
   }
 
@@ -240,7 +234,7 @@ class DiskSamplerTest {
     assertThat(sampling.report().failures()).as("no fault of the disk").isZero();
     assertThat(volume.file()).isNull();
     volume.inspections(null);
-    turns(1 + SampleSchedule.WELL_TO_RETURN);
+    turns(1 + SampleSchedule.GOOD_SAMPLES_TO_RECOVER);
     assertThat(sampling.report().state()).isEqualTo(ProbeState.RUNNING);
   }
 

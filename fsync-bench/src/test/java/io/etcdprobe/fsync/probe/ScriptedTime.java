@@ -4,9 +4,7 @@ import io.etcdprobe.core.common.timing.NanoClock;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/**
- * A fake clock that advances only while the probe waits or the scripted disk is busy.
- */
+/** A fake clock that advances only while the probe waits or the scripted disk is busy. */
 final class ScriptedTime implements NanoClock {
 
   static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
@@ -16,7 +14,8 @@ final class ScriptedTime implements NanoClock {
   private long late;
 
   /**
-   * Creates a clock whose first reading is {@code origin}, which can be any value, as on a real clock.
+   * Creates a clock whose first reading is {@code origin}, which can be any value, as on a real
+   * clock.
    */
   ScriptedTime(long origin) {
     this.origin = origin;
@@ -27,38 +26,28 @@ final class ScriptedTime implements NanoClock {
     return origin + passed;
   }
 
-  /**
-   * Returns a wall clock that advances together with this clock.
-   */
+  /** Returns a wall clock that advances together with this clock. */
   InstantSource wall() {
     return () -> BEGIN.plusNanos(passed);
   }
 
-  /**
-   * Advances the clock.
-   */
+  /** Advances the clock. */
   void pass(long nanos) {
     passed += nanos;
   }
 
-  /**
-   * Makes the next wait last {@code nanos} longer, as if the whole process were paused.
-   */
+  /** Makes the next wait last {@code nanos} longer, as if the whole process were paused. */
   void oversleep(long nanos) {
     late = nanos;
   }
 
-  /**
-   * Simulates a wait of the probe by advancing the clock.
-   */
+  /** Simulates a wait of the probe by advancing the clock. */
   void await(long nanos) {
     pass(nanos + late);
     late = 0;
   }
 
-  /**
-   * Returns the nanoseconds elapsed since this clock was created.
-   */
+  /** Returns the nanoseconds elapsed since this clock was created. */
   long passed() {
     return passed;
   }

@@ -10,7 +10,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake volume whose latency and failures are set by the test. Its operations advance the fake clock instead of blocking, so tests never wait.
+ * A fake volume whose latency and failures are set by the test. Its operations advance the fake
+ * clock instead of blocking, so tests never wait.
  */
 final class ScriptedVolume implements ProbedVolume {
 
@@ -31,9 +32,7 @@ final class ScriptedVolume implements ProbedVolume {
   private int released;
   private long written;
 
-  /**
-   * A delay or error that is injected into one write or sync call.
-   */
+  /** A delay or error that is injected into one write or sync call. */
   private record Fault(long nanos, @Nullable Errno errno, @Nullable Runnable meanwhile) {}
 
   ScriptedVolume(ScriptedTime time) {
@@ -50,9 +49,7 @@ final class ScriptedVolume implements ProbedVolume {
     syncs.add(new Fault(nanos, null, null));
   }
 
-  /**
-   * Sets how long the next sync takes, and an action to run halfway through that sync.
-   */
+  /** Sets how long the next sync takes, and an action to run halfway through that sync. */
   void stall(long nanos, Runnable meanwhile) {
     syncs.add(new Fault(nanos, null, meanwhile));
   }
@@ -72,31 +69,23 @@ final class ScriptedVolume implements ProbedVolume {
     opens.add(failure);
   }
 
-  /**
-   * Makes every later inspection of the file throw this failure, or succeed if it is null.
-   */
+  /** Makes every later inspection of the file throw this failure, or succeed if it is null. */
   void inspections(@Nullable Exception failure) {
     inspection = failure;
   }
 
-  /**
-   * Sets how many records a file holds and how long it takes to switch to a new file.
-   */
+  /** Sets how many records a file holds and how long it takes to switch to a new file. */
   void files(int records, long nanos) {
     recordsPerFile = records;
     turnNanos = nanos;
   }
 
-  /**
-   * Returns the number of files created.
-   */
+  /** Returns the number of files created. */
   int opened() {
     return opened;
   }
 
-  /**
-   * Returns the number of files released.
-   */
+  /** Returns the number of files released. */
   int released() {
     return released;
   }
@@ -132,8 +121,8 @@ final class ScriptedVolume implements ProbedVolume {
   @Override
   public void inspect() throws ProbeUnavailableException, PosixException {
     time.pass(30_000);
-    if (inspection instanceof ProbeUnavailableException hindrance) {
-      throw hindrance;
+    if (inspection instanceof ProbeUnavailableException unavailable) {
+      throw unavailable;
     }
     if (inspection instanceof PosixException failed) {
       throw failed;
@@ -144,7 +133,7 @@ final class ScriptedVolume implements ProbedVolume {
       throws ProbeException, ProbeUnavailableException, PosixException {
     switch (failure) {
       case ProbeException refused -> throw refused;
-      case ProbeUnavailableException hindrance -> throw hindrance;
+      case ProbeUnavailableException unavailable -> throw unavailable;
       case PosixException failed -> throw failed;
       default -> throw new IllegalStateException(failure);
     }
@@ -183,12 +172,10 @@ final class ScriptedVolume implements ProbedVolume {
     }
   }
 
-  /**
-   * A fake record file that throws if it is used after being released or replaced.
-   */
+  /** A fake record file that throws if it is used after being released or replaced. */
   private final class File implements RecordFile {
 
-    private void mine() {
+    private void requireCurrent() {
       if (file != this) {
         throw new IllegalStateException("this file was given up");
       }
@@ -196,12 +183,12 @@ final class ScriptedVolume implements ProbedVolume {
 
     @Override
     public void prepare() {
-      mine();
+      requireCurrent();
     }
 
     @Override
     public void write() throws PosixException {
-      mine();
+      requireCurrent();
       written += RECORD_BYTES;
       records++;
       call("write", writes.poll(), writeNanos);
@@ -209,7 +196,7 @@ final class ScriptedVolume implements ProbedVolume {
 
     @Override
     public void sync() throws PosixException {
-      mine();
+      requireCurrent();
       call("fdatasync", syncs.poll(), syncs.isEmpty() ? syncNanos.getAsLong() : 800_000);
     }
 

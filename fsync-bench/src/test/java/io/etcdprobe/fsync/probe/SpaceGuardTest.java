@@ -28,9 +28,9 @@ class SpaceGuardTest {
 
   @Test
   void stopsWritingWhenFreeSpaceFallsBelowReserve() {
-    assertThatCode(() -> SpaceGuard.requireToGoOn(DIRECTORY, volume(2000, 100)))
+    assertThatCode(() -> SpaceGuard.requireToContinue(DIRECTORY, volume(2000, 100)))
         .doesNotThrowAnyException();
-    assertThatThrownBy(() -> SpaceGuard.requireToGoOn(DIRECTORY, volume(2000, 99)))
+    assertThatThrownBy(() -> SpaceGuard.requireToContinue(DIRECTORY, volume(2000, 99)))
         .isInstanceOf(ProbeUnavailableException.class)
         .hasMessage("/d has 99 MiB free; below 100 MiB the probe does not write");
   }

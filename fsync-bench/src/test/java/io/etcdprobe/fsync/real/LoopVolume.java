@@ -39,23 +39,21 @@ public final class LoopVolume implements AutoCloseable {
     return create(scratch, bytes, options, "mkfs.ext4", "-q", "-F", "-b", "4096");
   }
 
-  /**
-   * Creates and mounts a btrfs volume, or returns null if this machine does not allow it.
-   */
+  /** Creates and mounts a btrfs volume, or returns null if this machine does not allow it. */
   public static @Nullable LoopVolume createBtrfs(Path scratch, long bytes)
       throws IOException, InterruptedException {
     return create(scratch, bytes, "defaults", "mkfs.btrfs", "-q", "-m", "dup");
   }
 
   private static @Nullable LoopVolume create(
-      Path scratch, long bytes, String options, String... making)
+      Path scratch, long bytes, String options, String... mkfsCommand)
       throws IOException, InterruptedException {
     Path image = scratch.resolve("disk.img");
     try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
       file.setLength(bytes);
     }
     List<String> output = new ArrayList<>();
-    List<String> make = new ArrayList<>(List.of(making));
+    List<String> make = new ArrayList<>(List.of(mkfsCommand));
     make.add(image.toString());
     if (run(output, make.toArray(String[]::new)) != 0
         || run(output, "losetup", "--find", "--show", image.toString()) != 0) {
@@ -71,9 +69,7 @@ public final class LoopVolume implements AutoCloseable {
     return volume;
   }
 
-  /**
-   * Mounts a tmpfs on a directory and returns whether the mount succeeded.
-   */
+  /** Mounts a tmpfs on a directory and returns whether the mount succeeded. */
   public static boolean mountTmpfs(Path on, long bytes) throws IOException, InterruptedException {
     return run(
             new ArrayList<>(),
@@ -87,45 +83,33 @@ public final class LoopVolume implements AutoCloseable {
         == 0;
   }
 
-  /**
-   * Lazily unmounts the file system at the given path.
-   */
+  /** Lazily unmounts the file system at the given path. */
   public static void unmount(Path from) throws IOException, InterruptedException {
     run(new ArrayList<>(), "umount", "--lazy", from.toString());
   }
 
-  /**
-   * Returns the mount point.
-   */
+  /** Returns the mount point. */
   public Path path() {
     return mountPoint;
   }
 
-  /**
-   * Returns the name of the loop device, without {@code /dev/}.
-   */
+  /** Returns the name of the loop device, without {@code /dev/}. */
   public String name() {
     return device.substring("/dev/".length());
   }
 
-  /**
-   * Remounts the volume with the given options.
-   */
+  /** Remounts the volume with the given options. */
   public void remount(String options) throws IOException, InterruptedException {
     assertThat(run(new ArrayList<>(), "mount", "-o", "remount," + options, mountPoint.toString()))
         .isZero();
   }
 
-  /**
-   * Freezes the file system, so that all writes block until {@link #thaw} is called.
-   */
+  /** Freezes the file system, so that all writes block until {@link #thaw} is called. */
   public void freeze() throws IOException, InterruptedException {
     assertThat(run(new ArrayList<>(), "fsfreeze", "--freeze", mountPoint.toString())).isZero();
   }
 
-  /**
-   * Unfreezes the file system, so that blocked writes continue.
-   */
+  /** Unfreezes the file system, so that blocked writes continue. */
   public void thaw() throws IOException, InterruptedException {
     run(new ArrayList<>(), "fsfreeze", "--unfreeze", mountPoint.toString());
   }

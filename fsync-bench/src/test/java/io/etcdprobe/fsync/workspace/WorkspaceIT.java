@@ -13,16 +13,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests a workspace on a real volume.
- */
+/** Tests a workspace on a real volume. */
 class WorkspaceIT {
 
   @TempDir Path directory;
 
-  /**
-   * ext4 remounts itself read-only after a disk error.
-   */
+  /** ext4 remounts itself read-only after a disk error. */
   @Test
   void advisesFsckBeforeRemountingAfterDiskError() throws Exception {
     try (LoopVolume volume = LoopVolume.create(directory, 64L << 20, "errors=remount-ro")) {

@@ -93,18 +93,18 @@ class WorkspaceTest {
     Files.createDirectories(renamed.resolve("wal"));
     Files.createDirectories(renamed.resolve("snap"));
     Path within = Files.createDirectory(renamed.resolve("tmp"));
-    Path way = Files.createSymbolicLink(directory.resolve("way"), member);
+    Path memberLink = Files.createSymbolicLink(directory.resolve("way"), member);
     Path harmless = Files.createDirectories(directory.resolve("member/x"));
 
-    for (Path own : List.of(member, deep, deep.getParent(), within, way, way.resolve("scratch"))) {
+    for (Path own :
+        List.of(
+            member, deep, deep.getParent(), within, memberLink, memberLink.resolve("scratch"))) {
       assertThat(refusal(own)).contains("is an etcd member's own directory");
     }
     Workspace.open(harmless).close();
   }
 
-  /**
-   * Ubuntu has a /snap directory, and /wal can be a dedicated disk for etcd's WAL.
-   */
+  /** Ubuntu has a /snap directory, and /wal can be a dedicated disk for etcd's WAL. */
   @Test
   void doesNotTreatRootAsMemberDirectory() {
     assertThat(EtcdDirectory.isMember(Path.of("/"), true, true)).isFalse();

@@ -82,10 +82,10 @@ public final class CanStopCommand extends ProbeCommand {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  private static final Set<String> OF_FLEETS =
+  private static final Set<String> FLEET_OPTIONS =
       Set.of("--fleet", "--purpose", "--format", "--verbose", "--no-color");
 
-  private static final Set<String> OF_SIDECARS =
+  private static final Set<String> SIDECAR_OPTIONS =
       Stream.concat(
               Stream.of("--sidecar", "--purpose", "--wait", "--format", "--verbose", "--no-color"),
               AccessOptions.CREDENTIALS.stream())
@@ -167,11 +167,11 @@ public final class CanStopCommand extends ProbeCommand {
       throw new UsageException("MEMBER is empty. Pass the member's name, ID or URL.");
     }
     if (fleet != null) {
-      refuseBeside("--fleet", OF_FLEETS);
+      rejectOptionsWith("--fleet", FLEET_OPTIONS);
       return list(FleetAnswers.of(fleet, purpose(), stop));
     }
     if (sidecar != null) {
-      refuseBeside("--sidecar", OF_SIDECARS);
+      rejectOptionsWith("--sidecar", SIDECAR_OPTIONS);
       return print(gate(new Reports.OfSidecar(sidecar, access), null).await(wait));
     }
     purpose();
@@ -210,9 +210,10 @@ public final class CanStopCommand extends ProbeCommand {
   }
 
   /**
-   * Rejects options that have no effect with the given option, and rejects a member name with --fleet.
+   * Rejects options that have no effect with the given option, and rejects a member name with
+   * --fleet.
    */
-  private void refuseBeside(String option, Set<String> allowed) throws UsageException {
+  private void rejectOptionsWith(String option, Set<String> allowed) throws UsageException {
     for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
       if (!allowed.contains(given.longestName())) {
         throw new UsageException(
@@ -259,7 +260,8 @@ public final class CanStopCommand extends ProbeCommand {
   }
 
   /**
-   * Returns a consumer that prints an answer to standard error when it differs from the previous one.
+   * Returns a consumer that prints an answer to standard error when it differs from the previous
+   * one.
    */
   private static Consumer<StopAnswer> progress() {
     StringBuilder last = new StringBuilder();
@@ -278,9 +280,7 @@ public final class CanStopCommand extends ProbeCommand {
     return ExitStatus.of(answer.verdict());
   }
 
-  /**
-   * Prints the answers as a table, and returns the exit status of the worst answer.
-   */
+  /** Prints the answers as a table, and returns the exit status of the worst answer. */
   private int list(List<StopAnswer> answers) throws IOException, ProbeException {
     print(answers, StopText.table(answers, display.style()));
     return ExitStatus.of(

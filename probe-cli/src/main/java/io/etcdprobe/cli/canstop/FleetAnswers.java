@@ -18,17 +18,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/**
- * Computes the can-stop answer for every member of every cluster in a fleet.
- */
+/** Computes the can-stop answer for every member of every cluster in a fleet. */
 final class FleetAnswers {
 
   private static final Duration ROUND = Duration.ofSeconds(5);
 
   /**
-   * The time to watch the fleet, long enough for two polling rounds and the responses to the second round.
+   * The time to watch the fleet, long enough for two polling rounds and the responses to the second
+   * round.
    */
-  private static final Duration LOOK = Duration.ofSeconds(13);
+  private static final Duration WATCH_DURATION = Duration.ofSeconds(13);
 
   private FleetAnswers() {}
 
@@ -36,13 +35,15 @@ final class FleetAnswers {
    * Watches the clusters for a few seconds and returns an answer for each member.
    *
    * @param place a file or directory that lists clusters
-   * @return the answers sorted by cluster, with one unknown answer for a cluster that has no known members
+   * @return the answers sorted by cluster, with one unknown answer for a cluster that has no known
+   *     members
    */
   static List<StopAnswer> of(Path place, StopPurpose purpose, CountDownLatch stop)
       throws UsageException, InterruptedException {
     FleetReport report;
     try {
-      report = new FleetWatch(place, ROUND, false, true, Screen.style(true)).look(LOOK, stop);
+      report =
+          new FleetWatch(place, ROUND, false, true, Screen.style(true)).look(WATCH_DURATION, stop);
     } catch (FaultsException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));
     }

@@ -22,17 +22,13 @@ final class Handover {
 
   /** Sends the MoveLeader request. */
   interface Request {
-    /**
-     * Sends the request and returns its error, or null once the target is the leader.
-     */
+    /** Sends the request and returns its error, or null once the target is the leader. */
     @Nullable ReadError send(URI leader, String targetId);
   }
 
   private final Request request;
 
-  /**
-   * The name of the new leader, or null before a successful move.
-   */
+  /** The name of the new leader, or null before a successful move. */
   private @Nullable String movedTo;
 
   private boolean failed;
@@ -41,9 +37,7 @@ final class Handover {
     this.request = request;
   }
 
-  /**
-   * Returns a handover that sends its request to the real leader.
-   */
+  /** Returns a handover that sends its request to the real leader. */
   static Handover through(MemberSources sources) {
     return new Handover((leader, targetId) -> {
       try (MemberSource source = sources.source(leader)) {
@@ -52,22 +46,22 @@ final class Handover {
     });
   }
 
-  /**
-   * Returns whether the stop is allowed but the member is still the leader.
-   */
+  /** Returns whether the stop is allowed but the member is still the leader. */
   boolean needed(StopAnswer answer, WatchReport report) {
     return answer.allowed() && leader(answer, report) != null;
   }
 
   /**
-   * Returns whether further waiting is pointless, because the only request failed or the member became the leader again.
+   * Returns whether further waiting is pointless, because the only request failed or the member
+   * became the leader again.
    */
   boolean exhausted(StopAnswer answer, WatchReport report) {
     return failed || (movedTo != null && leader(answer, report) != null);
   }
 
   /**
-   * Downgrades a yes answer if the member is the leader and either has no successor or has regained the leadership after a move.
+   * Downgrades a yes answer if the member is the leader and either has no successor or has regained
+   * the leadership after a move.
    */
   StopAnswer check(StopAnswer answer, WatchReport report) {
     if (!needed(answer, report)) {
@@ -118,7 +112,8 @@ final class Handover {
   }
 
   /**
-   * Adds a reason about the leadership move to the final answer. The reason has the same verdict as the answer, so that it is always shown.
+   * Adds a reason about the leadership move to the final answer. The reason has the same verdict as
+   * the answer, so that it is always shown.
    */
   StopAnswer reported(StopAnswer answer) {
     return movedTo == null

@@ -15,12 +15,10 @@ import picocli.CommandLine.Option;
  */
 final class HoldOptions {
 
-  /**
-   * The minimum hold time. Restarting a member takes longer than this.
-   */
-  private static final Duration SHORTEST = Duration.ofSeconds(30);
+  /** The minimum hold time. Restarting a member takes longer than this. */
+  private static final Duration MIN_HOLD = Duration.ofSeconds(30);
 
-  private static final Duration LONGEST = Duration.ofDays(1);
+  private static final Duration MAX_HOLD = Duration.ofDays(1);
   private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
   @Option(
@@ -43,7 +41,7 @@ final class HoldOptions {
     if (release && time != null) {
       throw new UsageException("--hold and --release cannot be used together. Remove one.");
     }
-    if (time != null && (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0)) {
+    if (time != null && (time.compareTo(MIN_HOLD) < 0 || time.compareTo(MAX_HOLD) > 0)) {
       throw new UsageException("--hold must be between 30s and 1d.");
     }
     if (holder != null && holder.isBlank()) {
@@ -51,9 +49,7 @@ final class HoldOptions {
     }
   }
 
-  /**
-   * Returns how long to keep the hold, or null if no hold was requested.
-   */
+  /** Returns how long to keep the hold, or null if no hold was requested. */
   @Nullable Duration time() {
     return time;
   }

@@ -26,13 +26,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acquires and releases the hold (the cluster-wide lock for stopping a member) through the first endpoint that responds.
+ * Acquires and releases the hold (the cluster-wide lock for stopping a member) through the first
+ * endpoint that responds.
  */
 final class Holds implements AutoCloseable {
 
-  /**
-   * One client per endpoint, with the endpoint that most recently responded first.
-   */
+  /** One client per endpoint, with the endpoint that most recently responded first. */
   private final List<HoldKey> keys;
 
   private final String holder;
@@ -49,23 +48,20 @@ final class Holds implements AutoCloseable {
     this.clock = clock;
   }
 
-  /**
-   * Starts an attempt to acquire the hold for the given time.
-   */
+  /** Starts an attempt to acquire the hold for the given time. */
   Claim claim(Duration time) {
     return new Claim(time);
   }
 
   /**
-   * One attempt to acquire the hold. Closing the attempt releases the hold that it created, unless the hold was kept. It never releases or shortens a hold from an earlier call.
+   * One attempt to acquire the hold. Closing the attempt releases the hold that it created, unless
+   * the hold was kept. It never releases or shortens a hold from an earlier call.
    */
   final class Claim implements AutoCloseable {
 
     private final Duration time;
 
-    /**
-     * The IDs of the leases to revoke when this attempt is closed.
-     */
+    /** The IDs of the leases to revoke when this attempt is closed. */
     private final List<Long> leases = new ArrayList<>();
 
     private Claim(Duration time) {
@@ -73,23 +69,23 @@ final class Holds implements AutoCloseable {
     }
 
     /**
-     * Creates the hold unless this caller already has it, and returns the answer updated with the outcome.
+     * Creates the hold unless this caller already has it, and returns the answer updated with the
+     * outcome.
      */
     StopAnswer take(StopAnswer yes) {
       return write(yes, false);
     }
 
     /**
-     * Renews the hold so that it outlives this attempt, and returns the answer updated with the outcome.
+     * Renews the hold so that it outlives this attempt, and returns the answer updated with the
+     * outcome.
      */
     StopAnswer keep(StopAnswer yes) {
       StopAnswer kept = write(yes, true);
       return kept.allowed() ? kept : abandon(kept);
     }
 
-    /**
-     * Removes the hold from the answer if closing this attempt will release that hold.
-     */
+    /** Removes the hold from the answer if closing this attempt will release that hold. */
     StopAnswer abandon(StopAnswer answer) {
       StopHold hold = answer.hold();
       return !leases.isEmpty() && hold != null && owns(hold, answer) ? answer.held(null) : answer;
@@ -115,9 +111,7 @@ final class Holds implements AutoCloseable {
       }
     }
 
-    /**
-     * Writes the hold with a new lease. Returns null if another caller changed the key first.
-     */
+    /** Writes the hold with a new lease. Returns null if another caller changed the key first. */
     private @Nullable StopHold replace(
         HoldKey.@Nullable Entry present, StopAnswer yes, boolean keep) throws HoldException {
       Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
@@ -154,7 +148,10 @@ final class Holds implements AutoCloseable {
   }
 
   /**
-   * Returns the reason to report when the hold could not be written. An alarm blocks all writes, including the hold. Defragmenting or removing a corrupt member may still proceed, because it fixes the alarm and does not reduce the number of working voters. A restart may not, because two concurrent restarts could lose the quorum.
+   * Returns the reason to report when the hold could not be written. An alarm blocks all writes,
+   * including the hold. Defragmenting or removing a corrupt member may still proceed, because it
+   * fixes the alarm and does not reduce the number of working voters. A restart may not, because
+   * two concurrent restarts could lose the quorum.
    */
   private static StopReason unwritten(HoldException failed, StopAnswer yes) {
     if (!failed.alarm) {
@@ -203,15 +200,14 @@ final class Holds implements AutoCloseable {
     return answer(anywhere(HoldKey::read));
   }
 
-  /**
-   * Revokes a lease and ignores failures, because the lease expires on its own anyway.
-   */
+  /** Revokes a lease and ignores failures, because the lease expires on its own anyway. */
   private void revokeQuietly(long lease) {
     anywhere(key -> key.revoke(lease));
   }
 
   /**
-   * Tries a request on each endpoint in turn until one succeeds. Returns the last failure if all fail.
+   * Tries a request on each endpoint in turn until one succeeds. Returns the last failure if all
+   * fail.
    */
   private <T> ReadResult<T> anywhere(Function<HoldKey, ReadResult<T>> request) {
     ReadResult<T> result = request.apply(keys.getFirst());
@@ -230,9 +226,7 @@ final class Holds implements AutoCloseable {
     return answer;
   }
 
-  /**
-   * Signals that a request for the hold key failed.
-   */
+  /** Signals that a request for the hold key failed. */
   private static final class HoldException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -15,13 +15,12 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the free disk space of local members to a report. A member is local if it responds at an endpoint that a local etcd process serves. This class is not thread-safe.
+ * Adds the free disk space of local members to a report. A member is local if it responds at an
+ * endpoint that a local etcd process serves. This class is not thread-safe.
  */
 final class LocalSpace {
 
-  /**
-   * The timeout for reading the volumes. After it, their free space is treated as unknown.
-   */
+  /** The timeout for reading the volumes. After it, their free space is treated as unknown. */
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** Reads one endpoint's volumes on another thread, because a file system may hang. */

@@ -28,7 +28,8 @@ record Question(String member, StopPurpose purpose) {
   }
 
   /**
-   * Returns the answer based on the hold and on readings taken after {@code since}, measured on the report's clock.
+   * Returns the answer based on the hold and on readings taken after {@code since}, measured on the
+   * report's clock.
    */
   StopAnswer confirm(WatchReport report, Instant since) {
     return answer(

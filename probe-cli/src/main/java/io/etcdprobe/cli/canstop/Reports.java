@@ -10,9 +10,7 @@ import io.etcdprobe.watch.live.loop.Watch;
 import java.net.URI;
 import java.time.Duration;
 
-/**
- * A source of cluster reports for {@code can-stop}, either its own watch or a running sidecar.
- */
+/** A source of cluster reports for {@code can-stop}, either its own watch or a running sidecar. */
 interface Reports {
 
   /**
@@ -23,32 +21,27 @@ interface Reports {
   WatchReport next() throws UsageException, ProbeException, InterruptedException;
 
   /**
-   * Returns the member to check when the user names none, or an empty string if it is not known yet.
+   * Returns the member to check when the user names none, or an empty string if it is not known
+   * yet.
    */
   String defaultMember();
 
-  /**
-   * Returns whether the first request to every member has succeeded or failed.
-   */
+  /** Returns whether the first request to every member has succeeded or failed. */
   boolean ready();
 
   /** Returns whether the readings cover enough time to show a problem. */
   boolean mature();
 
-  /**
-   * Provides reports from a watch that has just started.
-   */
+  /** Provides reports from a watch that has just started. */
   final class OfWatch implements Reports {
 
-    /**
-     * The time that a new watch must observe the cluster if anything looks unusual.
-     */
-    private static final Duration LOOK = Duration.ofSeconds(10);
+    /** The time that a new watch must observe the cluster if anything looks unusual. */
+    private static final Duration OBSERVATION_TIME = Duration.ofSeconds(10);
 
     private final Watch watch;
     private final URI endpoint;
     private final LocalSpace space = new LocalSpace();
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
 
     /**
      * Creates a report source for a watch.
@@ -78,19 +71,16 @@ interface Reports {
 
     @Override
     public boolean mature() {
-      return System.nanoTime() - began >= LOOK.toNanos() || watch.settled(LOOK);
+      return System.nanoTime() - startNanos >= OBSERVATION_TIME.toNanos()
+          || watch.settled(OBSERVATION_TIME);
     }
   }
 
-  /**
-   * Provides reports from a running sidecar.
-   */
+  /** Provides reports from a running sidecar. */
   final class OfSidecar implements Reports {
 
-    /**
-     * The maximum age of a usable report. A sidecar produces a report every one or two seconds.
-     */
-    private static final Duration OLDEST = Duration.ofSeconds(5);
+    /** The maximum age of a usable report. A sidecar produces a report every one or two seconds. */
+    private static final Duration MAX_REPORT_AGE = Duration.ofSeconds(5);
 
     private final String address;
     private final AccessOptions access;
@@ -108,7 +98,7 @@ interface Reports {
 
     @Override
     public WatchReport next() throws UsageException, ProbeException, InterruptedException {
-      SidecarVerdict latest = SidecarAddress.ask(address, access, OLDEST, true);
+      SidecarVerdict latest = SidecarAddress.ask(address, access, MAX_REPORT_AGE, true);
       member = latest.member();
       return latest.watch();
     }

@@ -18,7 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls reports until it is certain whether a member can be stopped. A yes must be stable for three seconds, and must be confirmed by readings taken after polling started.
+ * Polls reports until it is certain whether a member can be stopped. A yes must be stable for three
+ * seconds, and must be confirmed by readings taken after polling started.
  */
 final class StopGate {
 
@@ -26,16 +27,18 @@ final class StopGate {
   private static final long POLL_MILLIS = 500;
 
   /**
-   * The minimum observation time before a yes. The member list and alarms are polled only every four seconds.
+   * The minimum observation time before a yes. The member list and alarms are polled only every
+   * four seconds.
    */
-  private static final long SHORTEST_NANOS = 5 * SECOND;
+  private static final long MIN_OBSERVATION_NANOS = 5 * SECOND;
 
   private static final long STEADY_NANOS = 3 * SECOND;
 
   /**
-   * The maximum time to wait for confirming readings. Checking the links of seven members takes 11s.
+   * The maximum time to wait for confirming readings. Checking the links of seven members takes
+   * 11s.
    */
-  private static final Duration LONGEST = Duration.ofSeconds(15);
+  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(15);
 
   private final Reports reports;
   private final @Nullable String member;
@@ -44,7 +47,7 @@ final class StopGate {
   private final NanoClock clock;
   private final CountDownLatch interrupt;
   private final Consumer<StopAnswer> progress;
-  private final long began;
+  private final long startNanos;
 
   /**
    * The verdict based on the latest readings. {@code steadySince} is the time when it last changed.
@@ -53,9 +56,7 @@ final class StopGate {
 
   private long steadySince;
 
-  /**
-   * The report that the latest answer is based on.
-   */
+  /** The report that the latest answer is based on. */
   private WatchReport report = WatchReport.unknown(Instant.EPOCH);
 
   /**
@@ -81,7 +82,7 @@ final class StopGate {
     this.clock = clock;
     this.interrupt = interrupt;
     this.progress = progress;
-    this.began = clock.nanoTime();
+    this.startNanos = clock.nanoTime();
   }
 
   /**
@@ -93,9 +94,7 @@ final class StopGate {
     return repeat(wait, this::handOver);
   }
 
-  /**
-   * Polls until the answer is certain and either it is a yes or the wait is over.
-   */
+  /** Polls until the answer is certain and either it is a yes or the wait is over. */
   private StopAnswer poll(Duration wait)
       throws UsageException, ProbeException, InterruptedException {
     long asked = clock.nanoTime();
@@ -127,7 +126,10 @@ final class StopGate {
   }
 
   /**
-   * Waits for a yes and acquires the hold before returning it. The hold is acquired only after a first yes, so that a waiting caller does not block others. The yes is then confirmed, because another caller may have stopped a member and released its hold since the readings were taken. The leadership is moved only while this caller has the hold.
+   * Waits for a yes and acquires the hold before returning it. The hold is acquired only after a
+   * first yes, so that a waiting caller does not block others. The yes is then confirmed, because
+   * another caller may have stopped a member and released its hold since the readings were taken.
+   * The leadership is moved only while this caller has the hold.
    *
    * @param time how long the hold lasts after the answer
    */
@@ -144,15 +146,14 @@ final class StopGate {
         });
   }
 
-  /**
-   * An action that runs after a provisional yes and produces the final answer.
-   */
+  /** An action that runs after a provisional yes and produces the final answer. */
   private interface Step {
     StopAnswer after(StopAnswer yes) throws UsageException, ProbeException, InterruptedException;
   }
 
   /**
-   * Waits for a yes and runs the step. Repeats until the answer is still yes after the step, or the wait is over.
+   * Waits for a yes and runs the step. Repeats until the answer is still yes after the step, or the
+   * wait is over.
    */
   private StopAnswer repeat(Duration wait, Step step)
       throws UsageException, ProbeException, InterruptedException {
@@ -167,7 +168,8 @@ final class StopGate {
   }
 
   /**
-   * Moves the leadership if the member to stop is the leader, and then confirms the yes with new readings.
+   * Moves the leadership if the member to stop is the leader, and then confirms the yes with new
+   * readings.
    */
   private StopAnswer handOver(StopAnswer answer)
       throws UsageException, ProbeException, InterruptedException {
@@ -196,23 +198,24 @@ final class StopGate {
   }
 
   /**
-   * Returns the earliest time at which readings are still valid. A no verdict invalidates all earlier readings, and readings older than 15s expire.
+   * Returns the earliest time at which readings are still valid. A no verdict invalidates all
+   * earlier readings, and readings older than 15s expire.
    */
   private static Instant notBefore(@Nullable Instant since, Instant now, StopVerdict verdict) {
     if (since == null || verdict == StopVerdict.NO) {
       return now;
     }
-    return Collections.max(List.of(since, now.minus(LONGEST)));
+    return Collections.max(List.of(since, now.minus(CONFIRMATION_TIMEOUT)));
   }
 
   private boolean certain(StopAnswer answer, long asked) {
     long now = clock.nanoTime();
     boolean steady = now - steadySince >= STEADY_NANOS;
-    boolean overdue = now - asked >= LONGEST.toNanos();
+    boolean overdue = now - asked >= CONFIRMATION_TIMEOUT.toNanos();
     ClusterAvailability cluster = report.availability();
     boolean unreachable = cluster != null && cluster.listError() != null;
     return switch (answer.verdict()) {
-      case YES -> steady && now - began >= SHORTEST_NANOS && reports.mature();
+      case YES -> steady && now - startNanos >= MIN_OBSERVATION_NANOS && reports.mature();
       case NO -> overdue || (steady && reports.ready());
       case UNKNOWN -> overdue || (steady && reports.ready() && unreachable);
     };
@@ -221,7 +224,7 @@ final class StopGate {
   /** Returns whether this answer ends the wait. */
   private boolean last(StopAnswer answer, Duration wait) {
     return answer.allowed()
-        || clock.nanoTime() - began >= wait.toNanos()
+        || clock.nanoTime() - startNanos >= wait.toNanos()
         || interrupt.getCount() == 0
         || (handover != null && handover.exhausted(answer, report));
   }

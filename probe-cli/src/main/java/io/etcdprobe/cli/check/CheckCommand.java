@@ -52,7 +52,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * Implements {@code etcd-probe check}, which gives one verdict for a cluster or for a machine that does not run etcd yet.
+ * Implements {@code etcd-probe check}, which gives one verdict for a cluster or for a machine that
+ * does not run etcd yet.
  */
 @Command(
     name = "check",
@@ -71,7 +72,7 @@ import picocli.CommandLine.Spec;
     options = {"--endpoints", "--cacert", "--cert", "--key", "--output", "--format", "--verbose"})
 public final class CheckCommand extends ProbeCommand {
 
-  private static final Duration LONGEST = Duration.ofSeconds(10);
+  private static final Duration DEFAULT_DURATION = Duration.ofSeconds(10);
   private static final Duration FLEET_ROUND = Duration.ofSeconds(5);
 
   private static final Set<String> WITH_FLEET =
@@ -177,12 +178,15 @@ public final class CheckCommand extends ProbeCommand {
       throws UsageException, ProbeException, InterruptedException {
     StopSignals.handle(stop::countDown, () -> {});
     Duration longest =
-        duration != null ? duration : format.get() == Format.npd ? OutputAudience.HURRY : LONGEST;
+        duration != null
+            ? duration
+            : format.get() == Format.npd ? OutputAudience.NPD_MAX_DURATION : DEFAULT_DURATION;
     return check.run(cluster, settings, longest);
   }
 
   /**
-   * Checks the cluster of a stopped local member by connecting to the members listed in its database.
+   * Checks the cluster of a stopped local member by connecting to the members listed in its
+   * database.
    */
   private CheckReport checkWithout(LocalEtcd stopped, ClusterCheck check, Settings settings)
       throws UsageException, InterruptedException {
@@ -238,7 +242,7 @@ public final class CheckCommand extends ProbeCommand {
 
   private CheckReport ask(String address) throws Exception {
     SidecarVerdict verdict =
-        SidecarAddress.ask(address, cluster.access(), SidecarHttp.OLDEST, false);
+        SidecarAddress.ask(address, cluster.access(), SidecarHttp.MAX_REPORT_AGE, false);
     return new ClusterChecklist(localOnly() ? verdict.local() : verdict.watch())
         .report(tool(), " through the sidecar at " + address);
   }
@@ -271,7 +275,8 @@ public final class CheckCommand extends ProbeCommand {
   }
 
   /**
-   * Returns whether to report only the local member. A node-problem-detector condition always describes a single node.
+   * Returns whether to report only the local member. A node-problem-detector condition always
+   * describes a single node.
    */
   private boolean localOnly() {
     return local || format.get() == Format.npd;

@@ -28,9 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Watches a cluster until the verdict is stable or the time limit is reached.
- */
+/** Watches a cluster until the verdict is stable or the time limit is reached. */
 final class ClusterCheck {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -50,9 +48,7 @@ final class ClusterCheck {
     this.stop = stop;
   }
 
-  /**
-   * Returns the latest report, or null before the first one. This method is thread-safe.
-   */
+  /** Returns the latest report, or null before the first one. This method is thread-safe. */
   @Nullable WatchReport latest() {
     return latest;
   }
@@ -137,7 +133,8 @@ final class ClusterCheck {
   }
 
   /**
-   * Rejects a premature OK status. A member whose first requests are still pending may be hanging, and a voter that has not started is reported only after a few seconds.
+   * Rejects a premature OK status. A member whose first requests are still pending may be hanging,
+   * and a voter that has not started is reported only after a few seconds.
    */
   static void requireComplete(WatchReport report) throws ProbeException {
     if (report.status() != WatchStatus.OK) {
@@ -161,9 +158,7 @@ final class ClusterCheck {
     }
   }
 
-  /**
-   * Rejects an OK status while the first test writes are still pending, because they may hang.
-   */
+  /** Rejects an OK status while the first test writes are still pending, because they may hang. */
   static void requireWritten(WatchReport report, boolean written) throws ProbeException {
     if (written
         && report.status() == WatchStatus.OK

@@ -113,7 +113,7 @@ final class MachineCheck {
           volume.readOnly() ? "mounted read-only" : FigureText.bytes((double) usable) + " free";
       return new CheckReport.Item(
           Topic.FILESYSTEM,
-          usable < TargetInspector.LEAST_BYTES ? WatchStatus.WARNING : WatchStatus.OK,
+          usable < TargetInspector.MIN_VOLUME_BYTES ? WatchStatus.WARNING : WatchStatus.OK,
           text);
     } catch (IOException unreadable) {
       return new CheckReport.Item(

@@ -12,9 +12,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * The output file of {@code check --output}. The file extension determines the format.
- */
+/** The output file of {@code check --output}. The file extension determines the format. */
 final class ResultPage implements AutoCloseable {
 
   private final Path path;

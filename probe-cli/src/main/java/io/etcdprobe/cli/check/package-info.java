@@ -1,6 +1,4 @@
-/**
- * Implements the {@code etcd-probe check} command.
- */
+/** Implements the {@code etcd-probe check} command. */
 @NullMarked
 package io.etcdprobe.cli.check;
 

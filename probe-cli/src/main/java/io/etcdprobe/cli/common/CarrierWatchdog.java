@@ -8,33 +8,39 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 /**
  * Breaks a deadlock of virtual threads by briefly giving their scheduler more carrier threads.
  *
- * <p>A virtual thread that loads or initializes a class stays pinned to its carrier while it waits (JEP 491), and there is only one carrier per CPU. If all carriers wait for something that needs another virtual thread to run, no member is polled anymore. In JDK 25, this can happen when a virtual thread and a platform thread contend for the same monitor (JDK-8369019).
+ * <p>A virtual thread that loads or initializes a class stays pinned to its carrier while it waits
+ * (JEP 491), and there is only one carrier per CPU. If all carriers wait for something that needs
+ * another virtual thread to run, no member is polled anymore. In JDK 25, this can happen when a
+ * virtual thread and a platform thread contend for the same monitor (JDK-8369019).
  */
 public final class CarrierWatchdog {
 
-  private static final Duration EVERY = Duration.ofSeconds(5);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
   /**
    * How long a new virtual thread may wait for a carrier before the watchdog assumes a deadlock.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration CARRIER_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * The JDK's own limit on carrier threads. Carriers are created only for runnable threads and exit when idle.
+   * The JDK's own limit on carrier threads. Carriers are created only for runnable threads and exit
+   * when idle.
    */
-  private static final int MOST_CARRIERS = 256;
+  private static final int MAX_CARRIERS = 256;
 
   /**
-   * The maximum number of no-op tasks to submit, which exceeds the capacity of the scheduler's queues.
+   * The maximum number of no-op tasks to submit, which exceeds the capacity of the scheduler's
+   * queues.
    */
-  private static final int MOST_TASKS = 10_000;
+  private static final int MAX_TASKS = 10_000;
 
   private static final AtomicBoolean STARTED = new AtomicBoolean();
 
   private CarrierWatchdog() {}
 
   /**
-   * Starts the watchdog thread unless it is already running. A deadlock then lasts at most about eight seconds.
+   * Starts the watchdog thread unless it is already running. A deadlock then lasts at most about
+   * eight seconds.
    */
   public static void start() {
     if (!STARTED.getAndSet(true)) {
@@ -45,8 +51,8 @@ public final class CarrierWatchdog {
   private static void run() {
     try {
       while (true) {
-        Thread.sleep(EVERY);
-        check(PATIENCE);
+        Thread.sleep(CHECK_INTERVAL);
+        check(CARRIER_TIMEOUT);
       }
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
@@ -54,19 +60,20 @@ public final class CarrierWatchdog {
   }
 
   /**
-   * Adds carrier threads if a new virtual thread does not run in time. This method loads no class from a jar, because that could block.
+   * Adds carrier threads if a new virtual thread does not run in time. This method loads no class
+   * from a jar, because that could block.
    */
-  static synchronized void check(Duration patience) throws InterruptedException {
-    if (Thread.startVirtualThread(() -> {}).join(patience)) {
+  static synchronized void check(Duration timeout) throws InterruptedException {
+    if (Thread.startVirtualThread(() -> {}).join(timeout)) {
       return;
     }
     VirtualThreadSchedulerMXBean scheduler =
         ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
     int usual = scheduler.getParallelism();
-    scheduler.setParallelism(Math.max(MOST_CARRIERS, 2 * usual));
+    scheduler.setParallelism(Math.max(MAX_CARRIERS, 2 * usual));
     try {
       // The scheduler creates a carrier only when a task is submitted to an empty or full queue.
-      for (int i = 0; i < MOST_TASKS && scheduler.getQueuedVirtualThreadCount() > 0; i++) {
+      for (int i = 0; i < MAX_TASKS && scheduler.getQueuedVirtualThreadCount() > 0; i++) {
         Thread.startVirtualThread(() -> {});
         Thread.sleep(1);
       }

@@ -3,9 +3,7 @@ package io.etcdprobe.cli.common;
 import io.etcdprobe.export.text.SpellingSuggestion;
 import java.util.List;
 
-/**
- * Builds messages about a value that must come from a fixed list.
- */
+/** Builds messages about a value that must come from a fixed list. */
 public final class Choices {
 
   private Choices() {}
@@ -19,7 +17,8 @@ public final class Choices {
   }
 
   /**
-   * Returns the error message for an invalid value. It suggests the closest choice, or lists all choices if none is close.
+   * Returns the error message for an invalid value. It suggests the closest choice, or lists all
+   * choices if none is close.
    */
   public static String invalid(String value, List<String> choices) {
     String suggestion = SpellingSuggestion.suggestion(value, choices);

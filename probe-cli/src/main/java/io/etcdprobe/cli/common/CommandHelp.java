@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 /**
  * Declares the parts of a command's help that picocli's annotations do not support.
  *
- * <p>{@code --help} also shows the command's description up to its first empty line, and the first line of each option's description. {@code --help-all} and the man page show everything.
+ * <p>{@code --help} also shows the command's description up to its first empty line, and the first
+ * line of each option's description. {@code --help-all} and the man page show everything.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
@@ -35,9 +36,7 @@ public @interface CommandHelp {
   /** Returns the heading for this command. */
   Task task() default Task.OTHER;
 
-  /**
-   * Returns example shell commands that work as written. Each may end with " # " and a comment.
-   */
+  /** Returns example shell commands that work as written. Each may end with " # " and a comment. */
   String[] examples();
 
   /** Returns the options that most people need, in the order in which the help shows them. */

@@ -8,52 +8,53 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /**
- * Enforces the time limit of node-problem-detector, which kills a check after 5s and discards its findings. The command is asked to stop before that limit. If it does not stop, the process prints the partial result and exits. There is no deadline for other formats, or for a command that runs inside another program's process.
+ * Enforces the time limit of node-problem-detector, which kills a check after 5s and discards its
+ * findings. The command is asked to stop before that limit. If it does not stop, the process prints
+ * the partial result and exits. There is no deadline for other formats, or for a command that runs
+ * inside another program's process.
  */
 public final class Deadline implements AutoCloseable {
 
-  /**
-   * The time at which the command is asked to stop, in milliseconds since process start.
-   */
+  /** The time at which the command is asked to stop, in milliseconds since process start. */
   private static final long STOP = 3900;
 
   /**
-   * The time at which the process exits, in milliseconds since process start. The rest of the 5s allows for a slow exit on a busy node.
+   * The time at which the process exits, in milliseconds since process start. The rest of the 5s
+   * allows for a slow exit on a busy node.
    */
   private static final long LIMIT = 4600;
 
   /**
-   * The longest plausible JVM startup, in milliseconds. A larger value means that /proc/self/stat and /proc/uptime use different time origins.
+   * The longest plausible JVM startup, in milliseconds. A larger value means that /proc/self/stat
+   * and /proc/uptime use different time origins.
    */
-  private static final long LONGEST_START = 60_000;
+  private static final long MAX_STARTUP_MILLIS = 60_000;
 
-  /**
-   * The length of one clock tick, the unit of times in {@code /proc/PID/stat}.
-   */
+  /** The length of one clock tick, the unit of times in {@code /proc/PID/stat}. */
   private static final long TICK_MILLIS = 10;
 
   /**
-   * The index of the start time in {@code /proc/PID/stat}, counted from the first field after the process name.
+   * The index of the start time in {@code /proc/PID/stat}, counted from the first field after the
+   * process name.
    */
   private static final int START = 19;
 
-  /**
-   * The extra time allowed for printing a result and exiting.
-   */
+  /** The extra time allowed for printing a result and exiting. */
   private static final long REST_MILLIS = 300;
 
   private static volatile boolean ownProcess;
 
   private final OutputAudience outputAudience;
   private final Runnable stop;
-  private final Supplier<CheckResult> lastWord;
+  private final Supplier<CheckResult> partialResult;
   private final Thread thread;
   private int status = -1;
 
-  private Deadline(OutputAudience outputAudience, Runnable stop, Supplier<CheckResult> lastWord) {
+  private Deadline(
+      OutputAudience outputAudience, Runnable stop, Supplier<CheckResult> partialResult) {
     this.outputAudience = outputAudience;
     this.stop = stop;
-    this.lastWord = lastWord;
+    this.partialResult = partialResult;
     thread = Thread.ofPlatform().daemon().name("deadline").unstarted(this::expire);
   }
 
@@ -67,26 +68,28 @@ public final class Deadline implements AutoCloseable {
   /**
    * Starts the deadline timer if the format has a time limit.
    *
-   * @param stop asks the command to finish soon with a partial result. It runs on another thread and must not block
-   * @param lastWord supplies the result if the command does not finish. It runs on another thread and must not block
+   * @param stop asks the command to finish soon with a partial result. It runs on another thread
+   *     and must not block
+   * @param partialResult supplies the result if the command does not finish. It runs on another
+   *     thread and must not block
    */
-  public static Deadline start(Format format, Runnable stop, Supplier<CheckResult> lastWord) {
-    Deadline deadline = new Deadline(new OutputAudience(format), stop, lastWord);
+  public static Deadline start(Format format, Runnable stop, Supplier<CheckResult> partialResult) {
+    Deadline deadline = new Deadline(new OutputAudience(format), stop, partialResult);
     if (format == Format.npd && ownProcess) {
       deadline.thread.start();
     }
     return deadline;
   }
 
-  /**
-   * Returns the UNKNOWN result for a command that has no findings at its deadline.
-   */
+  /** Returns the UNKNOWN result for a command that has no findings at its deadline. */
   public static CheckResult nothing(String advice) {
     return CheckResult.unknown("no result in time: " + advice);
   }
 
   /**
-   * Records that the result is about to be printed. If the deadline passes while the command is finishing, the process exits with this status. Never returns if the deadline has already passed.
+   * Records that the result is about to be printed. If the deadline passes while the command is
+   * finishing, the process exits with this status. Never returns if the deadline has already
+   * passed.
    *
    * @param result the exit status of the command
    */
@@ -110,11 +113,12 @@ public final class Deadline implements AutoCloseable {
   }
 
   /**
-   * Prints the partial result and exits if the command has no result yet. The lock blocks the command from printing a late result too.
+   * Prints the partial result and exits if the command has no result yet. The lock blocks the
+   * command from printing a late result too.
    */
   private synchronized void giveUp() {
     if (status < 0) {
-      CheckResult result = lastWord.get();
+      CheckResult result = partialResult.get();
       MonitorLine.brief(result, System.out);
       status = ExitStatus.of(result.status());
       end();
@@ -127,7 +131,8 @@ public final class Deadline implements AutoCloseable {
   }
 
   /**
-   * Returns the age of this process. On a busy node, JVM startup uses a significant share of the time limit.
+   * Returns the age of this process. On a busy node, JVM startup uses a significant share of the
+   * time limit.
    *
    * @return the age in milliseconds, or 0 if the kernel reports no value or an implausible one
    */
@@ -138,15 +143,13 @@ public final class Deadline implements AutoCloseable {
       String uptime = Files.readString(Path.of("/proc/uptime"));
       double seconds = Double.parseDouble(uptime.substring(0, uptime.indexOf(' ')));
       long age = (long) (1000 * seconds) - TICK_MILLIS * Long.parseLong(fields[START]);
-      return age < 0 || age > LONGEST_START ? 0 : age;
+      return age < 0 || age > MAX_STARTUP_MILLIS ? 0 : age;
     } catch (IOException | RuntimeException unknown) {
       return 0;
     }
   }
 
-  /**
-   * Cancels the deadline, because the command finished in time.
-   */
+  /** Cancels the deadline, because the command finished in time. */
   @Override
   public synchronized void close() {
     thread.interrupt();

@@ -3,9 +3,7 @@ package io.etcdprobe.cli.common;
 import io.etcdprobe.export.text.Style;
 import picocli.CommandLine.Option;
 
-/**
- * The text display options, shared by all commands that print a result.
- */
+/** The text display options, shared by all commands that print a result. */
 public final class Display {
 
   @Option(

@@ -7,14 +7,15 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Parses durations such as {@code 250ms}, {@code 8s}, {@code 1.5h} and {@code 1m40s}. The unit is required.
+ * Parses durations such as {@code 250ms}, {@code 8s}, {@code 1.5h} and {@code 1m40s}. The unit is
+ * required.
  */
 public final class DurationText implements ITypeConverter<Duration> {
 
   private static final String PART = "([0-9]{1,18}(?:\\.[0-9]{1,9})?)(ns|us|µs|ms|s|m|h|d)";
   private static final Pattern ONE_PART = Pattern.compile(PART);
   private static final Pattern FORM = Pattern.compile("[+-]?(?:" + PART + "){1,4}");
-  private static final BigDecimal LONGEST_NANOS = new BigDecimal(365L * 86_400).movePointRight(9);
+  private static final BigDecimal MAX_NANOS = new BigDecimal(365L * 86_400).movePointRight(9);
 
   @Override
   public Duration convert(String text) {
@@ -33,7 +34,7 @@ public final class DurationText implements ITypeConverter<Duration> {
     if (text.startsWith("-")) {
       throw new TypeConversionException("'" + text + "' is negative. Use 0s or more.");
     }
-    if (nanos.compareTo(LONGEST_NANOS) > 0) {
+    if (nanos.compareTo(MAX_NANOS) > 0) {
       throw new TypeConversionException("'" + text + "' is longer than a year");
     }
     return Duration.ofNanos(nanos.longValue());

@@ -13,7 +13,8 @@ public final class ExitStatus {
   public static final int UNKNOWN = 3;
 
   /**
-   * The exit status for a temporary failure that needs no manual fix, so the supervisor should restart the service. The value is EX_TEMPFAIL from sysexits.h.
+   * The exit status for a temporary failure that needs no manual fix, so the supervisor should
+   * restart the service. The value is EX_TEMPFAIL from sysexits.h.
    */
   public static final int TRY_AGAIN = 75;
 
@@ -33,7 +34,8 @@ public final class ExitStatus {
   }
 
   /**
-   * Returns the exit status for a can-stop verdict. It is never 1, because a JVM that fails to start also exits with 1.
+   * Returns the exit status for a can-stop verdict. It is never 1, because a JVM that fails to
+   * start also exits with 1.
    */
   public static int of(StopVerdict verdict) {
     return switch (verdict) {

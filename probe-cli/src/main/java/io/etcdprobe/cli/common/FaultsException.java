@@ -3,7 +3,8 @@ package io.etcdprobe.cli.common;
 import java.util.List;
 
 /**
- * Signals an invalid configuration. Each error is one line that gives its location and how to fix it.
+ * Signals an invalid configuration. Each error is one line that gives its location and how to fix
+ * it.
  */
 public final class FaultsException extends Exception {
 

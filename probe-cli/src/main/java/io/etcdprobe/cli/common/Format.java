@@ -20,30 +20,24 @@ import java.time.ZoneId;
 import java.util.function.Supplier;
 
 /**
- * The output format of a command. Each format must print the reports of every command that has {@code --format}, so a new format does not compile until it handles all of them.
+ * The output format of a command. Each format must print the reports of every command that has
+ * {@code --format}, so a new format does not compile until it handles all of them.
  *
- * <p>With {@link #text}, a command also prints lines before and between its reports. With any other format, only reports go to standard output.
+ * <p>With {@link #text}, a command also prints lines before and between its reports. With any other
+ * format, only reports go to standard output.
  */
 // The constants are lowercase because users type them as option values.
 public enum Format {
-  /**
-   * Human-readable text.
-   */
+  /** Human-readable text. */
   text,
 
-  /**
-   * One JSON object per report, for programs.
-   */
+  /** One JSON object per report, for programs. */
   json,
 
-  /**
-   * One line in the plugin format of Nagios, Icinga and compatible systems.
-   */
+  /** One line in the plugin format of Nagios, Icinga and compatible systems. */
   nagios,
 
-  /**
-   * One short line for node-problem-detector.
-   */
+  /** One short line for node-problem-detector. */
   npd;
 
   private interface Printing {

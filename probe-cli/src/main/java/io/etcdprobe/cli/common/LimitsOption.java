@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Parses a threshold option of the form {@code WARNING} or {@code WARNING,CRITICAL} (the soft and hard limits).
+ * Parses a threshold option of the form {@code WARNING} or {@code WARNING,CRITICAL} (the soft and
+ * hard limits).
  */
 public final class LimitsOption {
 
@@ -17,7 +18,8 @@ public final class LimitsOption {
    * Parses an option's value into a soft and a hard limit.
    *
    * @param text the value, or null if the option was not given
-   * @param defaults the limits to use without the option. If only a soft limit is given, the hard limit is the worse of that value and the default hard limit
+   * @param defaults the limits to use without the option. If only a soft limit is given, the hard
+   *     limit is the worse of that value and the default hard limit
    * @param value parses one limit
    * @param largerIsWorse whether the hard limit is the larger of the two
    */

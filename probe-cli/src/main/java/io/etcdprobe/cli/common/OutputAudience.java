@@ -8,21 +8,26 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Adapts errors and exit statuses to the consumer of a command's output. People and scripts also read standard error. A monitoring system treats the first line as the result, and Icinga merges both streams. A monitoring system therefore gets exactly one line on standard output, even for a failure.
+ * Adapts errors and exit statuses to the consumer of a command's output. People and scripts also
+ * read standard error. A monitoring system treats the first line as the result, and Icinga merges
+ * both streams. A monitoring system therefore gets exactly one line on standard output, even for a
+ * failure.
  *
  * @param format the output format that the consumer requested
  */
 public record OutputAudience(Format format) {
 
   /**
-   * The longest measurement allowed for node-problem-detector, which kills a check after 5s. The remaining time is for startup and exit on a busy node.
+   * The longest measurement allowed for node-problem-detector, which kills a check after 5s. The
+   * remaining time is for startup and exit on a busy node.
    */
-  public static final Duration HURRY = Duration.ofSeconds(3);
+  public static final Duration NPD_MAX_DURATION = Duration.ofSeconds(3);
 
   private static final String OPTION = "--format";
 
   /**
-   * Returns the audience for the {@code --format} value in the arguments. The arguments are only scanned, not parsed, because they may be invalid.
+   * Returns the audience for the {@code --format} value in the arguments. The arguments are only
+   * scanned, not parsed, because they may be invalid.
    */
   public static OutputAudience of(List<String> arguments) {
     String wanted = "";
@@ -42,9 +47,7 @@ public record OutputAudience(Format format) {
     return new OutputAudience(Format.text);
   }
 
-  /**
-   * Returns whether the output is for a monitoring system.
-   */
+  /** Returns whether the output is for a monitoring system. */
   public boolean monitors() {
     return switch (format) {
       case text, json -> false;
@@ -52,9 +55,7 @@ public record OutputAudience(Format format) {
     };
   }
 
-  /**
-   * Prints a one-line error that explains why there is no result.
-   */
+  /** Prints a one-line error that explains why there is no result. */
   public void fail(String message, PrintStream out, PrintStream err) {
     String line = OneLine.of(message);
     switch (format) {
@@ -67,9 +68,7 @@ public record OutputAudience(Format format) {
     }
   }
 
-  /**
-   * Converts an exit status to the convention that the consumer expects.
-   */
+  /** Converts an exit status to the convention that the consumer expects. */
   public int status(int status) {
     if (format != Format.npd) {
       return status;
@@ -87,10 +86,11 @@ public record OutputAudience(Format format) {
    *
    * @param planned the planned measurement time
    * @param instead advice on which options to use instead
-   * @throws UsageException if the format is npd and the run takes longer than {@link #HURRY}
+   * @throws UsageException if the format is npd and the run takes longer than {@link
+   *     #NPD_MAX_DURATION}
    */
   public void checkTime(Duration planned, String instead) throws UsageException {
-    if (format == Format.npd && planned.compareTo(HURRY) > 0) {
+    if (format == Format.npd && planned.compareTo(NPD_MAX_DURATION) > 0) {
       throw new UsageException(
           "--format npd must finish within 5s, but this run takes %ss. %s"
               .formatted(planned.toSeconds(), instead));

@@ -11,7 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * An output file that the user requested. It must not exist yet, is created before the measurement starts, and is removed if there is no result.
+ * An output file that the user requested. It must not exist yet, is created before the measurement
+ * starts, and is removed if there is no result.
  */
 public final class OutputFile implements AutoCloseable {
 
@@ -62,9 +63,7 @@ public final class OutputFile implements AutoCloseable {
     return stream;
   }
 
-  /**
-   * Marks the file as complete, so that closing does not delete it.
-   */
+  /** Marks the file as complete, so that closing does not delete it. */
   public void keep() {
     kept = true;
   }

@@ -7,7 +7,9 @@ import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 
 /**
- * Writes text to a stream through a buffer of the same size as C's stdio buffer. ASCII is encoded without allocation, because allocating between microsecond-long requests would evict data that the next request needs from the CPU caches.
+ * Writes text to a stream through a buffer of the same size as C's stdio buffer. ASCII is encoded
+ * without allocation, because allocating between microsecond-long requests would evict data that
+ * the next request needs from the CPU caches.
  */
 public final class PlainWriter extends Writer {
 
@@ -19,9 +21,7 @@ public final class PlainWriter extends Writer {
   private final byte[] bytes = new byte[BUFFERED_BYTES];
   private int length;
 
-  /**
-   * Creates a writer for a charset, which must be a superset of ASCII.
-   */
+  /** Creates a writer for a charset, which must be a superset of ASCII. */
   public PlainWriter(OutputStream out, Charset charset) {
     this.out = out;
     this.charset = charset;
@@ -71,9 +71,7 @@ public final class PlainWriter extends Writer {
     out.flush();
   }
 
-  /**
-   * Flushes the buffer but leaves the underlying stream open.
-   */
+  /** Flushes the buffer but leaves the underlying stream open. */
   @Override
   public void close() throws IOException {
     flush();

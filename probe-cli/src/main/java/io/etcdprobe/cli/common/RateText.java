@@ -4,21 +4,19 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Parses a rate in operations per second, such as {@code 150}, {@code 0.5} or {@code max}. The value {@code max} is returned as 0 and means that each operation starts as soon as the previous one finishes.
+ * Parses a rate in operations per second, such as {@code 150}, {@code 0.5} or {@code max}. The
+ * value {@code max} is returned as 0 and means that each operation starts as soon as the previous
+ * one finishes.
  */
 public final class RateText implements ITypeConverter<Double> {
 
   public static final double MAX = 0;
 
-  /**
-   * The highest allowed rate, in operations per second.
-   */
-  public static final double MOST = 1_000_000;
+  /** The highest allowed rate, in operations per second. */
+  public static final double HIGHEST_RATE = 1_000_000;
 
-  /**
-   * The lowest allowed rate, in operations per second.
-   */
-  public static final double LEAST = 0.001;
+  /** The lowest allowed rate, in operations per second. */
+  public static final double LOWEST_RATE = 0.001;
 
   @Override
   public Double convert(String text) {
@@ -30,7 +28,7 @@ public final class RateText implements ITypeConverter<Double> {
           "'" + text + "' is not a rate. Use a number per second, such as 150, or max.");
     }
     double rate = Double.parseDouble(text);
-    if (rate < LEAST || rate > MOST) {
+    if (rate < LOWEST_RATE || rate > HIGHEST_RATE) {
       throw new TypeConversionException(
           "'" + text + "' is not between 0.001 and 1000000 per second. Use max for no limit.");
     }

@@ -9,13 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/**
- * Reads a saved etcd-probe result, such as a file written by {@code disk --output}.
- */
+/** Reads a saved etcd-probe result, such as a file written by {@code disk --output}. */
 public final class ResultFile {
 
   /**
-   * The maximum file size. A disk result is under 200 kB, and a preflight result for seven members is under 1 MB.
+   * The maximum file size. A disk result is under 200 kB, and a preflight result for seven members
+   * is under 1 MB.
    */
   private static final int LARGEST_BYTES = 16 << 20;
 
@@ -38,7 +37,8 @@ public final class ResultFile {
   /**
    * Reads a result file and converts it with the given reader.
    *
-   * @throws UsageException if the file is unreadable, is not a result, or is a result of another type
+   * @throws UsageException if the file is unreadable, is not a result, or is a result of another
+   *     type
    */
   public static <T> T read(Path file, Reader<T> reader) throws UsageException {
     try {

@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Detects the display capabilities of standard output.
- */
+/** Detects the display capabilities of standard output. */
 public final class Screen {
 
   private static final int DEFAULT_WIDTH = 80;
@@ -31,7 +29,8 @@ public final class Screen {
   }
 
   /**
-   * Returns whether a live screen can be shown. This requires a foreground process whose input and output are a terminal that supports cursor movement.
+   * Returns whether a live screen can be shown. This requires a foreground process whose input and
+   * output are a terminal that supports cursor movement.
    */
   public static boolean live() {
     String type = System.getenv("TERM");
@@ -44,7 +43,8 @@ public final class Screen {
   }
 
   /**
-   * Returns whether this process runs in the background, as it does under timeout(1). The kernel stops a background process that changes the terminal mode.
+   * Returns whether this process runs in the background, as it does under timeout(1). The kernel
+   * stops a background process that changes the terminal mode.
    */
   private static boolean inBackground() {
     try {

@@ -8,7 +8,9 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Parses byte sizes such as {@code 512}, {@code 4k}, {@code 64MiB} and {@code 64MB}. As in fio and ioping, the suffixes k, m and g are powers of 1024. The suffixes kB, MB and GB are powers of 1000.
+ * Parses byte sizes such as {@code 512}, {@code 4k}, {@code 64MiB} and {@code 64MB}. As in fio and
+ * ioping, the suffixes k, m and g are powers of 1024. The suffixes kB, MB and GB are powers of
+ * 1000.
  */
 public final class SizeText implements ITypeConverter<Long> {
 

@@ -10,22 +10,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 
 /**
- * Handles SIGINT, SIGTERM and SIGHUP. The first signal asks the command to stop, so that it still reports its measurements. The second signal cleans up and exits immediately, with the status that a shell expects (128 + signal).
+ * Handles SIGINT, SIGTERM and SIGHUP. The first signal asks the command to stop, so that it still
+ * reports its measurements. The second signal cleans up and exits immediately, with the status that
+ * a shell expects (128 + signal).
  *
- * <p>{@code sun.misc.Signal} is the only way to receive a signal in Java. It is called through reflection, because direct use causes a compiler warning that cannot be suppressed.
+ * <p>{@code sun.misc.Signal} is the only way to receive a signal in Java. It is called through
+ * reflection, because direct use causes a compiler warning that cannot be suppressed.
  */
 public final class StopSignals {
 
   private static final Map<String, Integer> NUMBERS = Map.of("INT", 2, "TERM", 15, "HUP", 1);
 
-  /**
-   * The cleanup timeout, so that a hanging disk cannot keep the process from exiting.
-   */
-  private static final Duration PATIENCE = Duration.ofSeconds(7);
+  /** The cleanup timeout, so that a hanging disk cannot keep the process from exiting. */
+  private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(7);
 
-  /**
-   * Whether a SIGHUP arrived before the reload handler was installed.
-   */
+  /** Whether a SIGHUP arrived before the reload handler was installed. */
   private static final AtomicBoolean EARLY = new AtomicBoolean();
 
   private final Runnable stop;
@@ -41,7 +40,8 @@ public final class StopSignals {
    * Installs handlers for SIGINT, SIGTERM and SIGHUP.
    *
    * @param stop runs on the first signal and must not block
-   * @param cleanUp runs on the second signal, just before the process exits. The process waits for it for at most seven seconds
+   * @param cleanUp runs on the second signal, just before the process exits. The process waits for
+   *     it for at most seven seconds
    */
   public static void handle(Runnable stop, Runnable cleanUp) {
     StopSignals signals = new StopSignals(stop, number -> end(cleanUp, 128 + number));
@@ -49,7 +49,8 @@ public final class StopSignals {
   }
 
   /**
-   * Prevents SIGHUP from terminating a service that is still starting. {@link #handleService} later reloads the configuration if a SIGHUP arrived.
+   * Prevents SIGHUP from terminating a service that is still starting. {@link #handleService} later
+   * reloads the configuration if a SIGHUP arrived.
    */
   public static void handleStart() {
     try {
@@ -67,7 +68,8 @@ public final class StopSignals {
    *
    * @param stop runs on the first SIGINT or SIGTERM and must not block
    * @param reload runs on each SIGHUP and must not block
-   * @param cleanUp runs on the second SIGINT or SIGTERM, just before the process exits, for at most seven seconds
+   * @param cleanUp runs on the second SIGINT or SIGTERM, just before the process exits, for at most
+   *     seven seconds
    */
   public static void handleService(Runnable stop, Runnable reload, Runnable cleanUp) {
     StopSignals signals = new StopSignals(stop, number -> end(cleanUp, 128 + number));
@@ -83,20 +85,19 @@ public final class StopSignals {
    * Installs a handler for SIGINT only. Other signals terminate the process as usual.
    *
    * @param stop runs on the first SIGINT and must not block
-   * @param cleanUp runs on the second SIGINT, just before the process exits, for at most seven seconds
+   * @param cleanUp runs on the second SIGINT, just before the process exits, for at most seven
+   *     seconds
    * @param status the exit status after the second SIGINT
    */
   public static void handleInterrupt(Runnable stop, Runnable cleanUp, int status) {
     new StopSignals(stop, number -> end(cleanUp, status)).listen("INT");
   }
 
-  /**
-   * Runs the cleanup and exits the process, even if the cleanup hangs.
-   */
+  /** Runs the cleanup and exits the process, even if the cleanup hangs. */
   public static void end(Runnable cleanUp, int status) {
     Thread cleaner = Thread.ofPlatform().daemon().name("clean-up").start(cleanUp);
     try {
-      cleaner.join(PATIENCE);
+      cleaner.join(CLEANUP_TIMEOUT);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -7,14 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Properties;
 import picocli.CommandLine.IVersionProvider;
 
-/**
- * Provides the version of this build.
- */
+/** Provides the version of this build. */
 public final class Version implements IVersionProvider {
 
-  /**
-   * Returns the version number, such as {@code 0.1.0}.
-   */
+  /** Returns the version number, such as {@code 0.1.0}. */
   public static String number() {
     try (InputStream in = Version.class.getResourceAsStream("build.properties")) {
       Properties properties = new Properties();
@@ -28,7 +24,8 @@ public final class Version implements IVersionProvider {
   }
 
   /**
-   * Returns the commit of this build, such as {@code 0123456789ab}, with {@code -dirty} appended if there were uncommitted changes.
+   * Returns the commit of this build, such as {@code 0123456789ab}, with {@code -dirty} appended if
+   * there were uncommitted changes.
    */
   public static String revision() {
     try (InputStream in = Version.class.getResourceAsStream("revision.txt")) {
@@ -38,9 +35,7 @@ public final class Version implements IVersionProvider {
     }
   }
 
-  /**
-   * Returns the line that {@code --version} prints.
-   */
+  /** Returns the line that {@code --version} prints. */
   public static String text() {
     return "etcd-probe " + number() + " (revision " + revision() + ")";
   }

@@ -1,5 +1,6 @@
 /**
- * Contains code shared by all commands: value parsing, messages, result and output files, signal handling, the version and exit statuses.
+ * Contains code shared by all commands: value parsing, messages, result and output files, signal
+ * handling, the version and exit statuses.
  */
 @NullMarked
 package io.etcdprobe.cli.common;

@@ -45,11 +45,9 @@ import picocli.CommandLine.Parameters;
     options = {"--fail-if", "--format"})
 public final class CompareCommand extends ProbeCommand {
 
-  private static final int MOST = 20;
+  private static final int MAX_FILES = 20;
 
-  /**
-   * The {@code --fail-if} conditions, which make the command exit with status 2.
-   */
+  /** The {@code --fail-if} conditions, which make the command exit with status 2. */
   // The constant is lowercase because users type it as an option value.
   enum Failure {
     worse
@@ -81,11 +79,11 @@ public final class CompareCommand extends ProbeCommand {
   }
 
   private Comparison comparison() throws UsageException {
-    if (files.size() < 2 || files.size() > MOST) {
+    if (files.size() < 2 || files.size() > MAX_FILES) {
       throw new UsageException(
           files.size() < 2
               ? "only one result to compare. Pass two or more files."
-              : "too many results. Pass at most " + MOST + " files.");
+              : "too many results. Pass at most " + MAX_FILES + " files.");
     }
     List<String> names = new ArrayList<>();
     List<DiskReport> results = new ArrayList<>();

@@ -1,5 +1,6 @@
 /**
- * Implements {@code etcd-probe compare}, which reports which disk is better and whether the difference is significant.
+ * Implements {@code etcd-probe compare}, which reports which disk is better and whether the
+ * difference is significant.
  */
 @NullMarked
 package io.etcdprobe.cli.compare;

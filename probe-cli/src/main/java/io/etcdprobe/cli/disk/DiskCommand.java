@@ -39,9 +39,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/**
- * Implements {@code etcd-probe disk}, which tests whether a disk is suitable for etcd.
- */
+/** Implements {@code etcd-probe disk}, which tests whether a disk is suitable for etcd. */
 @Command(
     name = "disk",
     description = {
@@ -170,7 +168,7 @@ public final class DiskCommand extends ProbeCommand {
   @Override
   public Integer call() throws Exception {
     if (format.get() == Format.npd) {
-      hurry();
+      applyNpdDefaults();
     }
     DiskOptions options = options();
     Stop stop = new Stop();
@@ -189,9 +187,7 @@ public final class DiskCommand extends ProbeCommand {
     }
   }
 
-  /**
-   * Lets a signal stop the run, even if the signal arrives before the run has been opened.
-   */
+  /** Lets a signal stop the run, even if the signal arrives before the run has been opened. */
   private static final class Stop {
     private @Nullable DiskRun run;
     private boolean requested;
@@ -212,7 +208,8 @@ public final class DiskCommand extends ProbeCommand {
     }
 
     /**
-     * Returns the result for a run that missed its deadline. It is CRITICAL if a write has hung beyond the hard stall limit, and UNKNOWN otherwise.
+     * Returns the result for a run that missed its deadline. It is CRITICAL if a write has hung
+     * beyond the hard stall limit, and UNKNOWN otherwise.
      */
     synchronized CheckResult known(DiskOptions options) {
       DiskRun opened = run;
@@ -231,9 +228,10 @@ public final class DiskCommand extends ProbeCommand {
   }
 
   /**
-   * Applies defaults that fit the time limit of node-problem-detector, unless the user set those options. The run is too short to collect enough bbolt commits, so only writes are evaluated.
+   * Applies defaults that fit the time limit of node-problem-detector, unless the user set those
+   * options. The run is too short to collect enough bbolt commits, so only writes are evaluated.
    */
-  private void hurry() throws UsageException {
+  private void applyNpdDefaults() throws UsageException {
     ParseResult given = command.commandLine().getParseResult();
     pattern = given.hasMatchedOption("--pattern") ? pattern : WritePattern.DSYNC;
     warmup = warmup == null && pattern != WritePattern.FIO ? Duration.ofMillis(500) : warmup;
@@ -263,7 +261,7 @@ public final class DiskCommand extends ProbeCommand {
         members == null
             ? 0
             : upTo(
-                ElectionLaw.MOST_MEMBERS,
+                ElectionLaw.MAX_MEMBERS,
                 "--members",
                 members,
                 "",
@@ -302,7 +300,7 @@ public final class DiskCommand extends ProbeCommand {
         voters != 0
             ? voters
             : copied != null && copied.voters() != null
-                ? Math.min(copied.voters(), ElectionLaw.MOST_MEMBERS)
+                ? Math.min(copied.voters(), ElectionLaw.MAX_MEMBERS)
                 : MEMBERS,
         limits.bounds(used),
         copied,
@@ -310,7 +308,8 @@ public final class DiskCommand extends ProbeCommand {
   }
 
   /**
-   * Returns the warm-up time. The fio pattern has none by default, because it writes its file only once and a warm-up would leave little to measure.
+   * Returns the warm-up time. The fio pattern has none by default, because it writes its file only
+   * once and a warm-up would leave little to measure.
    */
   private Duration warmup() {
     return warmup != null
@@ -318,13 +317,11 @@ public final class DiskCommand extends ProbeCommand {
         : pattern == WritePattern.FIO ? Duration.ZERO : Duration.ofSeconds(2);
   }
 
-  /**
-   * Returns the longest possible burst phase after a run of {@link #duration}.
-   */
+  /** Returns the longest possible burst phase after a run of {@link #duration}. */
   private Duration burst() {
     return noBurst || duration == null || ratePerSecond() == RateText.MAX
         ? Duration.ZERO
-        : Duration.ofNanos(Burst.mostNanos(duration.toNanos()));
+        : Duration.ofNanos(Burst.maxNanos(duration.toNanos()));
   }
 
   private double ratePerSecond() {
@@ -339,17 +336,18 @@ public final class DiskCommand extends ProbeCommand {
    * @param unit the unit of the value with a leading space, or empty
    * @param meaning an explanation of the maximum, for the error message
    */
-  private static int upTo(int most, String option, long given, String unit, String meaning)
+  private static int upTo(int max, String option, long given, String unit, String meaning)
       throws UsageException {
-    if (given < 1 || given > most) {
+    if (given < 1 || given > max) {
       throw new UsageException(
-          option + " must be between 1 and " + most + unit + " (" + meaning + ").");
+          option + " must be between 1 and " + max + unit + " (" + meaning + ").");
     }
     return (int) given;
   }
 
   /**
-   * Returns the usual measurement time. An explicit {@code --duration} is used in full unless the verdict is certain earlier.
+   * Returns the usual measurement time. An explicit {@code --duration} is used in full unless the
+   * verdict is certain earlier.
    */
   private long enoughNanos(long durationNanos) {
     return duration == null ? Math.min(durationNanos, ENOUGH.toNanos()) : durationNanos;

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Defines the options for a disk run's additional output files and writes those files. Each file must be new and is created before the measurement starts.
+ * Defines the options for a disk run's additional output files and writes those files. Each file
+ * must be new and is created before the measurement starts.
  */
 final class DiskFiles implements AutoCloseable {
 
@@ -64,9 +65,7 @@ final class DiskFiles implements AutoCloseable {
     }
   }
 
-  /**
-   * Adds the latencies of a one-second interval to the histogram log.
-   */
+  /** Adds the latencies of a one-second interval to the histogram log. */
   void interval(Phase phase, Instant start, Instant end, Histogram histogram) {
     if (histograms != null) {
       histograms.interval(phase, start, end, histogram);
@@ -104,9 +103,7 @@ final class DiskFiles implements AutoCloseable {
     }
   }
 
-  /**
-   * Closes the files that are still open and deletes any that contain no result.
-   */
+  /** Closes the files that are still open and deletes any that contain no result. */
   @Override
   public void close() throws IOException {
     try {

@@ -10,9 +10,7 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/**
- * The command-line options that override the disk thresholds.
- */
+/** The command-line options that override the disk thresholds. */
 final class DiskLimitOptions {
 
   @Option(

@@ -22,9 +22,7 @@ import java.time.Instant;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends the results of a disk run to standard output, the progress line and the output files.
- */
+/** Sends the results of a disk run to standard output, the progress line and the output files. */
 final class DiskOutput implements AutoCloseable {
 
   private final PrintStream out = System.out;
@@ -64,7 +62,7 @@ final class DiskOutput implements AutoCloseable {
             options.count(),
             options.warmupNanos(),
             options.full(),
-            options.burst() ? Burst.mostNanos(options.durationNanos()) : 0,
+            options.burst() ? Burst.maxNanos(options.durationNanos()) : 0,
             options.like());
     if (style.verbose() && format == Format.text) {
       DiskHeader.render(run.target().path(), plan, style, err);
@@ -80,9 +78,7 @@ final class DiskOutput implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns an observer that updates the progress line and the histogram log.
-   */
+  /** Returns an observer that updates the progress line and the histogram log. */
   DiskObserver observer() {
     return new DiskObserver() {
       @Override
@@ -100,7 +96,8 @@ final class DiskOutput implements AutoCloseable {
   }
 
   /**
-   * Prints the report and then writes it to the files. Printing comes first so that a file error does not lose the verdict.
+   * Prints the report and then writes it to the files. Printing comes first so that a file error
+   * does not lose the verdict.
    *
    * @param left a message about files that could not be removed, or null
    * @throws ProbeException if standard output cannot be written
@@ -119,9 +116,7 @@ final class DiskOutput implements AutoCloseable {
     }
   }
 
-  /**
-   * Reports the interruption and removes partially written files before the process exits.
-   */
+  /** Reports the interruption and removes partially written files before the process exits. */
   void interrupted(@Nullable String left) {
     clearLive();
     err.println("etcd-probe: stopped" + (left == null ? "" : "; " + left));

@@ -26,11 +26,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The options of {@code --like}, which select the live member to copy the load from and how to connect to it.
+ * The options of {@code --like}, which select the live member to copy the load from and how to
+ * connect to it.
  */
 final class LikeOptions {
 
-  private static final int MOST_SCALE = 1000;
+  private static final int MAX_SCALE = 1000;
   private static final Duration READ = Duration.ofSeconds(10);
   private static final Duration SHORTEST_READ = Duration.ofSeconds(1);
 
@@ -58,9 +59,7 @@ final class LikeOptions {
 
   @Mixin private final AccessOptions access = new AccessOptions();
 
-  /**
-   * Returns how long to sample the member's load, or zero without {@code --like}.
-   */
+  /** Returns how long to sample the member's load, or zero without {@code --like}. */
   Duration readingTime() {
     return endpoint == null ? Duration.ZERO : length == null ? READ : length;
   }
@@ -84,8 +83,8 @@ final class LikeOptions {
     if (pattern != WritePattern.ETCD) {
       throw new UsageException("--like always uses the etcd pattern. Remove --pattern.");
     }
-    if (scale != null && !(scale > 0 && scale <= MOST_SCALE)) {
-      throw new UsageException("--scale must be more than 0 and at most " + MOST_SCALE + ".");
+    if (scale != null && !(scale > 0 && scale <= MAX_SCALE)) {
+      throw new UsageException("--scale must be more than 0 and at most " + MAX_SCALE + ".");
     }
   }
 
@@ -137,7 +136,8 @@ final class LikeOptions {
   }
 
   private static CopiedLoad inRange(CopiedLoad load) throws UsageException {
-    if (load.ratePerSecond() < RateText.LEAST || load.ratePerSecond() > RateText.MOST) {
+    if (load.ratePerSecond() < RateText.LOWEST_RATE
+        || load.ratePerSecond() > RateText.HIGHEST_RATE) {
       throw new UsageException(
           "--like: "
               + load.ratePerSecond()

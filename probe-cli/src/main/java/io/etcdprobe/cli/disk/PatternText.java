@@ -7,9 +7,7 @@ import java.util.List;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * Converts a pattern name on the command line to a write pattern.
- */
+/** Converts a pattern name on the command line to a write pattern. */
 final class PatternText implements ITypeConverter<WritePattern> {
 
   @Override

@@ -1,6 +1,4 @@
-/**
- * The options and output handling of {@code etcd-probe disk}.
- */
+/** The options and output handling of {@code etcd-probe disk}. */
 @NullMarked
 package io.etcdprobe.cli.disk;
 

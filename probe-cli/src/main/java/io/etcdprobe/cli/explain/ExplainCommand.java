@@ -35,7 +35,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Implements {@code etcd-probe explain}, which finds the cause of a past incident in logs and metrics.
+ * Implements {@code etcd-probe explain}, which finds the cause of a past incident in logs and
+ * metrics.
  */
 @Command(
     name = "explain",

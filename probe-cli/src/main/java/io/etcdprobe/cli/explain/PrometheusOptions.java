@@ -24,9 +24,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/**
- * The options for connecting to a Prometheus server.
- */
+/** The options for connecting to a Prometheus server. */
 final class PrometheusOptions {
 
   private static final Pattern HEADER =
@@ -118,7 +116,8 @@ final class PrometheusOptions {
   }
 
   /**
-   * Returns whether a URL without a scheme defaults to https. A custom header implies https, because it may contain a credential.
+   * Returns whether a URL without a scheme defaults to https. A custom header implies https,
+   * because it may contain a credential.
    */
   private boolean impliesTls() {
     return insecure

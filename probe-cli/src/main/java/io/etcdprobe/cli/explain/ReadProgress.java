@@ -24,7 +24,8 @@ final class ReadProgress implements LongConsumer, AutoCloseable {
   private static final long REFRESH_NANOS = 200_000_000L;
 
   /**
-   * No progress is shown below this size, because such a small input is slow only when it is being pasted into the terminal.
+   * No progress is shown below this size, because such a small input is slow only when it is being
+   * pasted into the terminal.
    */
   private static final long MIN_BYTES = 1_000_000;
 

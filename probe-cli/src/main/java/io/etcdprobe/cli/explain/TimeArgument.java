@@ -13,15 +13,14 @@ import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * Parses the time arguments of the command line.
- */
+/** Parses the time arguments of the command line. */
 final class TimeArgument {
 
   private TimeArgument() {}
 
   /**
-   * Parses a time such as {@code 2026-12-01T06:30:00Z}, {@code 2026-12-01 06:30} or {@code 2026-12-01}. {@code 06:30} means the most recent 06:30, and {@code 3h} means three hours ago.
+   * Parses a time such as {@code 2026-12-01T06:30:00Z}, {@code 2026-12-01 06:30} or {@code
+   * 2026-12-01}. {@code 06:30} means the most recent 06:30, and {@code 3h} means three hours ago.
    *
    * @param option the option name, for the error message
    * @param zone the time zone for times that do not specify one

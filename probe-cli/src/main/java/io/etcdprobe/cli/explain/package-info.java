@@ -1,6 +1,4 @@
-/**
- * The options and input sources of {@code etcd-probe explain}.
- */
+/** The options and input sources of {@code etcd-probe explain}. */
 @NullMarked
 package io.etcdprobe.cli.explain;
 

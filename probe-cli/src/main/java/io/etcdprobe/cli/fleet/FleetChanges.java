@@ -7,17 +7,13 @@ import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Prints one line for each change in the clusters of a fleet. Not thread-safe.
- */
+/** Prints one line for each change in the clusters of a fleet. Not thread-safe. */
 final class FleetChanges {
 
   private final PrintStream out;
   private final PrintStream err;
 
-  /**
-   * The latest state that included a report, by cluster name.
-   */
+  /** The latest state that included a report, by cluster name. */
   private final Map<String, ClusterState> reported = new HashMap<>();
 
   /**
@@ -31,9 +27,7 @@ final class FleetChanges {
     this.err = err;
   }
 
-  /**
-   * Prints the changes since the cluster's previous state.
-   */
+  /** Prints the changes since the cluster's previous state. */
   void print(ClusterState cluster) {
     ClusterState before = reported.get(cluster.name());
     String trouble = cluster.newTrouble(before);

@@ -31,14 +31,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one fleet file and collects all of its errors. The file either lists clusters and modules or describes a single cluster. A cluster has the same keys as in a sidecar's configuration, plus {@code name} and {@code labels}. Relative paths are resolved against the file's directory.
+ * Reads one fleet file and collects all of its errors. The file either lists clusters and modules
+ * or describes a single cluster. A cluster has the same keys as in a sidecar's configuration, plus
+ * {@code name} and {@code labels}. Relative paths are resolved against the file's directory.
  */
 final class FleetFile {
 
-  /**
-   * The maximum file size. A thousand clusters take about 300 KB.
-   */
-  private static final int LARGEST_BYTES = 4 << 20;
+  /** The maximum file size. A thousand clusters take about 300 KB. */
+  private static final int MAX_BYTES = 4 << 20;
 
   private static final int LONGEST_NAME = 100;
 
@@ -51,17 +51,13 @@ final class FleetFile {
   private final List<String> faults = new ArrayList<>();
   private final List<Path> exposed = new ArrayList<>();
 
-  /**
-   * The first error of each invalid cluster, by cluster name.
-   */
+  /** The first error of each invalid cluster, by cluster name. */
   private final Map<String, String> faulty = new TreeMap<>();
 
   private final Set<String> faultyModules = new HashSet<>();
 
-  /**
-   * Whether the whole file is unusable.
-   */
-  private boolean lost;
+  /** Whether the whole file is unusable. */
+  private boolean unusable;
 
   private FleetFile(Path path) {
     this.path = path;
@@ -71,16 +67,17 @@ final class FleetFile {
   /**
    * Reads a file.
    *
-   * @param before the previous result for this file, or null on the first read. Clusters that are now invalid keep their previous configuration
+   * @param before the previous result for this file, or null on the first read. Clusters that are
+   *     now invalid keep their previous configuration
    */
   static FleetPlan read(Path path, @Nullable FleetPlan before) {
     FleetFile file = new FleetFile(path);
-    file.understand();
-    if (file.lost && file.faulty.isEmpty()) {
+    file.parse();
+    if (file.unusable && file.faulty.isEmpty()) {
       file.faulty.put(file.nameOfFile(), file.faults.getFirst());
     }
     if (before != null) {
-      if (file.lost && !(before.clusters().isEmpty() && before.modules().isEmpty())) {
+      if (file.unusable && !(before.clusters().isEmpty() && before.modules().isEmpty())) {
         return new FleetPlan(
             before.clusters(), before.modules(), before.refused(), file.faults, before.exposed());
       }
@@ -96,7 +93,8 @@ final class FleetFile {
   }
 
   /**
-   * Returns the invalid clusters, each with its first error. The file's path is shortened to its name.
+   * Returns the invalid clusters, each with its first error. The file's path is shortened to its
+   * name.
    */
   private List<ClusterState> refused() {
     List<ClusterState> refused = new ArrayList<>();
@@ -108,26 +106,26 @@ final class FleetFile {
     return refused;
   }
 
-  private void understand() {
+  private void parse() {
     YamlNode root =
-        yaml.read(LARGEST_BYTES, "is larger than 4 MiB, which is too large for a fleet file");
-    lost = !faults.isEmpty();
-    if (lost) {
+        yaml.read(MAX_BYTES, "is larger than 4 MiB, which is too large for a fleet file");
+    unusable = !faults.isEmpty();
+    if (unusable) {
       return;
     }
-    if (root == null || (root instanceof Scalar scalar && scalar.nothing())) {
+    if (root == null || (root instanceof Scalar scalar && scalar.isNull())) {
       yaml.add("is empty. For an empty fleet, write 'clusters: []'.");
-      lost = true;
+      unusable = true;
       return;
     }
     if (!(root instanceof Mapping all)) {
       yaml.add(root.line(), "", "expected 'clusters:' with a list below it");
-      lost = true;
+      unusable = true;
       return;
     }
     if (all.get("clusters") == null && all.get("modules") == null) {
       cluster(all, nameOfFile());
-      lost = !faults.isEmpty();
+      unusable = !faults.isEmpty();
       return;
     }
     for (Entry entry : all.entries()) {
@@ -167,19 +165,20 @@ final class FleetFile {
           entry.line(),
           entry.key(),
           "expected a list. Start each item with '- name: ...', or write [] for none.");
-      lost |= entry.key().equals("clusters");
+      unusable |= entry.key().equals("clusters");
     }
     return found;
   }
 
   /**
-   * Returns the default cluster name, which is prod-eu for both {@code prod-eu.yaml} and {@code prod-eu/cluster.yaml}.
+   * Returns the default cluster name, which is prod-eu for both {@code prod-eu.yaml} and {@code
+   * prod-eu/cluster.yaml}.
    */
   private String nameOfFile() {
     String name = String.valueOf(path.getFileName()).replaceFirst("[.]ya?ml$", "");
-    Path folder = path.toAbsolutePath().getParent();
-    return name.equals("cluster") && folder != null && folder.getFileName() != null
-        ? folder.getFileName().toString()
+    Path directory = path.toAbsolutePath().getParent();
+    return name.equals("cluster") && directory != null && directory.getFileName() != null
+        ? directory.getFileName().toString()
         : name;
   }
 
@@ -265,9 +264,7 @@ final class FleetFile {
     return labels;
   }
 
-  /**
-   * Builds a plan from the keys of a cluster, or returns null if they are invalid.
-   */
+  /** Builds a plan from the keys of a cluster, or returns null if they are invalid. */
   private @Nullable ClusterPlan plan(
       Mapping mapping, String name, Map<String, String> labels, Set<String> others) {
     List<SettingValue> values = new ArrayList<>();

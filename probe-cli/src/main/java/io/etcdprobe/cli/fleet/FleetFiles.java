@@ -16,28 +16,29 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Reads a fleet from one file or from a directory of files. Direct subdirectories are included, so that each Kubernetes Secret can be mounted in its own directory. Names that start with a dot are skipped, because Kubernetes stores the content of its mounts there.
+ * Reads a fleet from one file or from a directory of files. Direct subdirectories are included, so
+ * that each Kubernetes Secret can be mounted in its own directory. Names that start with a dot are
+ * skipped, because Kubernetes stores the content of its mounts there.
  *
- * <p>If a file or one of its clusters becomes invalid, the previous configuration stays in use until it is fixed. Not thread-safe.
+ * <p>If a file or one of its clusters becomes invalid, the previous configuration stays in use
+ * until it is fixed. Not thread-safe.
  */
 public final class FleetFiles {
 
-  private final Path place;
+  private final Path location;
   private Map<Path, FleetPlan> files = new LinkedHashMap<>();
   private String seen = "";
 
   /**
    * Creates a reader.
    *
-   * @param place a fleet file or a directory of fleet files
+   * @param location a fleet file or a directory of fleet files
    */
-  public FleetFiles(Path place) {
-    this.place = place;
+  public FleetFiles(Path location) {
+    this.location = location;
   }
 
-  /**
-   * Returns whether a file was added, removed or modified since the last {@link #read}.
-   */
+  /** Returns whether a file was added, removed or modified since the last {@link #read}. */
   public boolean changed() {
     try {
       return !seen.equals(stamp(listed()));
@@ -55,7 +56,7 @@ public final class FleetFiles {
     Set<Path> found = listed();
     if (found.isEmpty()) {
       throw new UsageException(
-          place + " has no .yaml or .yml file. Add one that lists the clusters.");
+          location + " has no .yaml or .yml file. Add one that lists the clusters.");
     }
     seen = stamp(found);
     Map<Path, FleetPlan> now = new LinkedHashMap<>();
@@ -99,26 +100,27 @@ public final class FleetFiles {
 
   private Set<Path> listed() throws UsageException {
     Set<Path> found = new TreeSet<>();
-    if (!Files.isDirectory(place)) {
-      if (!Files.exists(place)) {
-        throw new UsageException(place + " does not exist");
+    if (!Files.isDirectory(location)) {
+      if (!Files.exists(location)) {
+        throw new UsageException(location + " does not exist");
       }
-      found.add(place);
+      found.add(location);
       return found;
     }
-    list(place, true, found);
+    list(location, true, found);
     return found;
   }
 
-  private static void list(Path folder, boolean folders, Set<Path> found) throws UsageException {
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
+  private static void list(Path directory, boolean includeSubdirectories, Set<Path> found)
+      throws UsageException {
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
       for (Path entry : entries) {
         String name = entry.getFileName().toString();
         if (name.startsWith(".")) {
           continue;
         }
         if (Files.isDirectory(entry)) {
-          if (folders) {
+          if (includeSubdirectories) {
             list(entry, false, found);
           }
         } else if (name.endsWith(".yaml") || name.endsWith(".yml")) {
@@ -126,13 +128,11 @@ public final class FleetFiles {
         }
       }
     } catch (IOException | java.nio.file.DirectoryIteratorException unreadable) {
-      throw new UsageException(folder + " cannot be read: " + unreadable.getMessage());
+      throw new UsageException(directory + " cannot be read: " + unreadable.getMessage());
     }
   }
 
-  /**
-   * Returns a fingerprint that changes whenever one of the files changes.
-   */
+  /** Returns a fingerprint that changes whenever one of the files changes. */
   private static String stamp(Set<Path> found) {
     StringBuilder stamp = new StringBuilder();
     for (Path file : found) {

@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param clusters the clusters to watch, with unique names
  * @param modules the connection settings for clusters that a scraper requests
  * @param refused the invalid clusters that are not watched, each with the reason
- * @param faults the errors in the files, one line each. An affected cluster keeps its previous configuration or is not watched
+ * @param faults the errors in the files, one line each. An affected cluster keeps its previous
+ *     configuration or is not watched
  * @param exposed the files with secrets that all users of the machine can read
  */
 public record FleetPlan(
@@ -24,9 +25,7 @@ public record FleetPlan(
     List<String> faults,
     List<Path> exposed) {
 
-  /**
-   * Copies the lists.
-   */
+  /** Copies the lists. */
   public FleetPlan {
     clusters = List.copyOf(clusters);
     modules = List.copyOf(modules);
@@ -35,18 +34,14 @@ public record FleetPlan(
     exposed = List.copyOf(exposed);
   }
 
-  /**
-   * Returns the given report with the rejected clusters added.
-   */
+  /** Returns the given report with the rejected clusters added. */
   public FleetReport with(FleetReport watched) {
     List<ClusterState> all = new ArrayList<>(watched.clusters());
     all.addAll(refused);
     return FleetReport.of(watched.time(), all);
   }
 
-  /**
-   * Returns a one-line warning about world-readable secrets, or empty if there are none.
-   */
+  /** Returns a one-line warning about world-readable secrets, or empty if there are none. */
   public Optional<String> exposure() {
     return exposed.isEmpty()
         ? Optional.empty()

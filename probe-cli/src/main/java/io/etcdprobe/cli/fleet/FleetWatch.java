@@ -24,11 +24,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@code watch --fleet}. Prints a table of clusters on a terminal, one line per change in a pipe, or one JSON object per evaluation.
+ * Implements {@code watch --fleet}. Prints a table of clusters on a terminal, one line per change
+ * in a pipe, or one JSON object per evaluation.
  */
 public final class FleetWatch {
 
-  private static final long LOOK_AT_FILES_NANOS = 5_000_000_000L;
+  private static final long RELOAD_INTERVAL_NANOS = 5_000_000_000L;
 
   private final FleetFiles files;
   private final Duration round;
@@ -43,14 +44,14 @@ public final class FleetWatch {
   /**
    * Creates a fleet watch.
    *
-   * @param place a file or directory that lists clusters
+   * @param location a file or directory that lists clusters
    * @param round the polling interval of each cluster
    * @param json whether to print JSON
    * @param once whether to print only one report, at the end
    * @param style the style of text output
    */
-  public FleetWatch(Path place, Duration round, boolean json, boolean once, Style style) {
-    this.files = new FleetFiles(place);
+  public FleetWatch(Path location, Duration round, boolean json, boolean once, Style style) {
+    this.files = new FleetFiles(location);
     this.round = round;
     this.json = json;
     this.once = once;
@@ -88,7 +89,8 @@ public final class FleetWatch {
   }
 
   /**
-   * Watches the fleet without printing anything except configuration errors, and returns the last report.
+   * Watches the fleet without printing anything except configuration errors, and returns the last
+   * report.
    */
   public FleetReport look(@Nullable Duration length, CountDownLatch stop)
       throws FaultsException, UsageException, InterruptedException {
@@ -119,7 +121,7 @@ public final class FleetWatch {
       if (stop.await(1, TimeUnit.SECONDS) || out.checkError()) {
         break;
       }
-      if (System.nanoTime() - lookedAt > LOOK_AT_FILES_NANOS) {
+      if (System.nanoTime() - lookedAt > RELOAD_INTERVAL_NANOS) {
         lookedAt = System.nanoTime();
         readAgain(fleet);
       }
@@ -143,9 +145,7 @@ public final class FleetWatch {
     printNewFaults(now.faults());
   }
 
-  /**
-   * Prints the configuration errors that are new since the previous call.
-   */
+  /** Prints the configuration errors that are new since the previous call. */
   private void printNewFaults(List<String> now) {
     now.stream()
         .filter(fault -> !faults.contains(fault))
@@ -164,9 +164,7 @@ public final class FleetWatch {
     out.flush();
   }
 
-  /**
-   * Prints a cluster's new state as JSON, or its changes since the previous evaluation as text.
-   */
+  /** Prints a cluster's new state as JSON, or its changes since the previous evaluation as text. */
   private void judged(ClusterState cluster) {
     if (json) {
       try {

@@ -11,7 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The connection settings for clusters that a scraper requests ({@code /probe?target=...&module=...}). A module can hold a certificate or password, so it restricts the targets that may receive them.
+ * The connection settings for clusters that a scraper requests ({@code
+ * /probe?target=...&module=...}). A module can hold a certificate or password, so it restricts the
+ * targets that may receive them.
  *
  * @param plan the connection settings, whose endpoints are only a placeholder
  * @param targets the allowed {@code HOST:PORT} patterns, where {@code *} matches any characters
@@ -19,39 +21,38 @@ import java.util.stream.Collectors;
 public record ProbeModule(ClusterPlan plan, List<String> targets) {
 
   /**
-   * The maximum number of endpoints in one target. etcd's FAQ recommends at most seven members per cluster, and each may have an IPv4 and an IPv6 address.
+   * The maximum number of endpoints in one target. etcd's FAQ recommends at most seven members per
+   * cluster, and each may have an IPv4 and an IPv6 address.
    */
-  private static final int MOST_MEMBERS = 14;
+  private static final int MAX_MEMBERS = 14;
 
-  /**
-   * Copies the list.
-   */
+  /** Copies the list. */
   public ProbeModule {
     targets = List.copyOf(targets);
   }
 
-  /**
-   * Returns the name that a scraper passes in the {@code module} parameter.
-   */
+  /** Returns the name that a scraper passes in the {@code module} parameter. */
   public String name() {
     return plan.name();
   }
 
   /**
-   * Returns the plan for a target. Member discovery is disabled, because the target could list addresses that the module does not allow.
+   * Returns the plan for a target. Member discovery is disabled, because the target could list
+   * addresses that the module does not allow.
    *
    * @param target the comma-separated addresses of the members
    * @param name the name of the cluster in the fleet
-   * @throws UsageException if the target is not a valid address, has too many members, or is not allowed by the module; the message is meant for the scraper
+   * @throws UsageException if the target is not a valid address, has too many members, or is not
+   *     allowed by the module; the message is meant for the scraper
    */
   ClusterPlan planFor(String target, String name) throws UsageException {
     boolean httpsByDefault = plan.endpoints().getFirst().getScheme().equals("https");
     List<URI> endpoints = Endpoints.parse(List.of(target.split(",", -1)), httpsByDefault);
     boolean tls = plan.access().trustedCa() != null || plan.access().certificate() != null;
-    if (endpoints.size() > MOST_MEMBERS) {
+    if (endpoints.size() > MAX_MEMBERS) {
       throw new UsageException(
           "the target lists %s members, but the limit is %s. Use one target for each cluster."
-              .formatted(endpoints.size(), MOST_MEMBERS));
+              .formatted(endpoints.size(), MAX_MEMBERS));
     }
     for (URI endpoint : endpoints) {
       if (!endpoint.getScheme().equals(tls ? "https" : "http")) {

@@ -16,14 +16,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the clusters that scrapers request. A verdict needs some observation time, so a target is watched from its first scrape until it has not been scraped for five minutes. Thread-safe.
+ * Watches the clusters that scrapers request. A verdict needs some observation time, so a target is
+ * watched from its first scrape until it has not been scraped for five minutes. Thread-safe.
  */
 public final class ProbeTargets implements TargetJudge, AutoCloseable {
 
-  private static final int MOST = 2000;
+  private static final int MAX_TARGETS = 2000;
 
   /**
-   * The heap used by one watched member (1,000 members take about 150 MB of live data). The members of all targets together may use at most a third of the heap.
+   * The heap used by one watched member (1,000 members take about 150 MB of live data). The members
+   * of all targets together may use at most a third of the heap.
    */
   private static final long MEMBER_BYTES = 150_000;
 
@@ -31,8 +33,8 @@ public final class ProbeTargets implements TargetJudge, AutoCloseable {
 
   private final Duration round;
   private final Consumer<ClusterState> judged;
-  private final int mostMembers;
-  private final Map<String, Asked> asked = new HashMap<>();
+  private final int maxMembers;
+  private final Map<String, ScrapedTarget> scraped = new HashMap<>();
   private List<ProbeModule> modules = List.of();
   private @Nullable Fleet fleet;
 
@@ -42,7 +44,7 @@ public final class ProbeTargets implements TargetJudge, AutoCloseable {
    * @param at the nanoTime of the last scrape
    * @param members the number of members in the target
    */
-  private record Asked(long at, int members) {}
+  private record ScrapedTarget(long at, int members) {}
 
   /**
    * Creates an instance whose member limit depends on the heap size.
@@ -57,36 +59,34 @@ public final class ProbeTargets implements TargetJudge, AutoCloseable {
   /**
    * Creates an instance with an explicit member limit.
    *
-   * @param mostMembers the maximum number of members across all targets
+   * @param maxMembers the maximum number of members across all targets
    */
-  ProbeTargets(Duration round, Consumer<ClusterState> judged, int mostMembers) {
+  ProbeTargets(Duration round, Consumer<ClusterState> judged, int maxMembers) {
     this.round = round;
     this.judged = judged;
-    this.mostMembers = mostMembers;
+    this.maxMembers = maxMembers;
   }
 
-  /**
-   * Replaces the configured modules.
-   */
+  /** Replaces the configured modules. */
   public synchronized void use(List<ProbeModule> now) {
     modules = now;
   }
 
   @Override
-  public ClusterState judge(String target, String module, Duration patience)
+  public ClusterState judge(String target, String module, Duration timeout)
       throws RefusedException, InterruptedException {
     String name = module + " " + target;
-    long end = System.nanoTime() + patience.toNanos();
+    long end = System.nanoTime() + timeout.toNanos();
     synchronized (this) {
       ClusterPlan plan = plan(target, module, name);
       forget();
       int members = plan.endpoints().size();
-      if (!asked.containsKey(name)) {
+      if (!scraped.containsKey(name)) {
         checkRoomFor(members);
       }
       Fleet watching = fleet == null ? Fleet.start(round, this::judged) : fleet;
       fleet = watching;
-      asked.put(name, new Asked(System.nanoTime(), members));
+      scraped.put(name, new ScrapedTarget(System.nanoTime(), members));
       watching.add(plan);
       while (true) {
         ClusterState state = watching.cluster(name);
@@ -100,12 +100,12 @@ public final class ProbeTargets implements TargetJudge, AutoCloseable {
   }
 
   private void checkRoomFor(int members) throws RefusedException {
-    int watched = asked.values().stream().mapToInt(Asked::members).sum();
-    if (asked.size() >= MOST || watched + members > mostMembers) {
+    int watched = scraped.values().stream().mapToInt(ScrapedTarget::members).sum();
+    if (scraped.size() >= MAX_TARGETS || watched + members > maxMembers) {
       throw new FullException(
           ("already watching %d targets with %d members, and the limit is %d targets with %d"
                   + " members. Spread them over more probes.")
-              .formatted(asked.size(), watched, MOST, mostMembers));
+              .formatted(scraped.size(), watched, MAX_TARGETS, maxMembers));
     }
   }
 
@@ -133,16 +133,14 @@ public final class ProbeTargets implements TargetJudge, AutoCloseable {
                     + modules.stream().map(ProbeModule::name).collect(Collectors.joining(", "))));
   }
 
-  /**
-   * Stops watching targets that have not been scraped recently. Call it periodically.
-   */
+  /** Stops watching targets that have not been scraped recently. Call it periodically. */
   public synchronized void forget() {
     Fleet watching = fleet;
     if (watching == null) {
       return;
     }
     long now = System.nanoTime();
-    asked
+    scraped
         .entrySet()
         .removeIf(target -> {
           boolean forgotten = now - target.getValue().at() > FORGOTTEN_NANOS;
@@ -153,15 +151,14 @@ public final class ProbeTargets implements TargetJudge, AutoCloseable {
         });
   }
 
-  /**
-   * Returns the watched targets. Each name consists of the module and the address.
-   */
+  /** Returns the watched targets. Each name consists of the module and the address. */
   public synchronized List<ClusterState> clusters() {
     return fleet == null ? List.of() : fleet.report().clusters();
   }
 
   /**
-   * Returns the fdatasync heatmap of a target's members for the last day, or null if the target is not watched.
+   * Returns the fdatasync heatmap of a target's members for the last day, or null if the target is
+   * not watched.
    */
   public synchronized @Nullable Heatmap heatmap(String name) {
     return fleet == null ? null : fleet.heatmap(name);

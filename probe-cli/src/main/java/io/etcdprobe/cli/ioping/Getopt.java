@@ -8,9 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses arguments like getopt_long_only(3). Accepts {@code -c 10}, {@code -c10}, {@code -count 10}, {@code --count=10}, {@code -DW} for two options, unique abbreviations of long names, options after the target, and {@code --} before a target that starts with a dash.
+ * Parses arguments like getopt_long_only(3). Accepts {@code -c 10}, {@code -c10}, {@code -count
+ * 10}, {@code --count=10}, {@code -DW} for two options, unique abbreviations of long names, options
+ * after the target, and {@code --} before a target that starts with a dash.
  *
- * <p>Strict options exist only in etcd-probe, not in ioping. They require two dashes and the full name, so that no abbreviation of an ioping option becomes ambiguous.
+ * <p>Strict options exist only in etcd-probe, not in ioping. They require two dashes and the full
+ * name, so that no abbreviation of an ioping option becomes ambiguous.
  *
  * @param <T> the option type
  */
@@ -20,35 +23,28 @@ final class Getopt<T extends Getopt.Option> {
   enum Argument {
     NONE,
     REQUIRED,
-    /**
-     * The argument is optional and must be attached, as in {@code -I%T} or {@code --time=%T}.
-     */
+    /** The argument is optional and must be attached, as in {@code -I%T} or {@code --time=%T}. */
     OPTIONAL
   }
 
-  /**
-   * A command-line option.
-   */
+  /** A command-line option. */
   interface Option {
-    /**
-     * Returns the short name, or 0 if there is none.
-     */
+    /** Returns the short name, or 0 if there is none. */
     char letter();
 
     String longName();
 
     Argument argument();
 
-    /**
-     * Returns whether the long name must be written in full after two dashes.
-     */
+    /** Returns whether the long name must be written in full after two dashes. */
     boolean strict();
   }
 
   /** Receives the options one by one. */
   interface Found<T> {
     /**
-     * Handles one option. Returns false to ignore the remaining arguments, even if they are invalid.
+     * Handles one option. Returns false to ignore the remaining arguments, even if they are
+     * invalid.
      */
     boolean take(T option, @Nullable String argument) throws UsageException;
   }
@@ -99,9 +95,7 @@ final class Getopt<T extends Getopt.Option> {
     return word.length() == 2 && letter(word.charAt(1)) != null;
   }
 
-  /**
-   * Parses a long option. Returns false if the word may be a group of short options instead.
-   */
+  /** Parses a long option. Returns false if the word may be a group of short options instead. */
   private boolean parseLong(String word, String dashes, boolean orLetters) throws UsageException {
     String text = word.substring(dashes.length());
     int equals = text.indexOf('=');

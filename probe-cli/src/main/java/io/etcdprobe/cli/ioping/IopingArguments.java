@@ -15,14 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses ioping's arguments, including its defaults and the interactions between options.
- */
+/** Parses ioping's arguments, including its defaults and the interactions between options. */
 final class IopingArguments {
 
-  /**
-   * The type of value that a flag takes.
-   */
+  /** The type of value that a flag takes. */
   enum Value {
     NOTHING(""),
     COUNT("<count>"),
@@ -31,9 +27,7 @@ final class IopingArguments {
     TIME("<time>"),
     SEED("<seed>"),
     FILE("FILE"),
-    /**
-     * A strftime format for timestamps.
-     */
+    /** A strftime format for timestamps. */
     FORMAT("[format]");
 
     private final String label;
@@ -44,7 +38,8 @@ final class IopingArguments {
   }
 
   /**
-   * All flags, in the order of the help text. Flags with a letter come from ioping, and the others are specific to etcd-probe.
+   * All flags, in the order of the help text. Flags with a letter come from ioping, and the others
+   * are specific to etcd-probe.
    */
   enum Flag implements Getopt.Option {
     ASYNC('A', "async", "by the kernel's asynchronous interface (io_submit)"),
@@ -155,31 +150,29 @@ final class IopingArguments {
     }
 
     /**
-     * Returns true for etcd-probe's own options. They cannot be abbreviated, so they never make an ioping option ambiguous.
+     * Returns true for etcd-probe's own options. They cannot be abbreviated, so they never make an
+     * ioping option ambiguous.
      */
     @Override
     public boolean strict() {
       return letter == 0;
     }
 
-    /**
-     * Returns the placeholder for the flag's value, or an empty string if it takes none.
-     */
+    /** Returns the placeholder for the flag's value, or an empty string if it takes none. */
     String label() {
       return value.label;
     }
 
     /**
-     * Returns the flag as shown in the help, such as {@code -a, -warmup <count>} or {@code --hdr FILE}.
+     * Returns the flag as shown in the help, such as {@code -a, -warmup <count>} or {@code --hdr
+     * FILE}.
      */
     String spelling() {
       String names = strict() ? "--" + longName : "-" + letter + ", -" + longName;
       return value == Value.NOTHING ? names : names + " " + value.label;
     }
 
-    /**
-     * Returns the help text, which may have several lines.
-     */
+    /** Returns the help text, which may have several lines. */
     String help() {
       return help;
     }
@@ -220,9 +213,7 @@ final class IopingArguments {
     return arguments;
   }
 
-  /**
-   * Records a flag. Returns false for help and version, after which all arguments are ignored.
-   */
+  /** Records a flag. Returns false for help and version, after which all arguments are ignored. */
   private boolean found(Flag flag, @Nullable String argument) throws UsageException {
     given.add(flag);
     if (argument != null) {
@@ -308,9 +299,7 @@ final class IopingArguments {
             given(Flag.VERDICT) ? threshold() : 0));
   }
 
-  /**
-   * Returns the flag's numeric value, or the fallback if the flag was not passed.
-   */
+  /** Returns the flag's numeric value, or the fallback if the flag was not passed. */
   private long number(Flag flag, long fallback) {
     return numbers.getOrDefault(flag, fallback).longValue();
   }
@@ -358,16 +347,12 @@ final class IopingArguments {
     return given.contains(flag);
   }
 
-  /**
-   * Returns whether to omit the lines for individual requests.
-   */
+  /** Returns whether to omit the lines for individual requests. */
   boolean quiet() {
     return given(Flag.QUIET) || given(Flag.BATCH) || given(Flag.RAPID);
   }
 
-  /**
-   * Returns the timestamp format, in strftime(3) syntax.
-   */
+  /** Returns the timestamp format, in strftime(3) syntax. */
   String timeFormat() {
     return timeFormat;
   }

@@ -16,23 +16,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@code etcd-probe ioping}, which supports all of ioping's flags. It does not use picocli for parsing, because picocli does not support {@code -count 10} and {@code -WWW}.
+ * Implements {@code etcd-probe ioping}, which supports all of ioping's flags. It does not use
+ * picocli for parsing, because picocli does not support {@code -count 10} and {@code -WWW}.
  */
 public final class IopingCommand {
 
-  /**
-   * The exit status that a shell reports after a write to a closed pipe (128 + SIGPIPE).
-   */
+  /** The exit status that a shell reports after a write to a closed pipe (128 + SIGPIPE). */
   private static final int BROKEN_PIPE = 141;
 
-  /**
-   * The exit status that a shell reports after an unhandled interrupt (128 + SIGINT).
-   */
+  /** The exit status that a shell reports after an unhandled interrupt (128 + SIGINT). */
   private static final int INTERRUPTED = 130;
 
-  /**
-   * The exit status that ioping uses after a second interrupt.
-   */
+  /** The exit status that ioping uses after a second interrupt. */
   private static final int INTERRUPTED_TWICE = 4;
 
   private final OutputStream out;
@@ -98,9 +93,7 @@ public final class IopingCommand {
     }
   }
 
-  /**
-   * Handles interrupts by stopping the run, if it has started, and closing the output.
-   */
+  /** Handles interrupts by stopping the run, if it has started, and closing the output. */
   private static final class Interrupts {
     private volatile @Nullable IopingRun run;
     private @Nullable IopingOutput output;
@@ -121,9 +114,7 @@ public final class IopingCommand {
       }
     }
 
-    /**
-     * Closes the output, which removes the histogram log if it is empty.
-     */
+    /** Closes the output, which removes the histogram log if it is empty. */
     synchronized void close() {
       if (output != null) {
         try {

@@ -8,7 +8,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Declares ioping's flags to picocli for the help, man pages and shell completion. picocli does not parse them.
+ * Declares ioping's flags to picocli for the help, man pages and shell completion. picocli does not
+ * parse them.
  */
 final class IopingFlags implements IModelTransformer {
 

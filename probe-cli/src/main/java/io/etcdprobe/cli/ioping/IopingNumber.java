@@ -7,7 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses numbers as ioping does. A number is anything that strtod(3) accepts, with an optional fraction ({@code 1/3}) and a case-insensitive suffix. Text that ioping would read as 0 or as an invalid value ({@code -i s}, {@code -i nan}) is rejected.
+ * Parses numbers as ioping does. A number is anything that strtod(3) accepts, with an optional
+ * fraction ({@code 1/3}) and a case-insensitive suffix. Text that ioping would read as 0 or as an
+ * invalid value ({@code -i s}, {@code -i nan}) is rejected.
  */
 final class IopingNumber {
 
@@ -62,36 +64,29 @@ final class IopingNumber {
 
   private IopingNumber() {}
 
-  /**
-   * Parses a count from 0 to 2147483647, rounding down.
-   */
+  /** Parses a count from 0 to 2147483647, rounding down. */
   static long count(String text) throws UsageException {
     return (long) parse(text, COUNT, Integer.MAX_VALUE);
   }
 
-  /**
-   * Parses a rate per second from 0 to 1e9.
-   */
+  /** Parses a rate per second from 0 to 1e9. */
   static double rate(String text) throws UsageException {
     return parse(text, COUNT, 1e9);
   }
 
-  /**
-   * Parses a size and returns it in bytes.
-   */
+  /** Parses a size and returns it in bytes. */
   static long size(String text) throws UsageException {
     return (long) parse(text, SIZE, largestLong());
   }
 
-  /**
-   * Parses a duration and returns it in nanoseconds.
-   */
+  /** Parses a duration and returns it in nanoseconds. */
   static long time(String text) throws UsageException {
     return (long) parse(text, TIME, largestLong());
   }
 
   /**
-   * Parses a seed like strtoull(3). It is hexadecimal with the prefix 0x, octal with the prefix 0, and otherwise decimal.
+   * Parses a seed like strtoull(3). It is hexadecimal with the prefix 0x, octal with the prefix 0,
+   * and otherwise decimal.
    */
   static long seed(String text) throws UsageException {
     String digits = text.strip();
@@ -106,9 +101,7 @@ final class IopingNumber {
     }
   }
 
-  /**
-   * Returns the largest double that fits into a long.
-   */
+  /** Returns the largest double that fits into a long. */
   private static double largestLong() {
     return Math.nextDown(0x1p63);
   }

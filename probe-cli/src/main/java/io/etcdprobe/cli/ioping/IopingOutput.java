@@ -34,7 +34,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes requests and statistics to standard output (as text, raw numbers or JSON) and to the histogram log.
+ * Writes requests and statistics to standard output (as text, raw numbers or JSON) and to the
+ * histogram log.
  */
 final class IopingOutput implements RequestObserver, AutoCloseable {
 
@@ -65,7 +66,8 @@ final class IopingOutput implements RequestObserver, AutoCloseable {
   }
 
   /**
-   * Formats times with one-second resolution. Caches the last result, because most requests fall in the same second as the previous one.
+   * Formats times with one-second resolution. Caches the last result, because most requests fall in
+   * the same second as the previous one.
    */
   private static final class Seconds {
     private final TimeFormat format;
@@ -128,7 +130,8 @@ final class IopingOutput implements RequestObserver, AutoCloseable {
   }
 
   /**
-   * Returns a stream that discards the output of the JIT warm-up. It writes to /dev/null if possible, so that it makes the same system calls as real output.
+   * Returns a stream that discards the output of the JIT warm-up. It writes to /dev/null if
+   * possible, so that it makes the same system calls as real output.
    */
   static OutputStream nowhere() {
     try {
@@ -208,9 +211,7 @@ final class IopingOutput implements RequestObserver, AutoCloseable {
     out.flush();
   }
 
-  /**
-   * Flushes buffered output so that it is not lost.
-   */
+  /** Flushes buffered output so that it is not lost. */
   void flush() throws IOException {
     out.flush();
   }

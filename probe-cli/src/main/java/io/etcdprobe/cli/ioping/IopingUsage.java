@@ -4,19 +4,13 @@ import io.etcdprobe.cli.ioping.IopingArguments.Flag;
 import java.util.EnumSet;
 import java.util.Set;
 
-/**
- * Builds the help text of {@code ioping -h}.
- */
+/** Builds the help text of {@code ioping -h}. */
 final class IopingUsage {
 
-  /**
-   * The ioping version whose flags and output this command reproduces.
-   */
+  /** The ioping version whose flags and output this command reproduces. */
   static final String IOPING_VERSION = "1.3";
 
-  /**
-   * The column where a flag's description starts.
-   */
+  /** The column where a flag's description starts. */
   private static final int HELP_COLUMN = 29;
 
   private IopingUsage() {}

@@ -1,6 +1,4 @@
-/**
- * The getopt-style argument parsing and the output of {@code etcd-probe ioping}.
- */
+/** The getopt-style argument parsing and the output of {@code etcd-probe ioping}. */
 @NullMarked
 package io.etcdprobe.cli.ioping;
 

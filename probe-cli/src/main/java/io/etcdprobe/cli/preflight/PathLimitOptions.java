@@ -11,9 +11,7 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/**
- * The command-line options that override the thresholds for a network link.
- */
+/** The command-line options that override the thresholds for a network link. */
 final class PathLimitOptions {
 
   @Option(
@@ -61,9 +59,7 @@ final class PathLimitOptions {
       description = "time for a DNS lookup (default: 1s,5s)")
   private @Nullable String lookup;
 
-  /**
-   * Parses {@code --max-loss}, where {@code any} means a warning threshold of 0.
-   */
+  /** Parses {@code --max-loss}, where {@code any} means a warning threshold of 0. */
   private Limits loss(Limits defaults) throws UsageException {
     if (loss == null || loss.equals("any")) {
       return defaults;

@@ -2,9 +2,7 @@ package io.etcdprobe.cli.preflight;
 
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * Parses a percentage such as {@code 1%} or {@code 0.5%} into a fraction.
- */
+/** Parses a percentage such as {@code 1%} or {@code 0.5%} into a fraction. */
 final class PercentText {
 
   private PercentText() {}

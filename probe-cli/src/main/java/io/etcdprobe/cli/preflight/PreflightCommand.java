@@ -3,9 +3,7 @@ package io.etcdprobe.cli.preflight;
 import io.etcdprobe.cli.common.CommandHelp;
 import picocli.CommandLine.Command;
 
-/**
- * The {@code etcd-probe preflight} command, which always needs a subcommand.
- */
+/** The {@code etcd-probe preflight} command, which always needs a subcommand. */
 @Command(
     name = "preflight",
     description = {

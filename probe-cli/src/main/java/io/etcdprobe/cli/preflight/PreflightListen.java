@@ -32,7 +32,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Implements {@code etcd-probe preflight listen}, which runs on a future member, responds to probes, and probes other nodes on request.
+ * Implements {@code etcd-probe preflight listen}, which runs on a future member, responds to
+ * probes, and probes other nodes on request.
  */
 @Command(
     name = "listen",
@@ -103,11 +104,11 @@ final class PreflightListen extends ProbeCommand {
               + " after the last call");
       printFileSystem();
       listener.await(lasting);
-      if (listener.strangers() + listener.strayDatagrams() > 0) {
+      if (listener.rejectedConnections() + listener.strayDatagrams() > 0) {
         log(
             ("left unanswered: %s connections without the token and %s datagrams that belong to no"
                     + " session")
-                .formatted(listener.strangers(), listener.strayDatagrams()));
+                .formatted(listener.rejectedConnections(), listener.strayDatagrams()));
       }
       return ExitStatus.OK;
     } catch (PreflightException refused) {
@@ -115,9 +116,7 @@ final class PreflightListen extends ProbeCommand {
     }
   }
 
-  /**
-   * Prints warnings about the file system that will hold etcd's data.
-   */
+  /** Prints warnings about the file system that will hold etcd's data. */
   private void printFileSystem() {
     Path future = dataDirectory == null ? LocalEtcd.futureDataDirectory() : dataDirectory;
     Path directory = future.toAbsolutePath();

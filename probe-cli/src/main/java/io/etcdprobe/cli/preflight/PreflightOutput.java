@@ -19,9 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Evaluates each pair of nodes as its results arrive, and shows the progress of the preflight.
- */
+/** Evaluates each pair of nodes as its results arrive, and shows the progress of the preflight. */
 final class PreflightOutput implements Mesh.Observer, AutoCloseable {
 
   private static final String CLEAR_LINE = "\r\u001b[K";
@@ -44,9 +42,7 @@ final class PreflightOutput implements Mesh.Observer, AutoCloseable {
     this.planned = planned;
   }
 
-  /**
-   * Stops the preflight and keeps the results so far.
-   */
+  /** Stops the preflight and keeps the results so far. */
   void stop() {
     stopped = true;
   }
@@ -96,9 +92,7 @@ final class PreflightOutput implements Mesh.Observer, AutoCloseable {
     return pair.status().name() + (names.isEmpty() ? "" : " (" + names + ")");
   }
 
-  /**
-   * Returns the pairs that have been evaluated so far.
-   */
+  /** Returns the pairs that have been evaluated so far. */
   List<PairReport> pairs() {
     return List.copyOf(pairs);
   }

@@ -41,7 +41,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Implements {@code etcd-probe preflight run}, which makes each future member probe every other one.
+ * Implements {@code etcd-probe preflight run}, which makes each future member probe every other
+ * one.
  */
 @Command(
     name = "run",
@@ -202,19 +203,21 @@ final class PreflightRun extends ProbeCommand {
         throw new UsageException("--members: " + wrong.getMessage());
       }
       for (PreflightMember member : members.getLast()) {
-        twice(names, member.name());
-        twice(hosts, member.hosts().getFirst());
+        requireUnique(names, member.name());
+        requireUnique(hosts, member.hosts().getFirst());
       }
     }
-    refuseOwn(members.stream().flatMap(List::stream).flatMap(one -> one.hosts().stream()).toList());
+    rejectLoopback(
+        members.stream().flatMap(List::stream).flatMap(one -> one.hosts().stream()).toList());
     return members;
   }
 
   /**
-   * Rejects a mix of loopback and other addresses, because a member that probes a loopback address probes itself and falsely passes.
+   * Rejects a mix of loopback and other addresses, because a member that probes a loopback address
+   * probes itself and falsely passes.
    */
-  private static void refuseOwn(List<String> hosts) throws UsageException {
-    List<String> own = hosts.stream().filter(PreflightRun::isOwn).toList();
+  private static void rejectLoopback(List<String> hosts) throws UsageException {
+    List<String> own = hosts.stream().filter(PreflightRun::isLoopback).toList();
     if (!own.isEmpty() && own.size() < hosts.size()) {
       throw new UsageException(
           "--members: with '"
@@ -223,7 +226,7 @@ final class PreflightRun extends ProbeCommand {
     }
   }
 
-  private static boolean isOwn(String host) {
+  private static boolean isLoopback(String host) {
     if (host.equalsIgnoreCase("localhost")) {
       return true;
     }
@@ -235,7 +238,7 @@ final class PreflightRun extends ProbeCommand {
     }
   }
 
-  private static void twice(Set<String> seen, String one) throws UsageException {
+  private static void requireUnique(Set<String> seen, String one) throws UsageException {
     if (!seen.add(one)) {
       throw new UsageException("--members: '" + one + "' is listed twice. Remove one.");
     }

@@ -7,9 +7,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/**
- * Generates the etcd-probe completion script for each supported shell.
- */
+/** Generates the etcd-probe completion script for each supported shell. */
 enum Completion {
   bash {
     @Override
@@ -32,7 +30,7 @@ enum Completion {
           """);
       for (Command command : commands) {
         if (!command.path.isEmpty()) {
-          script.append("      '" + command.before() + " " + command.name() + "')");
+          script.append("      '" + command.parentPath() + " " + command.name() + "')");
           script.append(" command='" + command.path + "' ;;\n");
         }
       }
@@ -96,13 +94,13 @@ enum Completion {
         }
         script.append(" \\\n    '1:command:((");
         for (Command each : commands) {
-          if (each.isBelow(command)) {
+          if (each.isChildOf(command)) {
             script.append(each.name() + "\\:\"" + quoted(each.description) + "\" ");
           }
         }
         script.append("))' \\\n    '*::arguments:->more'\n  case $line[1] in\n");
         for (Command each : commands) {
-          if (each.isBelow(command)) {
+          if (each.isChildOf(command)) {
             script.append("    " + each.name() + ") " + function(each.path) + " ;;\n");
           }
         }
@@ -158,7 +156,7 @@ enum Completion {
       for (Command command : commands) {
         String when = when(command);
         for (Command each : commands) {
-          if (each.isBelow(command)) {
+          if (each.isChildOf(command)) {
             script.append("complete -c etcd-probe -n '" + when + "' -a " + each.name());
             script.append(" -d '" + quoted(each.description) + "'\n");
           }
@@ -231,23 +229,19 @@ enum Completion {
       return path.substring(path.lastIndexOf(' ') + 1);
     }
 
-    /**
-     * Returns the path of the parent command.
-     */
-    String before() {
+    /** Returns the path of the parent command. */
+    String parentPath() {
       return path.contains(" ") ? path.substring(0, path.lastIndexOf(' ')) : "";
     }
 
-    boolean isBelow(Command other) {
-      return !path.isEmpty() && before().equals(other.path);
+    boolean isChildOf(Command other) {
+      return !path.isEmpty() && parentPath().equals(other.path);
     }
   }
 
   abstract String script(List<Command> commands);
 
-  /**
-   * Returns the script for a command and all of its subcommands.
-   */
+  /** Returns the script for a command and all of its subcommands. */
   String of(CommandSpec root) {
     List<Command> commands = new ArrayList<>();
     collect(root, "", commands);

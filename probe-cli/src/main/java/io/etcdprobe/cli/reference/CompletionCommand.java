@@ -8,9 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Implements {@code etcd-probe completion}, which prints a shell completion script.
- */
+/** Implements {@code etcd-probe completion}, which prints a shell completion script. */
 @Command(
     name = "completion",
     description = {"Print a completion script for bash, zsh or fish."})

@@ -18,22 +18,19 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 record CompletionOption(List<String> names, String description, Value value, List<String> values) {
 
-  /**
-   * The kind of value that follows an option.
-   */
+  /** The kind of value that follows an option. */
   enum Value {
     NOTHING,
     FILE,
     DIRECTORY,
     CHOICE,
-    /**
-     * Free text, which a shell cannot complete.
-     */
+    /** Free text, which a shell cannot complete. */
     TEXT
   }
 
   /**
-   * Matches a list of choices such as {@code text|json} or {@code stdout|FILE|off}. Lowercase words are literal values.
+   * Matches a list of choices such as {@code text|json} or {@code stdout|FILE|off}. Lowercase words
+   * are literal values.
    */
   private static final Pattern CHOICE = Pattern.compile("[a-zA-Z0-9-]+(\\|[a-zA-Z0-9-]+)+");
 
@@ -55,18 +52,14 @@ record CompletionOption(List<String> names, String description, Value value, Lis
     return command.options().stream().map(CompletionOption::of).toList();
   }
 
-  /**
-   * Returns the first sentence of a command's description, without its period.
-   */
+  /** Returns the first sentence of a command's description, without its period. */
   static String purpose(CommandSpec command) {
     String[] header = command.usageMessage().header();
     String[] lines = header.length > 0 ? header : command.usageMessage().description();
     return lines.length == 0 ? "" : lines[0].replaceFirst("[.] .*|[.]$", "");
   }
 
-  /**
-   * Returns the kind of value that a command's positional arguments take.
-   */
+  /** Returns the kind of value that a command's positional arguments take. */
   static Value operands(CommandSpec command) {
     if (command.name().equals("ioping")) {
       return Value.FILE;
@@ -76,9 +69,7 @@ record CompletionOption(List<String> names, String description, Value value, Lis
         : value(command.positionalParameters().getFirst());
   }
 
-  /**
-   * Returns the fixed choices for a command's operand, or else its subcommand names.
-   */
+  /** Returns the fixed choices for a command's operand, or else its subcommand names. */
   static List<String> words(CommandSpec command) {
     return operands(command) == Value.CHOICE
         ? choices(command.positionalParameters().getFirst())

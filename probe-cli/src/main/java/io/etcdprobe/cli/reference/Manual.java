@@ -9,9 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/**
- * Renders the man page of a command in man(7) format.
- */
+/** Renders the man page of a command in man(7) format. */
 final class Manual {
 
   private final CommandSpec command;
@@ -23,9 +21,7 @@ final class Manual {
     this.version = version;
   }
 
-  /**
-   * Returns the name of a command's man page, such as {@code etcd-probe-disk}.
-   */
+  /** Returns the name of a command's man page, such as {@code etcd-probe-disk}. */
   static String name(CommandSpec command) {
     return command.qualifiedName("-");
   }
@@ -137,9 +133,7 @@ final class Manual {
     }
   }
 
-  /**
-   * Writes lines as paragraphs. An empty string starts a new paragraph.
-   */
+  /** Writes lines as paragraphs. An empty string starts a new paragraph. */
   private void paragraphs(String... lines) {
     boolean begun = false;
     for (String each : lines) {

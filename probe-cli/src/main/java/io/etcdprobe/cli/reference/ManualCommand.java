@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Implements {@code etcd-probe manual}, which writes the man pages. The build uses it to generate the pages in the release archive.
+ * Implements {@code etcd-probe manual}, which writes the man pages. The build uses it to generate
+ * the pages in the release archive.
  */
 @Command(
     name = "manual",

@@ -21,9 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Implements {@code etcd-probe report}, which turns saved results into a file for sharing.
- */
+/** Implements {@code etcd-probe report}, which turns saved results into a file for sharing. */
 @Command(
     name = "report",
     description = {
@@ -48,9 +46,10 @@ import picocli.CommandLine.Parameters;
 public final class ReportCommand extends ProbeCommand {
 
   /**
-   * The maximum number of automatically numbered reports per day. Beyond that, the user must choose a file name.
+   * The maximum number of automatically numbered reports per day. Beyond that, the user must choose
+   * a file name.
    */
-  private static final int MOST_OF_A_DAY = 1000;
+  private static final int MAX_REPORTS_PER_DAY = 1000;
 
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "a result saved with --output")
   private List<Path> files;
@@ -98,12 +97,10 @@ public final class ReportCommand extends ProbeCommand {
     return ExitStatus.OK;
   }
 
-  /**
-   * Returns an unused file name that contains the date of the latest result.
-   */
+  /** Returns an unused file name that contains the date of the latest result. */
   private Path newName(Report report, ReportFormat form) throws UsageException {
     String name = "etcd-probe-report-" + report.latest().atOffset(ZoneOffset.UTC).toLocalDate();
-    for (int number = 1; number <= MOST_OF_A_DAY; number++) {
+    for (int number = 1; number <= MAX_REPORTS_PER_DAY; number++) {
       Path path = Path.of(name + (number == 1 ? "" : "-" + number) + "." + form.extension());
       if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
         return path;

@@ -6,22 +6,14 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * The format of a report. The constant names are the values that the user types.
- */
+/** The format of a report. The constant names are the values that the user types. */
 public enum ReportFormat {
-  /**
-   * An HTML page for a browser.
-   */
+  /** An HTML page for a browser. */
   html,
-  /**
-   * Markdown text for a ticket.
-   */
+  /** Markdown text for a ticket. */
   markdown;
 
-  /**
-   * Returns the format that matches a file's extension, ignoring case.
-   */
+  /** Returns the format that matches a file's extension, ignoring case. */
   public static Optional<ReportFormat> of(Path file) {
     String name = file.toString().toLowerCase(Locale.ROOT);
     if (name.endsWith(".html") || name.endsWith(".htm")) {

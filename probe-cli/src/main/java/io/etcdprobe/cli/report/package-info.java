@@ -1,5 +1,6 @@
 /**
- * Implements {@code etcd-probe report}, which turns results into an HTML page or Markdown text for sharing.
+ * Implements {@code etcd-probe report}, which turns results into an HTML page or Markdown text for
+ * sharing.
  */
 @NullMarked
 package io.etcdprobe.cli.report;

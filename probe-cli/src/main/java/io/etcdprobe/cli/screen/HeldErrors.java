@@ -41,9 +41,7 @@ final class HeldErrors extends OutputStream {
     return lines.isEmpty() ? "" : lines.getLast();
   }
 
-  /**
-   * Restores standard error and prints the buffered lines to it.
-   */
+  /** Restores standard error and prints the buffered lines to it. */
   synchronized void release() {
     System.setErr(original);
     lines.forEach(original::println);

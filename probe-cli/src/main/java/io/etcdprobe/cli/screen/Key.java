@@ -3,9 +3,7 @@ package io.etcdprobe.cli.screen;
 import java.io.IOException;
 import org.jline.utils.NonBlockingReader;
 
-/**
- * The actions that key presses trigger on the live screen.
- */
+/** The actions that key presses trigger on the live screen. */
 enum Key {
   NONE,
   QUIT,

@@ -95,9 +95,7 @@ public final class LiveScreen implements AutoCloseable {
     draw();
   }
 
-  /**
-   * Replaces the displayed view. Does nothing after the screen is closed.
-   */
+  /** Replaces the displayed view. Does nothing after the screen is closed. */
   public synchronized void show(View next) {
     view = next;
     draw();
@@ -116,9 +114,7 @@ public final class LiveScreen implements AutoCloseable {
     }
   }
 
-  /**
-   * Handles a key press. Returns false if the screen is already closed.
-   */
+  /** Handles a key press. Returns false if the screen is already closed. */
   private synchronized boolean handle(Key key) {
     if (closed) {
       return false;

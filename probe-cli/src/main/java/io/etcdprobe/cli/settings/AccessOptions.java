@@ -23,7 +23,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The connection options of every command that connects to members. A command calls {@link #settings}, {@link #sources} and {@link #checkConnection}, in that order. Each of them fails with a one-line message for the user. {@link #announce} prints which local member was found.
+ * The connection options of every command that connects to members. A command calls {@link
+ * #settings}, {@link #sources} and {@link #checkConnection}, in that order. Each of them fails with
+ * a one-line message for the user. {@link #announce} prints which local member was found.
  */
 public final class AccessOptions {
 
@@ -70,7 +72,8 @@ public final class AccessOptions {
   private boolean insecure;
 
   /**
-   * The loaded configuration file, which {@link SettingOptions} reads for all settings of the command.
+   * The loaded configuration file, which {@link SettingOptions} reads for all settings of the
+   * command.
    */
   @Option(
       names = ClusterConfig.OPTION,
@@ -102,9 +105,7 @@ public final class AccessOptions {
     return warnings;
   }
 
-  /**
-   * Returns the timeout of each request.
-   */
+  /** Returns the timeout of each request. */
   public Duration timeout() {
     try {
       return Objects.requireNonNull(options.get(ClusterOptions.TIMEOUT));
@@ -114,7 +115,8 @@ public final class AccessOptions {
   }
 
   /**
-   * Returns the settings. Options take precedence, followed by etcdctl's variables and then the endpoint and certificates of the local member ({@link Settings#local()}).
+   * Returns the settings. Options take precedence, followed by etcdctl's variables and then the
+   * endpoint and certificates of the local member ({@link Settings#local()}).
    *
    * @param endpoints the comma-separated endpoints from the user, or null to use etcdctl's variable
    * @param option the name of the endpoints option, for error messages
@@ -151,9 +153,7 @@ public final class AccessOptions {
     return settings;
   }
 
-  /**
-   * Returns the endpoints of the members.
-   */
+  /** Returns the endpoints of the members. */
   public static List<URI> uris(Settings settings) throws UsageException {
     SettingValue given = Objects.requireNonNull(settings.get(ClusterOptions.ENDPOINTS));
     try {
@@ -178,15 +178,14 @@ public final class AccessOptions {
   }
 
   /**
-   * Returns the client certificate and trusted CAs for a server that is not etcd. Ignores etcdctl's variables.
+   * Returns the client certificate and trusted CAs for a server that is not etcd. Ignores etcdctl's
+   * variables.
    */
   public Credentials credentials() throws ProbeException, UsageException {
     return credentials(settings(null, "", Map.of()));
   }
 
-  /**
-   * Creates the data sources for reading from members.
-   */
+  /** Creates the data sources for reading from members. */
   public MemberSources sources(Settings settings) throws ProbeException, UsageException {
     return new MemberSources(credentials(settings), timeout(), metricsAddresses(settings));
   }
@@ -204,7 +203,8 @@ public final class AccessOptions {
   }
 
   /**
-   * Prints one line on standard error if the endpoint or certificates were taken from the local member.
+   * Prints one line on standard error if the endpoint or certificates were taken from the local
+   * member.
    */
   public static void announce(Settings settings) {
     if (!settings.discovery().isEmpty()) {
@@ -243,7 +243,7 @@ public final class AccessOptions {
       return Credentials.of(insecure ? access.unverified() : access);
     } catch (AccessException refused) {
       throw new ProbeException(
-          EtcdctlVariables.blamed(settings.ofEtcdctl(), String.valueOf(refused.getMessage())),
+          EtcdctlVariables.withOrigin(settings.ofEtcdctl(), String.valueOf(refused.getMessage())),
           refused);
     }
   }

@@ -11,7 +11,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * The settings that other commands take from the sidecar's configuration file. They define how to reach the cluster and which reads and writes are allowed.
+ * The settings that other commands take from the sidecar's configuration file. They define how to
+ * reach the cluster and which reads and writes are allowed.
  */
 record ClusterConfig(Map<Setting<?>, String> values) {
 

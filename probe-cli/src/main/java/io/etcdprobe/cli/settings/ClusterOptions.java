@@ -153,16 +153,12 @@ public record ClusterOptions(
           HEARTBEAT_INTERVAL,
           ELECTION_TIMEOUT);
 
-  /**
-   * Returns whether a setting can be set separately for each cluster of a fleet.
-   */
+  /** Returns whether a setting can be set separately for each cluster of a fleet. */
   public static boolean isOfCluster(Setting<?> setting) {
     return SETTINGS.contains(setting) && !setting.local();
   }
 
-  /**
-   * Copies the lists.
-   */
+  /** Copies the lists. */
   public ClusterOptions {
     endpoints = List.copyOf(endpoints);
     ofEtcdctl = List.copyOf(ofEtcdctl);
@@ -261,9 +257,7 @@ public record ClusterOptions(
     }
   }
 
-  /**
-   * Returns the files that contain secrets.
-   */
+  /** Returns the files that contain secrets. */
   public List<Secret> secrets() {
     List<Secret> secrets = new ArrayList<>();
     if (access.key() != null) {

@@ -16,15 +16,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the settings of a configuration file, with their line numbers.
- */
+/** Reads the settings of a configuration file, with their line numbers. */
 final class ConfigFile {
 
-  /**
-   * The maximum file size, which is about 50 times the size of a file with all keys.
-   */
-  private static final int LARGEST_BYTES = 64 * 1024;
+  /** The maximum file size, which is about 50 times the size of a file with all keys. */
+  private static final int MAX_BYTES = 64 * 1024;
 
   /** The keys of a fleet file, which the configuration file may contain too. */
   private static final Set<String> LISTS = Set.of("clusters", "modules");
@@ -59,12 +55,11 @@ final class ConfigFile {
       return;
     }
     YamlNode root =
-        file.read(
-            LARGEST_BYTES, "is larger than 64 KiB, which is too large for a configuration file");
+        file.read(MAX_BYTES, "is larger than 64 KiB, which is too large for a configuration file");
     if (root instanceof Mapping mapping) {
       mapping.entries().forEach(entry -> read(entry, entry.key()));
       manyClusters();
-    } else if (root != null && !(root instanceof Scalar scalar && scalar.nothing())) {
+    } else if (root != null && !(root instanceof Scalar scalar && scalar.isNull())) {
       file.add(root.line(), "", "expected keys and values, such as 'interval: 1s'");
     }
   }
@@ -104,7 +99,8 @@ final class ConfigFile {
   }
 
   /**
-   * If this file lists clusters or modules, sets {@link FleetOptions#FLEET} to this file's path, so that FleetFile reads the lists.
+   * If this file lists clusters or modules, sets {@link FleetOptions#FLEET} to this file's path, so
+   * that FleetFile reads the lists.
    */
   private void manyClusters() {
     Entry list = listed;

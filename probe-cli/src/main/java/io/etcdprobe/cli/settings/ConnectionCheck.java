@@ -21,26 +21,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Distinguishes a wrong endpoint or a missing certificate from a member that is down.
- */
+/** Distinguishes a wrong endpoint or a missing certificate from a member that is down. */
 final class ConnectionCheck {
 
   /**
-   * How long to wait for an endpoint that is not in the member list after another endpoint has responded.
+   * How long to wait for an endpoint that is not in the member list after another endpoint has
+   * responded.
    */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
   private static final int PEER_PORT = 2380;
 
-  /**
-   * The errors that a gRPC request gets from a port that serves only HTTP.
-   */
+  /** The errors that a gRPC request gets from a port that serves only HTTP. */
   private static final Set<ReadError.Kind> HTTP_ONLY =
       Set.of(ReadError.Kind.OTHER, ReadError.Kind.NOT_ETCD);
 
   /**
-   * The response of one endpoint. {@code members} is empty if the endpoint did not return a member list.
+   * The response of one endpoint. {@code members} is empty if the endpoint did not return a member
+   * list.
    */
   private record Reply(URI endpoint, ReadResult<StatusReading> status, List<MemberInfo> members) {
 
@@ -69,9 +67,7 @@ final class ConnectionCheck {
       return answer != null && answer.memberId().equals(member.id());
     }
 
-    /**
-     * Returns the error message without its leading endpoint and method name.
-     */
+    /** Returns the error message without its leading endpoint and method name. */
     String reason() {
       return Objects.requireNonNull(status.error()).text().replaceFirst("^\\S+ Status: ", "");
     }
@@ -87,11 +83,9 @@ final class ConnectionCheck {
     this.sources = sources;
   }
 
-  /**
-   * Runs the check described in {@link AccessOptions#checkConnection}.
-   */
+  /** Runs the check described in {@link AccessOptions#checkConnection}. */
   void run() throws ProbeException, InterruptedException {
-    List<Reply> replies = ask(given);
+    List<Reply> replies = query(given);
     if (replies.stream().noneMatch(Reply::reached)
         && replies.stream().anyMatch(reply -> reply.failedWith(ReadError.Kind.NO_CONNECTION))) {
       LocalEtcd local = settings.local();
@@ -100,7 +94,7 @@ final class ConnectionCheck {
         return;
       }
       // Retry, because a process's first connection is slow on a busy machine.
-      replies = ask(given);
+      replies = query(given);
     }
     if (replies.stream().noneMatch(Reply::reached)) {
       throw new ProbeException(
@@ -109,7 +103,7 @@ final class ConnectionCheck {
     }
     if (!replies.stream().allMatch(Reply::reached) && members(replies).isEmpty()) {
       // Retry, because a slow first connection may also have made the member list request time out.
-      replies = ask(given);
+      replies = query(given);
     }
     checkAgainstMembers(replies);
   }
@@ -134,7 +128,7 @@ final class ConnectionCheck {
       if (!reply.reached()
           && !members.isEmpty()
           && accountedFor(members, replies)
-          && !ask(List.of(reply.endpoint)).getFirst().reached()) {
+          && !query(List.of(reply.endpoint)).getFirst().reached()) {
         throw new ProbeException(
             "%s does not respond and is not a member of the cluster. Fix or remove it. The members are at %s."
                 .formatted(
@@ -147,7 +141,8 @@ final class ConnectionCheck {
   }
 
   /**
-   * Returns whether every member either matches a given endpoint or responds at its advertised URL. If not, an unlisted endpoint may be another address of a member that is down.
+   * Returns whether every member either matches a given endpoint or responds at its advertised URL.
+   * If not, an unlisted endpoint may be another address of a member that is down.
    */
   private boolean accountedFor(List<MemberInfo> members, List<Reply> replies)
       throws InterruptedException {
@@ -162,7 +157,7 @@ final class ConnectionCheck {
                 .filter(url -> !secure || ClientUrl.of(url).secure())
                 .map(URI::create)
                 .toList();
-        if (ask(urls).stream().noneMatch(reply -> reply.isFrom(member))) {
+        if (query(urls).stream().noneMatch(reply -> reply.isFrom(member))) {
           return false;
         }
       }
@@ -183,13 +178,14 @@ final class ConnectionCheck {
   }
 
   /**
-   * Queries all endpoints in parallel and returns their replies in the same order. Does not wait for an endpoint that appears in another endpoint's member list, because it cannot be mistyped.
+   * Queries all endpoints in parallel and returns their replies in the same order. Does not wait
+   * for an endpoint that appears in another endpoint's member list, because it cannot be mistyped.
    */
-  private List<Reply> ask(List<URI> endpoints) throws InterruptedException {
+  private List<Reply> query(List<URI> endpoints) throws InterruptedException {
     BlockingQueue<Reply> queue = new LinkedBlockingQueue<>();
     for (URI endpoint : endpoints) {
       MemberSource source = sources.source(endpoint);
-      Thread.ofPlatform().daemon().name("connect").start(() -> queue.add(ask(endpoint, source)));
+      Thread.ofPlatform().daemon().name("connect").start(() -> queue.add(query(endpoint, source)));
     }
     List<Reply> replies = new ArrayList<>();
     List<URI> pending = new ArrayList<>(endpoints);
@@ -209,7 +205,7 @@ final class ConnectionCheck {
     return replies;
   }
 
-  private static Reply ask(URI endpoint, MemberSource source) {
+  private static Reply query(URI endpoint, MemberSource source) {
     try (source) {
       ReadResult<StatusReading> status = source.status();
       ReadError error = status.error();
@@ -256,7 +252,8 @@ final class ConnectionCheck {
   }
 
   /**
-   * Explains a refused connection using the state of the local etcd, or returns null if there is no explanation.
+   * Explains a refused connection using the state of the local etcd, or returns null if there is no
+   * explanation.
    */
   private @Nullable String refused(ClientUrl url, @Nullable LocalEtcd local) {
     if (local != null && EtcdFinder.same(ClientUrl.of(local.endpoint()), url)) {
@@ -269,7 +266,7 @@ final class ConnectionCheck {
     if (!settings.endpointsGiven()) {
       return "no etcd found on this machine. Pass the address of a member with --endpoints.";
     }
-    EtcdFinder.Found only = LocalEndpoint.here(url) ? EtcdFinder.SYSTEM.onlyTrusted() : null;
+    EtcdFinder.Found only = LocalEndpoint.isLocal(url) ? EtcdFinder.SYSTEM.onlyTrusted() : null;
     return only == null || !only.etcd().running()
         ? null
         : "cannot connect to %s: connection refused. The etcd on this machine listens at %s."

@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory to measure when the user does not pass one. It is etcd's current or future data location, or else the current directory.
+ * The directory to measure when the user does not pass one. It is etcd's current or future data
+ * location, or else the current directory.
  *
  * @param path an existing directory
  * @param live whether a running member uses that disk

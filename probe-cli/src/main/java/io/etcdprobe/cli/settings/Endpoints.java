@@ -8,9 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Parses the client URLs of members, in the format that etcdctl accepts.
- */
+/** Parses the client URLs of members, in the format that etcdctl accepts. */
 public final class Endpoints {
 
   private Endpoints() {}
@@ -19,11 +17,12 @@ public final class Endpoints {
    * Parses a list of endpoints into unique URLs.
    *
    * @param tls whether an endpoint without a scheme means https
-   * @throws UsageException if the list is empty or an endpoint is invalid or repeated; the message does not name the source of the value
+   * @throws UsageException if the list is empty or an endpoint is invalid or repeated; the message
+   *     does not name the source of the value
    */
   public static List<URI> parse(List<String> endpoints, boolean tls) throws UsageException {
     refuseUsers(endpoints, "Use --user and --password-file.");
-    Set<ClientUrl> met = new HashSet<>();
+    Set<ClientUrl> seen = new HashSet<>();
     List<URI> uris = new ArrayList<>();
     for (String endpoint : endpoints) {
       String text = endpoint.strip();
@@ -31,7 +30,7 @@ public final class Endpoints {
         continue;
       }
       String url = url(text, tls);
-      if (!met.add(read(url))) {
+      if (!seen.add(read(url))) {
         throw new UsageException(text + " is listed twice. Remove one.");
       }
       uris.add(URI.create(url));
@@ -43,7 +42,8 @@ public final class Endpoints {
   }
 
   /**
-   * Rejects the list if any URL contains a user name, without repeating the URL in the error. Call this before parsing, because a comma or an equals sign in a password would split the URL.
+   * Rejects the list if any URL contains a user name, without repeating the URL in the error. Call
+   * this before parsing, because a comma or an equals sign in a password would split the URL.
    */
   static void refuseUsers(List<String> urls, String advice) throws UsageException {
     if (urls.stream().anyMatch(url -> url.contains("@"))) {

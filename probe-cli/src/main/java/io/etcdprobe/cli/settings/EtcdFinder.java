@@ -39,7 +39,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the etcd member on this machine from its process, or else from the files of a known distribution layout.
+ * Finds the etcd member on this machine from its process, or else from the files of a known
+ * distribution layout.
  */
 final class EtcdFinder {
 
@@ -49,9 +50,7 @@ final class EtcdFinder {
   private static final int MAX_FILE_BYTES = 256 << 10;
   private static final int MAX_LISTED = 5;
 
-  /**
-   * Matches a flag in a pod manifest or a variable in an environment file.
-   */
+  /** Matches a flag in a pod manifest or a variable in an environment file. */
   private static final Pattern SETTING =
       Pattern.compile("(?m)^ *(?:- [\"']?--|ETCD_)([A-Za-z_-]+)=[\"']?([^\\s\"']*)");
 
@@ -67,9 +66,7 @@ final class EtcdFinder {
    */
   record Found(LocalEtcd etcd, boolean trusted, @Nullable String obstacle) {}
 
-  /**
-   * Opens the files named in a process's options with the permissions of the process's owner.
-   */
+  /** Opens the files named in a process's options with the permissions of the process's owner. */
   private record OwnerFiles(ProcessOwner owner, Path processRoot, Set<Path> files)
       implements FileOpener {
     @Override
@@ -94,9 +91,7 @@ final class EtcdFinder {
     this.root = root;
   }
 
-  /**
-   * Finds the local member as described in {@link LocalEtcd#find()}.
-   */
+  /** Finds the local member as described in {@link LocalEtcd#find()}. */
   Optional<LocalEtcd> find() throws ProbeException {
     Found found = only();
     if (found != null && found.obstacle != null) {
@@ -106,7 +101,9 @@ final class EtcdFinder {
   }
 
   /**
-   * Returns this machine's member, or null if there is none. A member in the host network takes precedence over members in pods and containers. A system service takes precedence over processes of regular users.
+   * Returns this machine's member, or null if there is none. A member in the host network takes
+   * precedence over members in pods and containers. A system service takes precedence over
+   * processes of regular users.
    *
    * @throws ProbeException if several candidates remain
    */
@@ -158,7 +155,7 @@ final class EtcdFinder {
     List<Found> found =
         members().stream().flatMap(each -> Stream.ofNullable(read(each, endpoint))).toList();
     found = prefer(found, Found::trusted);
-    if (found.isEmpty() && LocalEndpoint.here(endpoint)) {
+    if (found.isEmpty() && LocalEndpoint.isLocal(endpoint)) {
       Found installed = installed();
       return installed != null && same(ClientUrl.of(installed.etcd.endpoint()), endpoint)
           ? installed
@@ -184,9 +181,7 @@ final class EtcdFinder {
     return null;
   }
 
-  /**
-   * Returns the directory described in {@link LocalEtcd#futureDataDirectory()}.
-   */
+  /** Returns the directory described in {@link LocalEtcd#futureDataDirectory()}. */
   Path futureDataDirectory() {
     Layout layout = Layout.ALL.stream().filter(this::isInstalled).findFirst().orElse(Layout.OTHER);
     return dataDirectory(settings(layout));
@@ -197,7 +192,8 @@ final class EtcdFinder {
   }
 
   /**
-   * Returns whether a process is an etcd member. Excludes k3s without etcd, and the proxies that OpenShift runs next to a member.
+   * Returns whether a process is an etcd member. Excludes k3s without etcd, and the proxies that
+   * OpenShift runs next to a member.
    */
   private static boolean isMember(EtcdProcess process) {
     List<String> line = process.commandLine();
@@ -284,7 +280,9 @@ final class EtcdFinder {
   }
 
   /**
-   * Describes a member whose process we have no permission to inspect. Only its command line is visible, and anyone could have forged that, so the file paths come from the distribution layout.
+   * Describes a member whose process we have no permission to inspect. Only its command line is
+   * visible, and anyone could have forged that, so the file paths come from the distribution
+   * layout.
    */
   private @Nullable Found guess(
       EtcdProcess process, StartSettings flags, @Nullable ClientUrl wanted) {
@@ -304,9 +302,7 @@ final class EtcdFinder {
     return fromFiles(layout, files, urls, true, directory, isService(process));
   }
 
-  /**
-   * Returns the member whose data directory exists in an installed layout, or null.
-   */
+  /** Returns the member whose data directory exists in an installed layout, or null. */
   private @Nullable Found installed() {
     for (Layout layout : Layout.ALL) {
       if (!isInstalled(layout)) {
@@ -367,7 +363,8 @@ final class EtcdFinder {
   }
 
   /**
-   * Returns the command that prints etcd's log. Falls back to the kubelet's log if the etcd pod has none, for example because the pod was removed.
+   * Returns the command that prints etcd's log. Falls back to the kubelet's log if the etcd pod has
+   * none, for example because the pod was removed.
    */
   private String logCommand(Layout layout) {
     if (!layout.logCommand().contains(Layout.POD_LOGS)) {
@@ -400,7 +397,8 @@ final class EtcdFinder {
   }
 
   /**
-   * Returns a member's client URLs that point to this machine or to the member's container. Other URLs are dropped, because a process can claim any URL.
+   * Returns a member's client URLs that point to this machine or to the member's container. Other
+   * URLs are dropped, because a process can claim any URL.
    */
   private static List<ClientUrl> reachable(
       EtcdProcess process, StartSettings settings, @Nullable ClientUrl wanted) {
@@ -411,7 +409,7 @@ final class EtcdFinder {
       if (wanted != null) {
         hosts.add(wanted.host());
       }
-      urls = settings.clientUrls(hosts).stream().filter(LocalEndpoint::here).toList();
+      urls = settings.clientUrls(hosts).stream().filter(LocalEndpoint::isLocal).toList();
     } else {
       urls = LocalMembers.containerUrls(process, settings);
     }
@@ -426,7 +424,8 @@ final class EtcdFinder {
   }
 
   /**
-   * Chooses the URL to connect to. Prefers a URL that the certificate is valid for, and then the loopback address.
+   * Chooses the URL to connect to. Prefers a URL that the certificate is valid for, and then the
+   * loopback address.
    */
   private static ClientUrl best(List<ClientUrl> urls, MemberCertificates certificates) {
     return urls.stream()
@@ -504,7 +503,8 @@ final class EtcdFinder {
   }
 
   /**
-   * Returns whether a directory has no subdirectories. On ext4 and XFS, its link count is two plus one for each subdirectory.
+   * Returns whether a directory has no subdirectories. On ext4 and XFS, its link count is two plus
+   * one for each subdirectory.
    */
   private static boolean hasNoSubdirectory(Path directory) {
     try {

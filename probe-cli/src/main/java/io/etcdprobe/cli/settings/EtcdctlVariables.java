@@ -8,7 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads etcdctl's environment variables. As in etcdctl, an empty variable counts as unset, and any text after the first colon in the user variable is the password.
+ * Reads etcdctl's environment variables. As in etcdctl, an empty variable counts as unset, and any
+ * text after the first colon in the user variable is the password.
  */
 public final class EtcdctlVariables {
 
@@ -33,23 +34,17 @@ public final class EtcdctlVariables {
    */
   record Login(SettingValue user, @Nullable Password password, String origin) {}
 
-  /**
-   * Returns the variable name for a setting, such as {@code ETCDCTL_CACERT}.
-   */
+  /** Returns the variable name for a setting, such as {@code ETCDCTL_CACERT}. */
   static String name(Setting<?> setting) {
     return PREFIX + setting.key().replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
   }
 
-  /**
-   * Returns whether an origin is one of etcdctl's variables.
-   */
+  /** Returns whether an origin is one of etcdctl's variables. */
   public static boolean isOrigin(String origin) {
     return origin.startsWith(PREFIX);
   }
 
-  /**
-   * Returns a setting's value from its variable, or null if the variable is not set.
-   */
+  /** Returns a setting's value from its variable, or null if the variable is not set. */
   @Nullable SettingValue value(Setting<?> setting) {
     String text = environment.getOrDefault(name(setting), "");
     return text.isEmpty() ? null : new SettingValue(setting, text, name(setting));
@@ -84,9 +79,10 @@ public final class EtcdctlVariables {
   }
 
   /**
-   * Prefixes an error message about a file with the etcdctl variable that named the file, if there is one.
+   * Prefixes an error message about a file with the etcdctl variable that named the file, if there
+   * is one.
    */
-  public static String blamed(List<SettingValue> values, String message) {
+  public static String withOrigin(List<SettingValue> values, String message) {
     for (SettingValue value : values) {
       if (FILES.contains(value.setting())
           && isOrigin(value.origin())

@@ -3,29 +3,19 @@ package io.etcdprobe.cli.settings;
 import io.etcdprobe.cli.common.UsageException;
 import java.nio.file.Path;
 
-/**
- * The destination of finding events.
- */
+/** The destination of finding events. */
 public sealed interface EventTarget {
 
-  /**
-   * Writes one line per event to standard output.
-   */
+  /** Writes one line per event to standard output. */
   record StandardOutput() implements EventTarget {}
 
-  /**
-   * Appends one line per event to a file.
-   */
+  /** Appends one line per event to a file. */
   record ToFile(Path path) implements EventTarget {}
 
-  /**
-   * Discards events.
-   */
+  /** Discards events. */
   record Nowhere() implements EventTarget {}
 
-  /**
-   * Parses {@code stdout}, {@code off} or a file name.
-   */
+  /** Parses {@code stdout}, {@code off} or a file name. */
   static EventTarget parse(String text) throws UsageException {
     return switch (text) {
       case "stdout" -> new StandardOutput();

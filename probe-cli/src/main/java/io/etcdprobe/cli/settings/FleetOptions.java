@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of a sidecar that watches a fleet of clusters.
  *
- * @param clusters the file or directory that lists the clusters, or null to watch only the local member's cluster
+ * @param clusters the file or directory that lists the clusters, or null to watch only the local
+ *     member's cluster
  * @param interval the polling interval of each cluster
  */
 public record FleetOptions(@Nullable Path clusters, Duration interval) {

@@ -5,13 +5,17 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Describes where a distribution installs etcd. A running member is read from its process, and the layout only supplies its name. The paths are used for a member that is stopped or that we have no permission to inspect.
+ * Describes where a distribution installs etcd. A running member is read from its process, and the
+ * layout only supplies its name. The paths are used for a member that is stopped or that we have no
+ * permission to inspect.
  *
  * @param name the name shown to the user
  * @param signature matches the program, the data directory or the server certificate of a process
  * @param marker a path that exists if the distribution is installed
- * @param settingsFile the pod manifest, environment file or configuration file with etcd's options, or empty if there is none that we can parse
- * @param defaults the options that apply unless that file sets them, always including {@code data-dir}
+ * @param settingsFile the pod manifest, environment file or configuration file with etcd's options,
+ *     or empty if there is none that we can parse
+ * @param defaults the options that apply unless that file sets them, always including {@code
+ *     data-dir}
  * @param logCommand a command that prints etcd's recent log, even after etcd has exited
  */
 record Layout(
@@ -30,9 +34,7 @@ record Layout(
 
   private static final String UNIT_LOG = "journalctl -u etcd -n 50";
 
-  /**
-   * The fallback layout for any other installation. It matches every process, so it comes last.
-   */
+  /** The fallback layout for any other installation. It matches every process, so it comes last. */
   static final Layout OTHER =
       new Layout(
           "",

@@ -39,9 +39,7 @@ public record ListenAddress(String host, int port) {
     return new ListenAddress(host, Integer.parseInt(matcher.group(2)));
   }
 
-  /**
-   * Parses an address, or returns null for {@code off} or an empty string.
-   */
+  /** Parses an address, or returns null for {@code off} or an empty string. */
   static @Nullable ListenAddress parseOrOff(String text) throws UsageException {
     return text.isEmpty() || text.equals("off") ? null : parse(text);
   }

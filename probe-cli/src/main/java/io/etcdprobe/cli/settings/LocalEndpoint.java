@@ -18,11 +18,12 @@ public final class LocalEndpoint {
   private LocalEndpoint() {}
 
   /**
-   * Moves the first endpoint with a local address to the front. The order is unchanged if there is none. Host names other than {@code localhost} are not resolved, because that can be slow.
+   * Moves the first endpoint with a local address to the front. The order is unchanged if there is
+   * none. Host names other than {@code localhost} are not resolved, because that can be slow.
    */
   public static List<URI> first(List<URI> endpoints) {
     for (URI endpoint : endpoints) {
-      if (here(ClientUrl.of(endpoint))) {
+      if (isLocal(ClientUrl.of(endpoint))) {
         List<URI> ordered = new ArrayList<>(endpoints);
         ordered.remove(endpoint);
         ordered.addFirst(endpoint);
@@ -33,9 +34,10 @@ public final class LocalEndpoint {
   }
 
   /**
-   * Returns whether an endpoint has an address of this machine. Returns false for every host name except localhost.
+   * Returns whether an endpoint has an address of this machine. Returns false for every host name
+   * except localhost.
    */
-  public static boolean here(ClientUrl endpoint) {
+  public static boolean isLocal(ClientUrl endpoint) {
     return endpoint.host().equals("localhost")
         || (endpoint.numeric() && ours(InetAddress.ofLiteral(endpoint.host())));
   }

@@ -37,7 +37,8 @@ public record LocalEtcd(
    * Finds the member on this machine without sending any request to it.
    *
    * @return empty if this machine has no etcd
-   * @throws ProbeException with a one-line message if a permission is missing or there are several members
+   * @throws ProbeException with a one-line message if a permission is missing or there are several
+   *     members
    */
   public static Optional<LocalEtcd> find() throws ProbeException {
     return EtcdFinder.SYSTEM.find();
@@ -56,9 +57,7 @@ public record LocalEtcd(
     return distribution.isEmpty() ? "etcd" : "etcd (" + distribution + ")";
   }
 
-  /**
-   * Returns a one-line description of the member for the user.
-   */
+  /** Returns a one-line description of the member for the user. */
   public String summary() {
     return OneLine.of(
         (running ? "Found " + name() + " at " + endpoint : "Found " + name() + ", not running")

@@ -16,19 +16,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the members on this machine and their startup options.
- */
+/** Finds the members on this machine and their startup options. */
 public final class LocalMembers {
 
-  /**
-   * A member's process and its startup options.
-   */
+  /** A member's process and its startup options. */
   private record Member(EtcdProcess process, StartSettings settings) {}
 
-  /**
-   * Records only whether an error occurred, because etcd itself reports the details.
-   */
+  /** Records only whether an error occurred, because etcd itself reports the details. */
   private static final class AnyFault implements YamlFaults {
     private boolean any;
 
@@ -44,14 +38,17 @@ public final class LocalMembers {
   }
 
   /**
-   * Caches members by endpoint, because a search reads all processes and a running process's settings do not change.
+   * Caches members by endpoint, because a search reads all processes and a running process's
+   * settings do not change.
    */
   private final Map<URI, Member> known = new ConcurrentHashMap<>();
 
   LocalMembers() {}
 
   /**
-   * Returns the startup options of the member at an endpoint, or null if it is not on this machine or we have no permission to read them. If several members listen on that port, prefers the one in our network namespace with exactly that address.
+   * Returns the startup options of the member at an endpoint, or null if it is not on this machine
+   * or we have no permission to read them. If several members listen on that port, prefers the one
+   * in our network namespace with exactly that address.
    */
   @Nullable StartSettings at(URI endpoint) {
     Member member = known.remove(endpoint);
@@ -67,7 +64,7 @@ public final class LocalMembers {
     // Accept only a local metrics URL, because a process can claim any URL and we would send our
     // certificate there.
     URI http = member.settings().http();
-    return http == null || LocalEndpoint.here(ClientUrl.of(http)) ? member.settings() : null;
+    return http == null || LocalEndpoint.isLocal(ClientUrl.of(http)) ? member.settings() : null;
   }
 
   /**
@@ -79,7 +76,7 @@ public final class LocalMembers {
    */
   static @Nullable EtcdProcess serving(URI endpoint) {
     List<ClientUrl> addresses = addresses(ClientUrl.of(endpoint));
-    if (addresses.isEmpty() || !addresses.stream().allMatch(LocalEndpoint::here)) {
+    if (addresses.isEmpty() || !addresses.stream().allMatch(LocalEndpoint::isLocal)) {
       Member contained = inContainer(ClientUrl.of(endpoint));
       return contained == null ? null : contained.process();
     }
@@ -93,7 +90,7 @@ public final class LocalMembers {
 
   private static boolean listensAt(EtcdProcess process, List<ClientUrl> addresses) {
     StartSettings settings = settings(process);
-    return settings != null && addresses.stream().anyMatch(url -> settings.fits(url) == 2);
+    return settings != null && addresses.stream().anyMatch(url -> settings.matchScore(url) == 2);
   }
 
   private static List<ClientUrl> addresses(ClientUrl url) {
@@ -111,20 +108,20 @@ public final class LocalMembers {
 
   private static @Nullable Member member(URI endpoint) {
     ClientUrl url = ClientUrl.of(endpoint);
-    return LocalEndpoint.here(url) ? member(url, EtcdProcess.all()) : inContainer(url);
+    return LocalEndpoint.isLocal(url) ? member(url, EtcdProcess.all()) : inContainer(url);
   }
 
   private static @Nullable Member member(ClientUrl endpoint, List<EtcdProcess> processes) {
     Member best = null;
-    int most = 0;
+    int bestPoints = 0;
     for (EtcdProcess process : processes) {
       StartSettings settings = settings(process);
-      int fits = settings == null ? 0 : settings.fits(endpoint);
+      int fits = settings == null ? 0 : settings.matchScore(endpoint);
       int points = fits == 0 ? 0 : fits + (process.inOurNetwork() ? 2 : 0);
-      if (settings != null && points > most) {
+      if (settings != null && points > bestPoints) {
         best = new Member(process, settings);
-        most = points;
-      } else if (points == most) {
+        bestPoints = points;
+      } else if (points == bestPoints) {
         best = null;
       }
     }
@@ -151,7 +148,8 @@ public final class LocalMembers {
   }
 
   /**
-   * Returns the scalar values of etcd's configuration file by flag name, or null if the text is not valid YAML.
+   * Returns the scalar values of etcd's configuration file by flag name, or null if the text is not
+   * valid YAML.
    */
   static @Nullable Map<String, String> keys(String text) {
     AnyFault faults = new AnyFault();
@@ -177,8 +175,8 @@ public final class LocalMembers {
 
   private static void addValues(YamlNode.Mapping mapping, String prefix, Map<String, String> keys) {
     for (YamlNode.Entry entry : mapping.entries()) {
-      if (entry.value() instanceof YamlNode.Scalar scalar && !scalar.nothing()) {
-        Boolean truth = scalar.truth();
+      if (entry.value() instanceof YamlNode.Scalar scalar && !scalar.isNull()) {
+        Boolean truth = scalar.asBoolean();
         keys.put(prefix + entry.key(), truth == null ? scalar.text() : truth.toString());
       }
     }

@@ -17,9 +17,7 @@ import java.util.List;
 /** Completes the user's settings from the etcd member on this machine. */
 public final class LocalSettings {
 
-  /**
-   * A timeout long enough for this process's first TLS handshake on a busy machine.
-   */
+  /** A timeout long enough for this process's first TLS handshake on a busy machine. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private LocalSettings() {}
@@ -34,7 +32,9 @@ public final class LocalSettings {
   }
 
   /**
-   * Completes the settings of a sidecar, which must start even if etcd is not there yet. If no endpoints are given, also enables the probe of the local member's disk. {@link Settings#discovery()} describes the result.
+   * Completes the settings of a sidecar, which must start even if etcd is not there yet. If no
+   * endpoints are given, also enables the probe of the local member's disk. {@link
+   * Settings#discovery()} describes the result.
    */
   public static Settings forSidecar(Settings settings) {
     if (settings.given(FleetOptions.FLEET)) {
@@ -125,9 +125,7 @@ public final class LocalSettings {
     }
   }
 
-  /**
-   * Requests the member list from the local member. Returns an empty list if that fails.
-   */
+  /** Requests the member list from the local member. Returns an empty list if that fails. */
   private static List<MemberInfo> members(LocalEtcd etcd) {
     try (MemberSources sources = new MemberSources(etcd.access(), TIMEOUT);
         MemberSource local = sources.source(etcd.endpoint())) {

@@ -11,14 +11,17 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds and reads the volumes of the local member at an endpoint. Follows the member across restarts and keeps reading its volumes while it is down. Use it from a single thread, which may block if a file system hangs.
+ * Finds and reads the volumes of the local member at an endpoint. Follows the member across
+ * restarts and keeps reading its volumes while it is down. Use it from a single thread, which may
+ * block if a file system hangs.
  */
 public final class LocalVolumes {
 
   private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * The maximum delay between searches. Searches back off because each one reads all processes, and in a container they may never succeed.
+   * The maximum delay between searches. Searches back off because each one reads all processes, and
+   * in a container they may never succeed.
    */
   private static final long LONGEST_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -38,7 +41,8 @@ public final class LocalVolumes {
    * Creates a reader for the member at an endpoint.
    *
    * @param probed the probe's directory, or null if there is none
-   * @param data a directory on the database's volume, or null. It is used when the member's process is not visible, and the probe's directory then represents the WAL volume
+   * @param data a directory on the database's volume, or null. It is used when the member's process
+   *     is not visible, and the probe's directory then represents the WAL volume
    */
   public LocalVolumes(URI endpoint, @Nullable Path probed, @Nullable Path data) {
     this.endpoint = endpoint;
@@ -71,7 +75,8 @@ public final class LocalVolumes {
   }
 
   /**
-   * Returns the member's directories, or null if they are unknown. Prefers paths that stay valid after the process exits.
+   * Returns the member's directories, or null if they are unknown. Prefers paths that stay valid
+   * after the process exits.
    */
   public @Nullable Directories directories() {
     return lasting == null ? directories : lasting;

@@ -60,14 +60,16 @@ final class MemberCertificates {
   }
 
   /**
-   * Returns whether the member requires client certificates, which is the case if it has a trusted CA file.
+   * Returns whether the member requires client certificates, which is the case if it has a trusted
+   * CA file.
    */
   boolean requiresClient() {
     return settings.value("trusted-ca-file") != null;
   }
 
   /**
-   * Returns a client certificate that the member accepts, or null. Prefers the client certificates that kubeadm and k3s issue over the member's own, and valid certificates over expired ones.
+   * Returns a client certificate that the member accepts, or null. Prefers the client certificates
+   * that kubeadm and k3s issue over the member's own, and valid certificates over expired ones.
    */
   @Nullable Pair client() {
     String ca = settings.value("trusted-ca-file");

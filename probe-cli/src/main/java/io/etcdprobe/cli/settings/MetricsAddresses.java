@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Parses the addresses where members serve HTTP. The user passes one URL per endpoint in the same order, {@code ENDPOINT=URL} for a single endpoint, or {@code http://:PORT} for that port on the host of every other endpoint.
+ * Parses the addresses where members serve HTTP. The user passes one URL per endpoint in the same
+ * order, {@code ENDPOINT=URL} for a single endpoint, or {@code http://:PORT} for that port on the
+ * host of every other endpoint.
  */
 public final class MetricsAddresses {
 
-  /**
-   * Looks up the startup options of the members on this machine.
-   */
+  /** Looks up the startup options of the members on this machine. */
   public static final MetricsEndpoints.Machine HERE = new LocalMembers()::at;
 
   private MetricsAddresses() {}
@@ -28,7 +28,8 @@ public final class MetricsAddresses {
    * @param given the addresses as the user wrote them; may be empty
    * @param endpoints the client URLs of the members
    * @param tls whether an endpoint without a scheme means https
-   * @throws UsageException if an address is invalid; the message does not name the source of the value
+   * @throws UsageException if an address is invalid; the message does not name the source of the
+   *     value
    */
   public static MetricsEndpoints parse(List<String> given, List<URI> endpoints, boolean tls)
       throws UsageException {

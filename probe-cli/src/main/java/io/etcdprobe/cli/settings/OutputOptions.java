@@ -46,9 +46,7 @@ public record OutputOptions(
           null,
           "record the results for etcd-probe explain. FILE and FILE.1 use at most 16 MB");
 
-  /**
-   * The file that records all readings for {@code watch --replay}.
-   */
+  /** The file that records all readings for {@code watch --replay}. */
   public static final Setting<Path> TRACE =
       Setting.ofFixed(
           "trace",

@@ -7,9 +7,7 @@ package io.etcdprobe.cli.settings;
  */
 public record Password(String text) {
 
-  /**
-   * Returns a placeholder that hides the password.
-   */
+  /** Returns a placeholder that hides the password. */
   @Override
   public String toString() {
     return "Password[...]";

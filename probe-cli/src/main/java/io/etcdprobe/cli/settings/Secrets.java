@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Helps keep secrets in their own files, because flags, environment variables and configuration files are visible to many users.
+ * Helps keep secrets in their own files, because flags, environment variables and configuration
+ * files are visible to many users.
  */
 public final class Secrets {
 
@@ -21,15 +22,14 @@ public final class Secrets {
 
   private Secrets() {}
 
-  /**
-   * Returns whether a key, or the suffix of a variable name, would hold a secret directly.
-   */
+  /** Returns whether a key, or the suffix of a variable name, would hold a secret directly. */
   public static boolean isSecret(String key) {
     return NAMES.contains(key.toLowerCase(Locale.ROOT));
   }
 
   /**
-   * Returns a warning if all users can read a secret file. The file is not rejected, because Kubernetes mounts secrets that way by default.
+   * Returns a warning if all users can read a secret file. The file is not rejected, because
+   * Kubernetes mounts secrets that way by default.
    */
   public static Optional<String> exposure(ClusterOptions.Secret secret) {
     return exposed(secret.file())
@@ -40,7 +40,8 @@ public final class Secrets {
   }
 
   /**
-   * Returns whether all users of this machine can read a file. Returns false if its permissions cannot be read.
+   * Returns whether all users of this machine can read a file. Returns false if its permissions
+   * cannot be read.
    */
   public static boolean exposed(Path file) {
     try {

@@ -4,13 +4,17 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declares one sidecar setting. The configuration key, command-line option, environment variable, help text, {@code --check-config} output and row in docs/reference/sidecar.md are all derived from it. Other commands also turn settings into options ({@link SettingOptions}).
+ * Declares one sidecar setting. The configuration key, command-line option, environment variable,
+ * help text, {@code --check-config} output and row in docs/reference/sidecar.md are all derived
+ * from it. Other commands also turn settings into options ({@link SettingOptions}).
  *
  * @param <T> the type of the parsed value
- * @param key the key in the file, where {@code probe.interval} means {@code interval} under {@code probe}
+ * @param key the key in the file, where {@code probe.interval} means {@code interval} under {@code
+ *     probe}
  * @param fallback the default as a user would write it, or null for none
  * @param meaning the description for the help and documentation, without the default
- * @param local whether it applies only to a sidecar next to a member, and not to one that watches a fleet
+ * @param local whether it applies only to a sidecar next to a member, and not to one that watches a
+ *     fleet
  * @param fixed whether a change takes effect only after a restart
  */
 public record Setting<T>(
@@ -36,16 +40,12 @@ public record Setting<T>(
     return new Setting<>(key, type, fallback, meaning, false, true);
   }
 
-  /**
-   * Returns the option name, such as {@code --probe-interval}.
-   */
+  /** Returns the option name, such as {@code --probe-interval}. */
   public String option() {
     return "--" + key.replace('.', '-');
   }
 
-  /**
-   * Returns the environment variable name, such as {@code ETCD_PROBE_PROBE_INTERVAL}.
-   */
+  /** Returns the environment variable name, such as {@code ETCD_PROBE_PROBE_INTERVAL}. */
   public String variable() {
     return "ETCD_PROBE_" + key.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
   }

@@ -11,7 +11,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * A picocli mixin that turns settings into command-line options with the same names, value formats and descriptions.
+ * A picocli mixin that turns settings into command-line options with the same names, value formats
+ * and descriptions.
  */
 @Command
 public final class SettingOptions {
@@ -69,7 +70,8 @@ public final class SettingOptions {
   }
 
   /**
-   * Splits a setting's description into the first sentence with the default, for the short help, and the rest.
+   * Splits a setting's description into the first sentence with the default, for the short help,
+   * and the rest.
    */
   private static String[] described(Setting<?> setting) {
     String[] lines = setting.meaning().split("\\. ", 2);
@@ -85,7 +87,8 @@ public final class SettingOptions {
   }
 
   /**
-   * Parses a value early so that picocli rejects a malformed duration or size, as it does for all other options.
+   * Parses a value early so that picocli rejects a malformed duration or size, as it does for all
+   * other options.
    */
   private static String readable(ValueType<?> type, String text) {
     try {
@@ -114,9 +117,7 @@ public final class SettingOptions {
     return texts;
   }
 
-  /**
-   * Returns whether a boolean option is turned on.
-   */
+  /** Returns whether a boolean option is turned on. */
   public boolean isOn(Setting<Boolean> setting) {
     return given().getOrDefault(setting, "").equals("true");
   }

@@ -7,7 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the values of settings and collects their errors, so that all errors are reported at once. Until then, an invalid value is replaced by its default.
+ * Parses the values of settings and collects their errors, so that all errors are reported at once.
+ * Until then, an invalid value is replaced by its default.
  */
 final class SettingReader {
 
@@ -19,9 +20,7 @@ final class SettingReader {
     this.faults = new ArrayList<>(settings.faults());
   }
 
-  /**
-   * Returns the value of a setting, or null if it has none.
-   */
+  /** Returns the value of a setting, or null if it has none. */
   <T> @Nullable T get(Setting<T> setting) {
     SettingValue value = settings.get(setting);
     if (value == null) {
@@ -44,9 +43,7 @@ final class SettingReader {
     }
   }
 
-  /**
-   * Returns the value of a setting that has a default.
-   */
+  /** Returns the value of a setting that has a default. */
   <T> T require(Setting<T> setting) {
     T value = get(setting);
     if (value == null) {
@@ -55,9 +52,7 @@ final class SettingReader {
     return value;
   }
 
-  /**
-   * Records an error for a setting that has a value.
-   */
+  /** Records an error for a setting that has a value. */
   void add(Setting<?> setting, String fault) {
     SettingValue value = settings.get(setting);
     if (value == null) {
@@ -70,9 +65,7 @@ final class SettingReader {
     faults.add(value.where() + fault);
   }
 
-  /**
-   * Records an error if only one of the two settings has a value.
-   */
+  /** Records an error if only one of the two settings has a value. */
   void requireBoth(Setting<?> one, Setting<?> other) {
     SettingValue first = settings.get(one);
     SettingValue second = settings.get(other);
@@ -84,7 +77,8 @@ final class SettingReader {
   }
 
   /**
-   * Returns the name of the missing setting of a pair. Uses etcdctl's variable name if the first setting came from such a variable.
+   * Returns the name of the missing setting of a pair. Uses etcdctl's variable name if the first
+   * setting came from such a variable.
    */
   private static String inWordsOf(SettingValue set, Setting<?> other) {
     if (!EtcdctlVariables.isOrigin(set.origin())) {

@@ -19,19 +19,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the values of all settings and their sources. The order of precedence is option, environment variable, configuration file, etcdctl's variables, and default.
+ * Holds the values of all settings and their sources. The order of precedence is option,
+ * environment variable, configuration file, etcdctl's variables, and default.
  */
 public final class Settings {
 
-  /**
-   * The environment variable that names the configuration file.
-   */
+  /** The environment variable that names the configuration file. */
   static final String FILE_VARIABLE = "ETCD_PROBE_CONFIG";
 
   private static final String PREFIX = "ETCD_PROBE_";
 
   /**
-   * The ETCD_PROBE_ variables that are not settings. The last three are for this program's own tests.
+   * The ETCD_PROBE_ variables that are not settings. The last three are for this program's own
+   * tests.
    */
   private static final Set<String> OTHERS =
       Set.of(
@@ -42,7 +42,8 @@ public final class Settings {
           "ETCD_PROBE_PROMETHEUS_DIRS");
 
   /**
-   * Matches the variables that Kubernetes adds to every container if a Service name starts with etcd-probe.
+   * Matches the variables that Kubernetes adds to every container if a Service name starts with
+   * etcd-probe.
    */
   private static final Pattern OF_KUBERNETES =
       Pattern.compile(
@@ -91,17 +92,13 @@ public final class Settings {
     return settings;
   }
 
-  /**
-   * Returns the given configuration file, or else the one named in the environment, or null.
-   */
+  /** Returns the given configuration file, or else the one named in the environment, or null. */
   public static @Nullable Path file(@Nullable Path given, Map<String, String> environment) {
     String named = environment.getOrDefault(FILE_VARIABLE, "");
     return given != null || named.isEmpty() ? given : Path.of(named);
   }
 
-  /**
-   * Works like {@link #of}, but ignores the configuration file and the ETCD_PROBE_ variables.
-   */
+  /** Works like {@link #of}, but ignores the configuration file and the ETCD_PROBE_ variables. */
   public static Settings of(Map<String, String> environment, Iterable<SettingValue> given) {
     Settings settings = new Settings();
     given.forEach(settings::set);
@@ -110,7 +107,9 @@ public final class Settings {
   }
 
   /**
-   * Fills unset settings from etcdctl's variables. A certificate and its key are used only if neither is set elsewhere. The password is used only together with the user, and only if no password file is set.
+   * Fills unset settings from etcdctl's variables. A certificate and its key are used only if
+   * neither is set elsewhere. The password is used only together with the user, and only if no
+   * password file is set.
    */
   private void fillFrom(EtcdctlVariables etcdctl) {
     fillFrom(etcdctl, ClusterOptions.ENDPOINTS);
@@ -197,9 +196,7 @@ public final class Settings {
     values.put(value.setting(), value);
   }
 
-  /**
-   * Returns the value of a setting, or null if it is not set and has no default.
-   */
+  /** Returns the value of a setting, or null if it is not set and has no default. */
   public @Nullable SettingValue get(Setting<?> setting) {
     return values.get(setting);
   }
@@ -217,9 +214,7 @@ public final class Settings {
         || given(ClusterOptions.USER);
   }
 
-  /**
-   * Returns the certificate and key files in use, keyed by etcdctl's variable names.
-   */
+  /** Returns the certificate and key files in use, keyed by etcdctl's variable names. */
   public Map<String, String> etcdctlCertificates() {
     Map<String, String> variables = new HashMap<>();
     for (Setting<?> setting :
@@ -245,17 +240,16 @@ public final class Settings {
     return local;
   }
 
-  /**
-   * Returns whether an endpoint is on this machine or belongs to the local member's container.
-   */
+  /** Returns whether an endpoint is on this machine or belongs to the local member's container. */
   public boolean isLocal(URI endpoint) {
     ClientUrl url = ClientUrl.of(endpoint);
-    return LocalEndpoint.here(url)
+    return LocalEndpoint.isLocal(url)
         || (local != null && EtcdFinder.same(ClientUrl.of(local.endpoint()), url));
   }
 
   /**
-   * Returns one line that describes the local member that was found, or why the search failed. Returns an empty string if no setting depends on the search.
+   * Returns one line that describes the local member that was found, or why the search failed.
+   * Returns an empty string if no setting depends on the search.
    */
   public String discovery() {
     return local != null && usesFoundValues() ? local.summary() : obstacle;
@@ -270,16 +264,15 @@ public final class Settings {
     return values.values().stream().anyMatch(value -> value.origin().equals(SettingValue.FOUND));
   }
 
-  /**
-   * Records the local member and uses its endpoint, unless the user passed endpoints.
-   */
+  /** Records the local member and uses its endpoint, unless the user passed endpoints. */
   void connectTo(LocalEtcd etcd) {
     local = etcd;
     fill(ClusterOptions.ENDPOINTS, etcd.endpoint());
   }
 
   /**
-   * Replaces the endpoint of a stopped local member with the endpoints of all members of its cluster.
+   * Replaces the endpoint of a stopped local member with the endpoints of all members of its
+   * cluster.
    */
   public void connectToCluster(List<URI> members) {
     set(
@@ -289,9 +282,7 @@ public final class Settings {
             SettingValue.FOUND));
   }
 
-  /**
-   * Uses the local member's certificates wherever the user did not pass any.
-   */
+  /** Uses the local member's certificates wherever the user did not pass any. */
   void useCertificates(LocalEtcd etcd) {
     Access access = etcd.access();
     foundTls = etcd.endpoint().getScheme().equals("https");
@@ -306,9 +297,7 @@ public final class Settings {
     }
   }
 
-  /**
-   * Sets a discovered value, unless the user already set one.
-   */
+  /** Sets a discovered value, unless the user already set one. */
   void fill(Setting<?> setting, @Nullable Object value) {
     if (value != null && !given(setting)) {
       set(new SettingValue(setting, value.toString(), SettingValue.FOUND));
@@ -328,9 +317,7 @@ public final class Settings {
         && !value.origin().equals(SettingValue.FOUND);
   }
 
-  /**
-   * Returns the values that the user set.
-   */
+  /** Returns the values that the user set. */
   List<SettingValue> given() {
     return SidecarOptions.SETTINGS.stream()
         .filter(this::given)
@@ -340,29 +327,24 @@ public final class Settings {
   }
 
   /**
-   * Returns the password from the command line or etcdctl's variables, or null if there is none. The variables are ignored if a password file is set.
+   * Returns the password from the command line or etcdctl's variables, or null if there is none.
+   * The variables are ignored if a password file is set.
    */
   public @Nullable Password password() {
     return password;
   }
 
-  /**
-   * Returns the values that came from etcdctl's variables.
-   */
+  /** Returns the values that came from etcdctl's variables. */
   public List<SettingValue> ofEtcdctl() {
     return given().stream().filter(value -> EtcdctlVariables.isOrigin(value.origin())).toList();
   }
 
-  /**
-   * Returns one error line for each key, variable or value that could not be read as a setting.
-   */
+  /** Returns one error line for each key, variable or value that could not be read as a setting. */
   public List<String> faults() {
     return faults;
   }
 
-  /**
-   * Returns the setting with the given configuration key, or null.
-   */
+  /** Returns the setting with the given configuration key, or null. */
   public static @Nullable Setting<?> ofKey(String key) {
     for (Setting<?> setting : SidecarOptions.SETTINGS) {
       if (setting.key().equals(key)) {
@@ -372,17 +354,13 @@ public final class Settings {
     return null;
   }
 
-  /**
-   * Returns whether a name is a group of keys in the configuration file, such as {@code probe}.
-   */
+  /** Returns whether a name is a group of keys in the configuration file, such as {@code probe}. */
   public static boolean isGroup(String name) {
     return SidecarOptions.SETTINGS.stream()
         .anyMatch(setting -> setting.key().startsWith(name + "."));
   }
 
-  /**
-   * Returns the settings whose values differ from those in {@code before}.
-   */
+  /** Returns the settings whose values differ from those in {@code before}. */
   public List<Setting<?>> changes(Settings before) {
     List<Setting<?>> changed = new ArrayList<>();
     for (Setting<?> setting : SidecarOptions.SETTINGS) {
@@ -395,9 +373,7 @@ public final class Settings {
     return changed;
   }
 
-  /**
-   * Formats all settings as a configuration file, with each value's origin in a comment.
-   */
+  /** Formats all settings as a configuration file, with each value's origin in a comment. */
   public String effective() {
     StringBuilder text = new StringBuilder();
     String group = "";

@@ -8,9 +8,7 @@ import io.etcdprobe.watch.client.parse.SourceException;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Queries a running sidecar at the address given with {@code --sidecar}.
- */
+/** Queries a running sidecar at the address given with {@code --sidecar}. */
 public final class SidecarAddress {
 
   private SidecarAddress() {}
@@ -19,19 +17,19 @@ public final class SidecarAddress {
    * Requests the sidecar's latest report.
    *
    * @param access the certificates and user for the sidecar
-   * @param oldest the maximum age of an acceptable report
+   * @param maxAge the maximum age of an acceptable report
    * @param inspect whether the sidecar should take new readings for its next reports
    * @throws ProbeException if the sidecar returns no report
    */
   public static SidecarVerdict ask(
-      String address, AccessOptions access, Duration oldest, boolean inspect)
+      String address, AccessOptions access, Duration maxAge, boolean inspect)
       throws UsageException, ProbeException, InterruptedException {
     try {
       return SidecarHttp.lastVerdict(
           access.credentials(),
           Endpoints.parse(List.of(address), access.impliesTls()).getFirst(),
           access.timeout(),
-          oldest,
+          maxAge,
           inspect);
     } catch (UsageException refused) {
       throw new UsageException("--sidecar: " + refused.getMessage());

@@ -11,7 +11,8 @@ import java.util.List;
  * @param cluster the options for the local member's cluster, unused when a fleet is configured
  * @param probe the options for probing the local member's disk
  * @param output the destinations of the results
- * @param protect the options for moving the leadership away from the local member while it is unhealthy
+ * @param protect the options for moving the leadership away from the local member while it is
+ *     unhealthy
  * @param fleet the options for watching many clusters instead of one
  */
 public record SidecarOptions(
@@ -21,9 +22,7 @@ public record SidecarOptions(
     ProtectOptions protect,
     FleetOptions fleet) {
 
-  /**
-   * All settings, in the order in which the help and the documentation list them.
-   */
+  /** All settings, in the order in which the help and the documentation list them. */
   public static final List<Setting<?>> SETTINGS = settings();
 
   private static List<Setting<?>> settings() {
@@ -58,7 +57,8 @@ public record SidecarOptions(
   }
 
   /**
-   * Rejects settings that do not apply to a fleet. etcdctl's variables are ignored, because they may be set for other uses.
+   * Rejects settings that do not apply to a fleet. etcdctl's variables are ignored, because they
+   * may be set for other uses.
    */
   private static void refuseOthers(Settings settings, SettingReader reader) {
     for (SettingValue value : settings.given()) {

@@ -13,9 +13,7 @@ public final class TimingOptions {
   private final SettingOptions options =
       SettingOptions.of(ClusterOptions.HEARTBEAT_INTERVAL, ClusterOptions.ELECTION_TIMEOUT);
 
-  /**
-   * Returns whether both the heartbeat interval and the election timeout were given.
-   */
+  /** Returns whether both the heartbeat interval and the election timeout were given. */
   public boolean complete() {
     return options.given().size() == 2;
   }
@@ -37,7 +35,8 @@ public final class TimingOptions {
   }
 
   /**
-   * Returns the timing that the user gave, with etcd's default for a missing value, or null if neither option was given.
+   * Returns the timing that the user gave, with etcd's default for a missing value, or null if
+   * neither option was given.
    */
   public @Nullable ElectionTiming orNull() throws UsageException {
     return options.given().isEmpty() ? null : or(ElectionTiming.DEFAULT);

@@ -22,30 +22,23 @@ import picocli.CommandLine.TypeConversionException;
  * @param label the placeholder for the value in help and messages, such as TIME
  * @param form whether the setting is a single value, a list or a switch
  * @param parser parses a value
- * @param range a description of the accepted values, such as "between 1ms and 1m", or empty if all are accepted
+ * @param range a description of the accepted values, such as "between 1ms and 1m", or empty if all
+ *     are accepted
  * @param accepted tests whether a value is in the range
  */
 public record ValueType<T>(
     String label, Form form, Parser<T> parser, String range, Predicate<T> accepted) {
 
-  /**
-   * The kinds of settings, by the number of values that they take.
-   */
+  /** The kinds of settings, by the number of values that they take. */
   public enum Form {
     SINGLE,
-    /**
-     * Comma-separated values. The configuration file may use a YAML list instead.
-     */
+    /** Comma-separated values. The configuration file may use a YAML list instead. */
     LIST,
-    /**
-     * True or false. An option without a value means true.
-     */
+    /** True or false. An option without a value means true. */
     SWITCH
   }
 
-  /**
-   * Parses the text of a setting's value.
-   */
+  /** Parses the text of a setting's value. */
   @FunctionalInterface
   public interface Parser<T> {
     /**
@@ -57,78 +50,58 @@ public record ValueType<T>(
     @Nullable T parse(String text) throws UsageException;
   }
 
-  /**
-   * A boolean, written as {@code true} or {@code false}.
-   */
-  static final ValueType<Boolean> SWITCH = of("true|false", Form.SWITCH, ValueType::truth);
+  /** A boolean, written as {@code true} or {@code false}. */
+  static final ValueType<Boolean> SWITCH = of("true|false", Form.SWITCH, ValueType::parseBoolean);
 
-  /**
-   * A duration with a required unit.
-   */
+  /** A duration with a required unit. */
   static final ValueType<Duration> TIME = of("TIME", Form.SINGLE, new DurationText()::convert);
 
-  /**
-   * A duration in which a number without a unit means milliseconds, as in etcd's own flags.
-   */
+  /** A duration in which a number without a unit means milliseconds, as in etcd's own flags. */
   static final ValueType<Duration> ETCD_TIME =
       of(
           "TIME",
           Form.SINGLE,
           text -> TIME.parser.parse(text.matches("[0-9]+") ? text + "ms" : text));
 
-  /**
-   * A file path.
-   */
+  /** A file path. */
   static final ValueType<Path> FILE = file("FILE");
 
-  /**
-   * Returns a type that accepts every value that parses.
-   */
+  /** Returns a type that accepts every value that parses. */
   static <T> ValueType<T> of(String label, Form form, Parser<T> parser) {
     return new ValueType<>(label, form, parser, "", value -> true);
   }
 
-  /**
-   * Returns a type for non-blank text.
-   */
+  /** Returns a type for non-blank text. */
   static ValueType<String> text(String label) {
     return of(label, Form.SINGLE, text -> filled(text, label));
   }
 
-  /**
-   * Returns a type for a file or directory path.
-   */
+  /** Returns a type for a file or directory path. */
   static ValueType<Path> file(String label) {
     return of(label, Form.SINGLE, text -> path(filled(text, label)));
   }
 
-  /**
-   * Returns a type for a duration within the given inclusive limits.
-   */
-  static ValueType<Duration> time(Duration least, Duration most) {
+  /** Returns a type for a duration within the given inclusive limits. */
+  static ValueType<Duration> time(Duration min, Duration max) {
     return new ValueType<>(
         TIME.label,
         Form.SINGLE,
         TIME.parser,
-        "between " + text(least) + " and " + text(most),
-        value -> value.compareTo(least) >= 0 && value.compareTo(most) <= 0);
+        "between " + text(min) + " and " + text(max),
+        value -> value.compareTo(min) >= 0 && value.compareTo(max) <= 0);
   }
 
-  /**
-   * Returns a type for a size between one byte and the given maximum.
-   */
-  static ValueType<Long> bytes(long most) {
+  /** Returns a type for a size between one byte and the given maximum. */
+  static ValueType<Long> bytes(long max) {
     return new ValueType<>(
         "BYTES",
         Form.SINGLE,
         new SizeText()::convert,
-        "between 1 and " + most + " bytes",
-        value -> value >= 1 && value <= most);
+        "between 1 and " + max + " bytes",
+        value -> value >= 1 && value <= max);
   }
 
-  /**
-   * Returns whether values of this type are file paths.
-   */
+  /** Returns whether values of this type are file paths. */
   public boolean isFile() {
     return equals(FILE);
   }
@@ -154,13 +127,14 @@ public record ValueType<T>(
   /**
    * Returns the text of a YAML value. List elements are joined with commas.
    *
-   * @throws UsageException if the node does not fit this type. The message does not name the setting
+   * @throws UsageException if the node does not fit this type. The message does not name the
+   *     setting
    */
   public String textOf(YamlNode node) throws UsageException {
     if (node instanceof Sequence list && form == Form.LIST) {
       List<String> texts = new ArrayList<>();
       for (YamlNode element : list.elements()) {
-        if (!(element instanceof Scalar scalar) || scalar.nothing()) {
+        if (!(element instanceof Scalar scalar) || scalar.isNull()) {
           throw new UsageException("expected a list of plain values");
         }
         texts.add(scalar.text());
@@ -170,15 +144,13 @@ public record ValueType<T>(
     if (!(node instanceof Scalar scalar)) {
       throw new UsageException("expected a single value (" + label + ")");
     }
-    if (scalar.nothing() || scalar.text().isEmpty()) {
+    if (scalar.isNull() || scalar.text().isEmpty()) {
       throw new UsageException("has no value. Set one (" + label + "), or remove the line.");
     }
     return scalar.text();
   }
 
-  /**
-   * Splits a comma-separated list.
-   */
+  /** Splits a comma-separated list. */
   static List<String> parts(String text) {
     return List.of(text.split(",", -1));
   }
@@ -198,7 +170,7 @@ public record ValueType<T>(
     }
   }
 
-  private static Boolean truth(String text) throws UsageException {
+  private static Boolean parseBoolean(String text) throws UsageException {
     return switch (text) {
       case "true" -> true;
       case "false" -> false;

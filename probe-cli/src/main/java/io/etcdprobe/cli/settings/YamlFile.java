@@ -16,7 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a user's YAML file. Each error is recorded as one line with the file name and, if known, the line number.
+ * Reads a user's YAML file. Each error is recorded as one line with the file name and, if known,
+ * the line number.
  */
 public final class YamlFile implements YamlFaults {
 
@@ -34,17 +35,18 @@ public final class YamlFile implements YamlFaults {
   }
 
   /**
-   * Returns the parsed document, or null if the file is empty or unreadable. An unreadable file is also recorded as an error.
+   * Returns the parsed document, or null if the file is empty or unreadable. An unreadable file is
+   * also recorded as an error.
    *
-   * @param mostBytes the maximum file size
+   * @param maxBytes the maximum file size
    * @param tooLarge the error message for a larger file
    */
-  public @Nullable YamlNode read(int mostBytes, String tooLarge) {
+  public @Nullable YamlNode read(int maxBytes, String tooLarge) {
     try (InputStream in = Files.newInputStream(path)) {
-      byte[] bytes = in.readNBytes(mostBytes + 1);
-      if (bytes.length <= mostBytes) {
+      byte[] bytes = in.readNBytes(maxBytes + 1);
+      if (bytes.length <= maxBytes) {
         String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        return YamlReader.read(text, this, mostBytes);
+        return YamlReader.read(text, this, maxBytes);
       }
       add(tooLarge);
     } catch (NoSuchFileException missing) {
@@ -59,9 +61,7 @@ public final class YamlFile implements YamlFaults {
     return null;
   }
 
-  /**
-   * Returns the location of a line as {@code PATH:LINE}, for error messages.
-   */
+  /** Returns the location of a line as {@code PATH:LINE}, for error messages. */
   public String place(int line) {
     return path + ":" + line;
   }

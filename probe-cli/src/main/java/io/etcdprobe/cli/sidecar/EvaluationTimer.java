@@ -5,7 +5,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Schedules the next evaluation at a regular interval, or immediately when another thread requests one.
+ * Schedules the next evaluation at a regular interval, or immediately when another thread requests
+ * one.
  */
 final class EvaluationTimer {
 
@@ -18,15 +19,14 @@ final class EvaluationTimer {
     this.due = clock.nanoTime();
   }
 
-  /**
-   * Ends the current wait immediately. This method is thread-safe.
-   */
+  /** Ends the current wait immediately. This method is thread-safe. */
   void wake() {
     woken.release();
   }
 
   /**
-   * Waits until the next evaluation is due. Missed evaluations are skipped. After an early wake-up, the next interval starts at the time of the wake-up.
+   * Waits until the next evaluation is due. Missed evaluations are skipped. After an early wake-up,
+   * the next interval starts at the time of the wake-up.
    *
    * @param nanos the interval between the previous evaluation and the next
    */

@@ -35,16 +35,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sidecar that watches many clusters and serves the results. It reloads the cluster list when the list changes.
+ * A sidecar that watches many clusters and serves the results. It reloads the cluster list when the
+ * list changes.
  */
 final class FleetSidecar implements AutoCloseable {
 
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  /**
-   * The interval between checks of the fleet files for changes, in seconds.
-   */
-  private static final int LOOK_AT_FILES = 5;
+  /** The interval between checks of the fleet files for changes, in seconds. */
+  private static final int FILE_CHECK_SECONDS = 5;
 
   private final SidecarOptions options;
   private final LineSink stderr;
@@ -57,9 +56,7 @@ final class FleetSidecar implements AutoCloseable {
   private final Fleet fleet;
   private final ServiceLoop loop = new ServiceLoop();
 
-  /**
-   * The latest state of each cluster that included a report, by cluster name.
-   */
+  /** The latest state of each cluster that included a report, by cluster name. */
   private final Map<String, ClusterState> reported = new ConcurrentHashMap<>();
 
   private @Nullable SidecarListener listener;
@@ -85,7 +82,8 @@ final class FleetSidecar implements AutoCloseable {
   }
 
   /**
-   * Opens all resources whose errors need a manual fix. Waits for the cluster list, which may be on a volume that is mounted later.
+   * Opens all resources whose errors need a manual fix. Waits for the cluster list, which may be on
+   * a volume that is mounted later.
    *
    * @throws FaultsException if the configuration is invalid, or every cluster entry is invalid
    * @throws UsageException if a resource named in the configuration is unavailable
@@ -167,15 +165,14 @@ final class FleetSidecar implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the report for the clusters in the fleet file.
-   */
+  /** Returns the report for the clusters in the fleet file. */
   private FleetReport listed() {
     return plan.with(fleet.report());
   }
 
   /**
-   * Returns the report for the clusters in the fleet file and those that scrapers requested as targets.
+   * Returns the report for the clusters in the fleet file and those that scrapers requested as
+   * targets.
    */
   private FleetReport everything() {
     List<ClusterState> all = new ArrayList<>(listed().clusters());
@@ -205,9 +202,7 @@ final class FleetSidecar implements AutoCloseable {
     now.exposure().ifPresent(warning -> log.write("exposure", "fleet: " + warning));
   }
 
-  /**
-   * Runs until a stop signal arrives.
-   */
+  /** Runs until a stop signal arrives. */
   void run() throws InterruptedException {
     StopSignals.handleService(loop::requestStop, loop::requestReload, () -> {});
     log.write(
@@ -225,7 +220,7 @@ final class FleetSidecar implements AutoCloseable {
   }
 
   private void look(boolean reload) {
-    boolean filesDue = ++steps % LOOK_AT_FILES == 0;
+    boolean filesDue = ++steps % FILE_CHECK_SECONDS == 0;
     if (reload || (filesDue && files.changed())) {
       if (reload) {
         events.reopen();
@@ -256,9 +251,7 @@ final class FleetSidecar implements AutoCloseable {
     }
   }
 
-  /**
-   * Logs the changes in a cluster's state. Each cluster calls this from its own thread.
-   */
+  /** Logs the changes in a cluster's state. Each cluster calls this from its own thread. */
   private void judged(ClusterState cluster) {
     ClusterState before = reported.get(cluster.name());
     String trouble = cluster.newTrouble(before);

@@ -21,15 +21,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves the heat map in {@code FILE.heatmap} next to the record file, so that it survives a restart. A background thread writes it every five minutes and at shutdown, so a hanging disk blocks nothing. I/O errors are ignored, because the record file already reports a failing disk. This class is not thread-safe.
+ * Saves the heat map in {@code FILE.heatmap} next to the record file, so that it survives a
+ * restart. A background thread writes it every five minutes and at shutdown, so a hanging disk
+ * blocks nothing. I/O errors are ignored, because the record file already reports a failing disk.
+ * This class is not thread-safe.
  */
 final class HeatmapFile implements AutoCloseable {
 
   private static final long INTERVAL_NANOS = HeatmapRecorder.FINE.toNanos();
 
-  /**
-   * The maximum file size to read. The heat map of a full day is about 40 KB.
-   */
+  /** The maximum file size to read. The heat map of a full day is about 40 KB. */
   private static final int LARGEST_BYTES = 300_000;
 
   private static final long CLOSING_MILLIS = 300;
@@ -39,13 +40,12 @@ final class HeatmapFile implements AutoCloseable {
   private @Nullable Supplier<Heatmap> latest;
   private long writtenNanos = System.nanoTime();
 
-  /**
-   * Whether the recorder already contains the data in the file.
-   */
+  /** Whether the recorder already contains the data in the file. */
   private volatile boolean known;
 
   /**
-   * Creates the heat map file for a record file, or one that does nothing if {@code record} is null.
+   * Creates the heat map file for a record file, or one that does nothing if {@code record} is
+   * null.
    */
   HeatmapFile(@Nullable Path record) {
     file = record == null ? null : record.resolveSibling(record.getFileName() + ".heatmap");
@@ -54,7 +54,8 @@ final class HeatmapFile implements AutoCloseable {
   /**
    * Loads the saved heat map into a recorder, unless the file was already read or written.
    *
-   * @param cluster the name that the saved heat map must have if it covers cluster members rather than a directory
+   * @param cluster the name that the saved heat map must have if it covers cluster members rather
+   *     than a directory
    */
   void restore(HeatmapRecorder recorder, String cluster) {
     if (file != null && !known) {
@@ -119,18 +120,14 @@ final class HeatmapFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Starts a background task unless the previous one is still waiting for the disk.
-   */
+  /** Starts a background task unless the previous one is still waiting for the disk. */
   private void start(Runnable task) {
     if (worker == null || !worker.isAlive()) {
       worker = Thread.ofPlatform().daemon().name("heatmap").start(task);
     }
   }
 
-  /**
-   * Saves the latest heat map, and waits briefly for the write to finish.
-   */
+  /** Saves the latest heat map, and waits briefly for the write to finish. */
   @Override
   public void close() {
     try {

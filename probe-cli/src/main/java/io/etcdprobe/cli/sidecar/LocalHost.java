@@ -11,7 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the watch with readings of the local machine and its connections. It stays valid when a reload replaces the {@link LocalHostPoller}.
+ * Provides the watch with readings of the local machine and its connections. It stays valid when a
+ * reload replaces the {@link LocalHostPoller}.
  */
 final class LocalHost implements LocalSource, AutoCloseable {
 
@@ -47,9 +48,7 @@ final class LocalHost implements LocalSource, AutoCloseable {
     return now;
   }
 
-  /**
-   * Returns the probe report that the watch last read, to avoid computing the quantiles again.
-   */
+  /** Returns the probe report that the watch last read, to avoid computing the quantiles again. */
   DiskProbeReport seen() {
     DiskProbeReport seen = last;
     return seen == null ? probe() : seen;
@@ -59,16 +58,12 @@ final class LocalHost implements LocalSource, AutoCloseable {
     return machine;
   }
 
-  /**
-   * Switches to a new poller. The caller must have closed the previous one.
-   */
-  void goOnWith(LocalHostPoller next) {
+  /** Switches to a new poller. The caller must have closed the previous one. */
+  void switchTo(LocalHostPoller next) {
     machine = next;
   }
 
-  /**
-   * Closes the connection reader, but not the poller.
-   */
+  /** Closes the connection reader, but not the poller. */
   @Override
   public void close() {
     sockets.close();

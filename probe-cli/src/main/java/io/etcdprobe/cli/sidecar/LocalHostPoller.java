@@ -24,11 +24,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the state of this machine once per second. It uses a dedicated thread, so that a hanging file system blocks no other thread. The disk probe starts as soon as its directory exists.
+ * Reads the state of this machine once per second. It uses a dedicated thread, so that a hanging
+ * file system blocks no other thread. The disk probe starts as soon as its directory exists.
  */
 final class LocalHostPoller implements AutoCloseable {
 
-  private static final long LOOK_MILLIS = 1000;
+  private static final long POLL_MILLIS = 1000;
   private static final long STALE_NANOS = 5_000_000_000L;
   private static final long RETRY_NANOS = 5_000_000_000L;
   private static final long JOIN_MILLIS = 300;
@@ -69,9 +70,11 @@ final class LocalHostPoller implements AutoCloseable {
    * Creates a poller. Call {@link #start} to start reading.
    *
    * @param endpoint the endpoint of the local member
-   * @param timing the election timing to assume until {@link #follow} provides the member's actual timing
+   * @param timing the election timing to assume until {@link #follow} provides the member's actual
+   *     timing
    * @param samples receives each disk sample, on a probe thread
-   * @param stalled runs on the same thread if a sample took at least the member's heartbeat interval
+   * @param stalled runs on the same thread if a sample took at least the member's heartbeat
+   *     interval
    */
   static LocalHostPoller of(
       ProbeOptions options,
@@ -94,9 +97,7 @@ final class LocalHostPoller implements AutoCloseable {
     return new LocalHostPoller(directory, volumes, wanted, samples, stalled, pauses);
   }
 
-  /**
-   * Starts the polling thread if a probe directory is configured.
-   */
+  /** Starts the polling thread if a probe directory is configured. */
   void start() {
     if (directory != null) {
       thread.start();
@@ -120,7 +121,7 @@ final class LocalHostPoller implements AutoCloseable {
         ReadResult<HostReading> read = look(reader);
         host = read;
         lookAtUsers(read);
-        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       }
     } catch (InterruptedException ended) {
       // The interrupt means that this poller is being closed.
@@ -128,7 +129,8 @@ final class LocalHostPoller implements AutoCloseable {
   }
 
   /**
-   * Reads the resource usage of other processes. Errors are ignored, so that the host readings continue.
+   * Reads the resource usage of other processes. Errors are ignored, so that the host readings
+   * continue.
    */
   private void lookAtUsers(ReadResult<HostReading> read) {
     HostReading machine = read.answer();
@@ -167,7 +169,8 @@ final class LocalHostPoller implements AutoCloseable {
   }
 
   /**
-   * Stops the probe if its directory was rejected after startup, which happens when the volume was hanging at first.
+   * Stops the probe if its directory was rejected after startup, which happens when the volume was
+   * hanging at first.
    */
   private void giveUpRefused() {
     DiskProbe running = probe;
@@ -199,9 +202,7 @@ final class LocalHostPoller implements AutoCloseable {
     return new ReadError(ReadError.Kind.OTHER, message);
   }
 
-  /**
-   * Returns the latest host reading without blocking.
-   */
+  /** Returns the latest host reading without blocking. */
   ReadResult<HostReading> host() {
     ReadResult<HostReading> last = host;
     long now = System.nanoTime();
@@ -211,15 +212,14 @@ final class LocalHostPoller implements AutoCloseable {
   }
 
   /**
-   * Adds the top resource consumers at the time of each local finding to the report. Call this from one thread only.
+   * Adds the top resource consumers at the time of each local finding to the report. Call this from
+   * one thread only.
    */
   WatchReport complete(WatchReport report, String member) {
     return users.complete(report, member, System.nanoTime());
   }
 
-  /**
-   * Sets the election timing that the local member actually uses.
-   */
+  /** Sets the election timing that the local member actually uses. */
   void follow(ElectionTiming known) {
     timing = known;
     DiskProbe running = probe;
@@ -228,9 +228,7 @@ final class LocalHostPoller implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the disk probe's report without blocking.
-   */
+  /** Returns the disk probe's report without blocking. */
   DiskProbeReport probe() {
     DiskProbe running = probe;
     if (running != null) {

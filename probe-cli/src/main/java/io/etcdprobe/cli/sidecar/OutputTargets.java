@@ -14,9 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Opens the outputs for a sidecar's findings, record and trace.
- */
+/** Opens the outputs for a sidecar's findings, record and trace. */
 final class OutputTargets {
 
   private OutputTargets() {}
@@ -59,16 +57,12 @@ final class OutputTargets {
     }
   }
 
-  /**
-   * Writes each event as one line.
-   */
+  /** Writes each event as one line. */
   static void write(List<FindingEvent> changes, LineSink events) {
     changes.forEach(change -> events.offer(DocumentType.EVENT.line(change)));
   }
 
-  /**
-   * Checks that the output files can be written, without creating them.
-   */
+  /** Checks that the output files can be written, without creating them. */
   static void check(OutputOptions options) throws UsageException {
     if (options.events() instanceof EventTarget.ToFile file) {
       check("events", file.path());
@@ -89,9 +83,7 @@ final class OutputTargets {
     }
   }
 
-  /**
-   * Starts a trace, or returns null if no file is given.
-   */
+  /** Starts a trace, or returns null if no file is given. */
   static @Nullable TraceWriter trace(@Nullable Path file, NoticeLog log) throws UsageException {
     try {
       return file == null

@@ -8,9 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Logs changes in the disk probe's state, and warnings about its volume.
- */
+/** Logs changes in the disk probe's state, and warnings about its volume. */
 final class ProbeLog {
 
   private final NoticeLog log;

@@ -8,26 +8,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tracks which members are reachable and which of their requests fail, and logs the changes.
- */
+/** Tracks which members are reachable and which of their requests fail, and logs the changes. */
 final class ReachabilityLog {
 
-  /**
-   * A request is logged as failing after it fails in this many consecutive reports.
-   */
-  static final int OFTEN = 15;
+  /** A request is logged as failing after it fails in this many consecutive reports. */
+  static final int FAILURE_THRESHOLD = 15;
 
   private final Map<String, Boolean> reachable = new HashMap<>();
 
-  /**
-   * Consecutive failures of reachable members, by endpoint and request type.
-   */
+  /** Consecutive failures of reachable members, by endpoint and request type. */
   private final Map<String, Map<String, Integer>> failures = new HashMap<>();
 
-  /**
-   * Logs the changes in the members' state. It is called every one or two seconds.
-   */
+  /** Logs the changes in the members' state. It is called every one or two seconds. */
   void logChanges(List<MemberReport> members, NoticeLog log) {
     for (MemberReport member : members) {
       Boolean before = reachable.put(member.endpoint(), member.reachable());
@@ -35,7 +27,7 @@ final class ReachabilityLog {
         log.write("member " + member.endpoint(), line(member, before));
       }
       if (member.reachable()) {
-        logQuestions(member, log);
+        logFailedRequests(member, log);
       } else {
         failures.remove(member.endpoint());
       }
@@ -45,19 +37,19 @@ final class ReachabilityLog {
     failures.keySet().retainAll(known);
   }
 
-  private void logQuestions(MemberReport member, NoticeLog log) {
+  private void logFailedRequests(MemberReport member, NoticeLog log) {
     Map<String, Integer> failing =
         failures.computeIfAbsent(member.endpoint(), unknown -> new HashMap<>());
     for (String source : Set.copyOf(failing.keySet())) {
       Integer times = member.troubles().containsKey(source) ? null : failing.remove(source);
-      if (times != null && times >= OFTEN) {
+      if (times != null && times >= FAILURE_THRESHOLD) {
         log.write(member.endpoint() + " " + source, label(member) + ": " + source + " works again");
       }
     }
     member
         .troubles()
         .forEach((source, why) -> {
-          if (failing.merge(source, 1, Integer::sum) == OFTEN) {
+          if (failing.merge(source, 1, Integer::sum) == FAILURE_THRESHOLD) {
             log.write(
                 member.endpoint() + " " + source,
                 label(member) + ": " + source + " failed: " + why);

@@ -4,12 +4,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * The main loop of a sidecar, for one cluster or a fleet. An unexpected exception in a step is logged and does not end the loop. Any thread may request a stop or a reload, and both interrupt the wait for the next step.
+ * The main loop of a sidecar, for one cluster or a fleet. An unexpected exception in a step is
+ * logged and does not end the loop. Any thread may request a stop or a reload, and both interrupt
+ * the wait for the next step.
  */
 final class ServiceLoop {
-  /**
-   * One iteration of the main loop.
-   */
+  /** One iteration of the main loop. */
   interface Step {
     /**
      * Runs one iteration. {@code reload} is true if a reload was requested since the previous one.

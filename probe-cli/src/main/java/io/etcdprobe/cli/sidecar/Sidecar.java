@@ -34,25 +34,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sidecar process, which runs next to a member, takes samples, evaluates them and serves the results. It exits with an error only at startup, and only for a problem that needs a manual fix. For a problem that may be temporary, it logs a message and waits.
+ * The sidecar process, which runs next to a member, takes samples, evaluates them and serves the
+ * results. It exits with an error only at startup, and only for a problem that needs a manual fix.
+ * For a problem that may be temporary, it logs a message and waits.
  */
 public final class Sidecar implements AutoCloseable {
 
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  /**
-   * The interval between evaluations while nothing is unusual.
-   */
+  /** The interval between evaluations while nothing is unusual. */
   private static final long QUIET_NANOS = 2 * SECOND_NANOS;
 
-  /**
-   * The interval between searches for a local member that is not responding.
-   */
+  /** The interval between searches for a local member that is not responding. */
   private static final long SEARCH_NANOS = 5 * SECOND_NANOS;
 
-  /**
-   * A source of settings, which is read at startup and on every reload.
-   */
+  /** A source of settings, which is read at startup and on every reload. */
   public interface Configuration {
     Settings read();
   }
@@ -106,7 +102,8 @@ public final class Sidecar implements AutoCloseable {
   }
 
   /**
-   * Evaluates the cluster every second, or every two seconds while nothing is unusual, until a stop signal arrives.
+   * Evaluates the cluster every second, or every two seconds while nothing is unusual, until a stop
+   * signal arrives.
    */
   public void run() throws InterruptedException {
     // Installs the signal handlers before anything starts, so that an early signal leaves no files
@@ -117,30 +114,27 @@ public final class Sidecar implements AutoCloseable {
     log.write("start", started());
     logDiscovery();
     logListener();
-    StartCache.complaint().ifPresent(warning -> log.write("cache", warning));
+    StartCache.warning().ifPresent(warning -> log.write("cache", warning));
     warnOfExposure();
     loop.run(
         this::look, () -> components.cluster().watch().ease() ? QUIET_NANOS : SECOND_NANOS, log);
   }
 
   /**
-   * Returns the listen address, such as {@code 127.0.0.1:9579}, or an empty string if there is no listener.
+   * Returns the listen address, such as {@code 127.0.0.1:9579}, or an empty string if there is no
+   * listener.
    */
   public String listening() {
     SidecarListener listener = components.listener();
     return listener == null ? "" : listener.toString();
   }
 
-  /**
-   * Returns the latest report, or null before the first one.
-   */
+  /** Returns the latest report, or null before the first one. */
   private @Nullable SidecarReport latest() {
     return latest;
   }
 
-  /**
-   * Stops the sidecar. If a hanging file system delays the shutdown, the process is terminated.
-   */
+  /** Stops the sidecar. If a hanging file system delays the shutdown, the process is terminated. */
   public void requestStop() {
     loop.requestStop();
     end.start();
@@ -189,7 +183,8 @@ public final class Sidecar implements AutoCloseable {
   }
 
   /**
-   * Searches for the local member while it is not responding, because it may start later or change its address.
+   * Searches for the local member while it is not responding, because it may start later or change
+   * its address.
    */
   private void followLocalEtcd() {
     SidecarReport report = latest;
@@ -286,9 +281,7 @@ public final class Sidecar implements AutoCloseable {
     probeLog.update(components.options().probe().directory(), probe, reading.answer());
   }
 
-  /**
-   * Applies the changed settings. Keeps the current configuration if the new one is invalid.
-   */
+  /** Applies the changed settings. Keeps the current configuration if the new one is invalid. */
   private void reload() {
     components.events().reopen();
     try {

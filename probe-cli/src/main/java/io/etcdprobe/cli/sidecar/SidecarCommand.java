@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * Implements {@code etcd-probe sidecar}, which runs next to a member and serves Prometheus metrics and a status page.
+ * Implements {@code etcd-probe sidecar}, which runs next to a member and serves Prometheus metrics
+ * and a status page.
  */
 @Command(
     name = "sidecar",

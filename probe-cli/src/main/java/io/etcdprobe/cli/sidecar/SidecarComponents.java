@@ -30,12 +30,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the resources that a sidecar opens from its configuration: the watch, the disk probe, the outputs and the listener. A reload replaces only the resources whose options changed.
+ * Holds the resources that a sidecar opens from its configuration: the watch, the disk probe, the
+ * outputs and the listener. A reload replaces only the resources whose options changed.
  */
 final class SidecarComponents implements AutoCloseable {
 
   /**
-   * The shutdown timeout. It is shorter than a container's grace period, which can be as short as five seconds.
+   * The shutdown timeout. It is shorter than a container's grace period, which can be as short as
+   * five seconds.
    */
   static final long CLOSING_MILLIS = 2500;
 
@@ -51,9 +53,7 @@ final class SidecarComponents implements AutoCloseable {
   private WatchRecord record;
   private HeatmapFile heatmapFile;
 
-  /**
-   * The heat map of the probe's own fdatasync calls, or null if the disk is not probed.
-   */
+  /** The heat map of the probe's own fdatasync calls, or null if the disk is not probed. */
   private volatile @Nullable HeatmapRecorder probed;
 
   private volatile WatchedCluster cluster;
@@ -96,7 +96,8 @@ final class SidecarComponents implements AutoCloseable {
   }
 
   /**
-   * Checks every resource that startup would open, except the port, which another process may currently use.
+   * Checks every resource that startup would open, except the port, which another process may
+   * currently use.
    *
    * @throws FaultsException if the web configuration is invalid
    * @throws UsageException if another resource named in the configuration is unavailable
@@ -116,7 +117,8 @@ final class SidecarComponents implements AutoCloseable {
   }
 
   /**
-   * Checks that the probe writes to the same file system as the WAL, if the WAL is stored next to the database.
+   * Checks that the probe writes to the same file system as the WAL, if the WAL is stored next to
+   * the database.
    */
   private static void checkVolumes(Path data, @Nullable Path probed) throws UsageException {
     if (!Files.isDirectory(data)) {
@@ -163,9 +165,7 @@ final class SidecarComponents implements AutoCloseable {
     }
   }
 
-  /**
-   * Starts polling the machine and probing its disk.
-   */
+  /** Starts polling the machine and probing its disk. */
   void start() {
     host.machine().start();
   }
@@ -183,16 +183,15 @@ final class SidecarComponents implements AutoCloseable {
   }
 
   /**
-   * Returns the heat map recorder. It has the probe's fdatasync latencies if the disk is probed, and the members' otherwise.
+   * Returns the heat map recorder. It has the probe's fdatasync latencies if the disk is probed,
+   * and the members' otherwise.
    */
   private HeatmapRecorder recorder() {
     HeatmapRecorder own = probed;
     return own == null ? cluster.watch().heatmap() : own;
   }
 
-  /**
-   * Returns the heat map of fdatasync latencies for the last day. This method is thread-safe.
-   */
+  /** Returns the heat map of fdatasync latencies for the last day. This method is thread-safe. */
   Heatmap heatmap(SidecarReport report) {
     return heatmap(report, report.member());
   }
@@ -203,7 +202,8 @@ final class SidecarComponents implements AutoCloseable {
   }
 
   /**
-   * Adds the findings of a report to the heat map, and periodically saves the heat map next to the record file.
+   * Adds the findings of a report to the heat map, and periodically saves the heat map next to the
+   * record file.
    */
   void keepHeatmap(SidecarReport report) {
     recorder().mark(report.watch().findings(), report.watch().time());
@@ -224,7 +224,9 @@ final class SidecarComponents implements AutoCloseable {
   }
 
   /**
-   * Applies a new configuration. New resources are opened before the old ones are closed, except for the probe and the listener. Unlike startup, a reload does not wait for missing resources, because the old configuration still works.
+   * Applies a new configuration. New resources are opened before the old ones are closed, except
+   * for the probe and the listener. Unlike startup, a reload does not wait for missing resources,
+   * because the old configuration still works.
    *
    * @throws FaultsException if the web configuration is invalid, in which case nothing has changed
    * @throws UsageException if another resource is unavailable, in which case nothing has changed
@@ -257,7 +259,7 @@ final class SidecarComponents implements AutoCloseable {
     WatchRecord newRecord = otherRecord ? OutputTargets.record(output.record(), log) : record;
     try {
       if (otherWatch) {
-        watchAnew(wanted);
+        replaceWatch(wanted);
       }
     } catch (UsageException refused) {
       replace(newEvents, events);
@@ -267,7 +269,7 @@ final class SidecarComponents implements AutoCloseable {
     if (otherMachine) {
       // Closes the old probe first, because two probes must not run in one directory.
       host.machine().close();
-      host.goOnWith(machine(wanted));
+      host.switchTo(machine(wanted));
       host.machine().start();
     }
     replace(events, newEvents);
@@ -302,7 +304,8 @@ final class SidecarComponents implements AutoCloseable {
   }
 
   /**
-   * Returns the recorder for the probe, reusing the current one if the directory is unchanged, or null if the disk is not probed.
+   * Returns the recorder for the probe, reusing the current one if the directory is unchanged, or
+   * null if the disk is not probed.
    */
   private @Nullable HeatmapRecorder ownRecorder(ProbeOptions wanted) {
     if (wanted.directory() == null || wanted.off()) {
@@ -331,13 +334,11 @@ final class SidecarComponents implements AutoCloseable {
     return started;
   }
 
-  /**
-   * Replaces the watch once its missing certificates, keys or password have become available.
-   */
+  /** Replaces the watch once its missing certificates, keys or password have become available. */
   void watchWhenPossible() {
     if (cluster.canBegin()) {
       try {
-        watchAnew(options);
+        replaceWatch(options);
         heatmapFile.restore(recorder(), endpoints(options));
         log.write("access", "loaded the credentials");
       } catch (UsageException changed) {
@@ -346,10 +347,8 @@ final class SidecarComponents implements AutoCloseable {
     }
   }
 
-  /**
-   * Replaces the watch. The new watch keeps the heat map if the endpoints are unchanged.
-   */
-  private void watchAnew(SidecarOptions wanted) throws UsageException {
+  /** Replaces the watch. The new watch keeps the heat map if the endpoints are unchanged. */
+  private void replaceWatch(SidecarOptions wanted) throws UsageException {
     WatchedCluster next = watch(wanted);
     if (endpoints(wanted).equals(endpoints(options))) {
       Instant now = Instant.now();
@@ -360,9 +359,7 @@ final class SidecarComponents implements AutoCloseable {
     cluster = next;
   }
 
-  /**
-   * Returns the endpoints as a sorted string, so that their order does not affect comparisons.
-   */
+  /** Returns the endpoints as a sorted string, so that their order does not affect comparisons. */
   private static String endpoints(SidecarOptions options) {
     return options.cluster().endpoints().stream()
         .map(URI::toString)
@@ -370,9 +367,7 @@ final class SidecarComponents implements AutoCloseable {
         .collect(Collectors.joining(" "));
   }
 
-  /**
-   * Closes the old resource unless it is the same as the kept one.
-   */
+  /** Closes the old resource unless it is the same as the kept one. */
   private static void replace(AutoCloseable old, AutoCloseable kept) {
     if (!old.equals(kept)) {
       try {

@@ -11,7 +11,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the HTTP listener for metrics and the status page. Some failures are temporary, especially at boot, such as an address that is not assigned yet or a file on an unmounted volume. In those cases the listener retries in the background while the rest of the sidecar runs.
+ * Runs the HTTP listener for metrics and the status page. Some failures are temporary, especially
+ * at boot, such as an address that is not assigned yet or a file on an unmounted volume. In those
+ * cases the listener retries in the background while the rest of the sidecar runs.
  */
 final class SidecarListener implements AutoCloseable {
 
@@ -26,9 +28,7 @@ final class SidecarListener implements AutoCloseable {
   private @Nullable Thread waiting;
   private boolean closed;
 
-  /**
-   * Opens an HTTP listener that serves the sidecar's pages.
-   */
+  /** Opens an HTTP listener that serves the sidecar's pages. */
   @FunctionalInterface
   interface Opening {
     HttpListener open(ListenOptions options) throws ListenException;
@@ -51,7 +51,7 @@ final class SidecarListener implements AutoCloseable {
     try {
       listener.open();
     } catch (ListenException refused) {
-      if (!refused.passes()) {
+      if (!refused.retryable()) {
         throw new FaultsException(refused.faults());
       }
       listener.await(refused);
@@ -115,7 +115,8 @@ final class SidecarListener implements AutoCloseable {
   }
 
   /**
-   * Closes this listener and returns a new one at the same address with another web configuration. If the new listener cannot open, it keeps retrying in the background.
+   * Closes this listener and returns a new one at the same address with another web configuration.
+   * If the new listener cannot open, it keeps retrying in the background.
    */
   SidecarListener again(@Nullable Path webConfig) {
     // Reuses the bound address, so that an automatically chosen port stays the same.
@@ -130,7 +131,8 @@ final class SidecarListener implements AutoCloseable {
   }
 
   /**
-   * Logs new errors in the web configuration and its files, and the reason why the listener is not open.
+   * Logs new errors in the web configuration and its files, and the reason why the listener is not
+   * open.
    */
   synchronized void logChanges(NoticeLog log) {
     HttpListener open = listener;
@@ -145,9 +147,7 @@ final class SidecarListener implements AutoCloseable {
     logged = now;
   }
 
-  /**
-   * Returns the state for the log, such as {@code listening on 127.0.0.1:9579}.
-   */
+  /** Returns the state for the log, such as {@code listening on 127.0.0.1:9579}. */
   synchronized String state() {
     return listener == null ? "not listening yet (will retry)" : "listening on " + this;
   }
@@ -169,9 +169,7 @@ final class SidecarListener implements AutoCloseable {
         : new ListenAddress(address.host(), listener.address().getPort());
   }
 
-  /**
-   * Returns the listen address, such as {@code 127.0.0.1:9579}.
-   */
+  /** Returns the listen address, such as {@code 127.0.0.1:9579}. */
   @Override
   public String toString() {
     return bound().toString();

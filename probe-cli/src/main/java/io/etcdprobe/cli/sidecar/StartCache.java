@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that the JVM uses the class cache next to the jars ({@code -XX:AOTCache}). The cache is file-backed, so the kernel can evict and share its pages. Without it, the classes use about 18 MB of private memory for the lifetime of the sidecar. The JVM silently ignores the cache if the size or modification time of a jar has changed since the cache was built.
+ * Checks that the JVM uses the class cache next to the jars ({@code -XX:AOTCache}). The cache is
+ * file-backed, so the kernel can evict and share its pages. Without it, the classes use about 18 MB
+ * of private memory for the lifetime of the sidecar. The JVM silently ignores the cache if the size
+ * or modification time of a jar has changed since the cache was built.
  */
 final class StartCache {
 
@@ -16,12 +19,10 @@ final class StartCache {
 
   private StartCache() {}
 
-  /**
-   * Returns a warning if this process was started with a cache but could not use it.
-   */
-  static Optional<String> complaint() {
+  /** Returns a warning if this process was started with a cache but could not use it. */
+  static Optional<String> warning() {
     try {
-      return complaint(
+      return warning(
           ManagementFactory.getRuntimeMXBean().getInputArguments(),
           Files.readAllLines(Path.of("/proc/self/maps")));
     } catch (IOException unknown) {
@@ -33,9 +34,10 @@ final class StartCache {
    * Returns a warning if the cache named in the JVM arguments is not mapped into memory.
    *
    * @param arguments the JVM arguments
-   * @param maps the lines of {@code /proc/self/maps}, each of which ends with the path of the mapped file
+   * @param maps the lines of {@code /proc/self/maps}, each of which ends with the path of the
+   *     mapped file
    */
-  static Optional<String> complaint(List<String> arguments, List<String> maps) {
+  static Optional<String> warning(List<String> arguments, List<String> maps) {
     return arguments.stream()
         .filter(argument -> argument.startsWith(FLAG))
         .map(argument -> argument.substring(FLAG.length()))

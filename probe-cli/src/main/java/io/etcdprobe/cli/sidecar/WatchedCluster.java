@@ -15,9 +15,7 @@ import io.etcdprobe.watch.live.loop.WatchOptions;
 import java.net.URI;
 import java.util.List;
 
-/**
- * Holds the watch of a cluster and its connections, and logs which members are reachable.
- */
+/** Holds the watch of a cluster and its connections, and logs which members are reachable. */
 final class WatchedCluster implements AutoCloseable {
 
   private final MemberSources sources;
@@ -40,11 +38,12 @@ final class WatchedCluster implements AutoCloseable {
   /**
    * Starts watching the cluster.
    *
-   * @throws UsageException if the certificates, keys or password cannot be used, or an endpoint is invalid
+   * @throws UsageException if the certificates, keys or password cannot be used, or an endpoint is
+   *     invalid
    */
   static WatchedCluster start(ClusterOptions options, LocalSource machine) throws UsageException {
     MemberSources sources = sources(options, true);
-    boolean lacks = sources.lacking();
+    boolean lacks = sources.awaitingCredentials();
     try {
       List<URI> endpoints = LocalEndpoint.first(options.endpoints());
       endpoints.forEach(endpoint -> sources.source(endpoint).close());
@@ -72,9 +71,7 @@ final class WatchedCluster implements AutoCloseable {
     }
   }
 
-  /**
-   * Validates the options as startup would, without leaving any connection open.
-   */
+  /** Validates the options as startup would, without leaving any connection open. */
   static void check(ClusterOptions options) throws UsageException {
     try (MemberSources sources = sources(options, false)) {
       options.endpoints().forEach(endpoint -> sources.source(endpoint).close());
@@ -92,7 +89,7 @@ final class WatchedCluster implements AutoCloseable {
           options.metricsEndpoints());
     } catch (AccessException refused) {
       throw new UsageException(
-          EtcdctlVariables.blamed(options.ofEtcdctl(), String.valueOf(refused.getMessage())));
+          EtcdctlVariables.withOrigin(options.ofEtcdctl(), String.valueOf(refused.getMessage())));
     }
   }
 
@@ -100,9 +97,7 @@ final class WatchedCluster implements AutoCloseable {
     return watch;
   }
 
-  /**
-   * Returns the etcd name of the local member, or an empty string while it is unknown.
-   */
+  /** Returns the etcd name of the local member, or an empty string while it is unknown. */
   String localMember(WatchReport report) {
     return report.members().stream()
         .filter(member -> member.endpoint().equals(local.toString()) && !member.id().isEmpty())
@@ -112,15 +107,14 @@ final class WatchedCluster implements AutoCloseable {
   }
 
   /**
-   * Returns whether credential files that were missing at startup are now available. The watch must then be replaced, because its recorded failures would look like member failures.
+   * Returns whether credential files that were missing at startup are now available. The watch must
+   * then be replaced, because its recorded failures would look like member failures.
    */
   boolean canBegin() {
-    return lacked && !sources.lacking();
+    return lacked && !sources.awaitingCredentials();
   }
 
-  /**
-   * Returns whether every member has been polled once, or twice the request timeout has passed.
-   */
+  /** Returns whether every member has been polled once, or twice the request timeout has passed. */
   boolean settled() {
     return System.nanoTime() - settledAt > 0 || watch.ready();
   }

@@ -39,9 +39,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Implements {@code etcd-probe top}, which shows the keys that are written most.
- */
+/** Implements {@code etcd-probe top}, which shows the keys that are written most. */
 @Command(
     name = "top",
     description = {
@@ -131,7 +129,8 @@ public final class TopCommand extends ProbeCommand {
   }
 
   /**
-   * Counts writes repeatedly and shows them on the live screen. Only a failure of the first count is an error.
+   * Counts writes repeatedly and shows them on the live screen. Only a failure of the first count
+   * is an error.
    */
   private void repeat(MemberSources sources, List<URI> endpoints)
       throws IOException, InterruptedException, ProbeException {
@@ -153,7 +152,7 @@ public final class TopCommand extends ProbeCommand {
                   : new TopText(report));
         }
         first = false;
-        long period = report == null ? 0 : KeyWatch.leastPeriodNanos(report.keys());
+        long period = report == null ? 0 : KeyWatch.minPeriodNanos(report.keys());
         wait = result.startNanos() + Math.max(LIVE_COUNT.toNanos(), period) - System.nanoTime();
       } while (!stopped.await(wait, TimeUnit.NANOSECONDS));
     }

@@ -1,6 +1,4 @@
-/**
- * Implements the {@code etcd-probe top} command.
- */
+/** Implements the {@code etcd-probe top} command. */
 @NullMarked
 package io.etcdprobe.cli.top;
 

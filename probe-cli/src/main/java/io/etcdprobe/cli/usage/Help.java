@@ -16,16 +16,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/**
- * Formats a command's help for 80 columns. The short form fits a screen of 24 lines.
- */
+/** Formats a command's help for 80 columns. The short form fits a screen of 24 lines. */
 public final class Help {
 
   private static final int WIDTH = 80;
 
-  /**
-   * The maximum width of the label column. A longer label gets its own line.
-   */
+  /** The maximum width of the label column. A longer label gets its own line. */
   private static final int WIDEST_LABEL = 25;
 
   private final CommandSpec command;
@@ -37,9 +33,7 @@ public final class Help {
     this.full = full;
   }
 
-  /**
-   * Returns the text for {@code --help}, which has examples and the most common options.
-   */
+  /** Returns the text for {@code --help}, which has examples and the most common options. */
   public static String brief(CommandSpec command) {
     return new Help(command, false).write();
   }
@@ -72,9 +66,7 @@ public final class Help {
     return List.of(usage(command).examples());
   }
 
-  /**
-   * Returns the command's synopsis, such as {@code etcd-probe disk [OPTIONS] [DIR]}.
-   */
+  /** Returns the command's synopsis, such as {@code etcd-probe disk [OPTIONS] [DIR]}. */
   public static String synopsis(CommandSpec command) {
     StringBuilder synopsis = new StringBuilder(command.qualifiedName());
     if (!command.subcommands().isEmpty()) {
@@ -96,9 +88,7 @@ public final class Help {
     return synopsis.toString();
   }
 
-  /**
-   * Returns a command's own notes, followed by the shared notes for its connection options.
-   */
+  /** Returns a command's own notes, followed by the shared notes for its connection options. */
   public static List<String> notes(CommandSpec command) {
     List<String> notes = new ArrayList<>(List.of(command.usageMessage().footer()));
     if (command.optionsMap().containsKey("--password")) {
@@ -255,7 +245,8 @@ public final class Help {
   }
 
   /**
-   * Appends a prefix and word-wrapped text, indenting continuation lines by the length of the prefix.
+   * Appends a prefix and word-wrapped text, indenting continuation lines by the length of the
+   * prefix.
    */
   private void wrap(String prefix, String words) {
     StringBuilder line = new StringBuilder(prefix);

@@ -18,7 +18,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * A command line in canonical form, with the command first and each option under its long name. All aliases, including etcdctl's, are resolved here, so commands and picocli never see them.
+ * A command line in canonical form, with the command first and each option under its long name. All
+ * aliases, including etcdctl's, are resolved here, so commands and picocli never see them.
  *
  * @param command the command that the user named
  * @param options the options and operands of that command
@@ -26,9 +27,7 @@ import picocli.CommandLine.TypeConversionException;
  */
 public record Invocation(CommandSpec command, List<String> options, Request request) {
 
-  /**
-   * The actions that a command line can request.
-   */
+  /** The actions that a command line can request. */
   public enum Request {
     RUN,
     HELP,
@@ -63,7 +62,8 @@ public record Invocation(CommandSpec command, List<String> options, Request requ
           "(?i)text|json|nagios|npd|html|markdown|simple|table|wide|yaml|fields|protobuf");
 
   /**
-   * Parses the process arguments. An error never quotes the value of an unknown option, because it may be a password.
+   * Parses the process arguments. An error never quotes the value of an unknown option, because it
+   * may be a password.
    *
    * @throws UsageException if a command or an option is unknown, or an option lacks its value
    */
@@ -124,9 +124,7 @@ public record Invocation(CommandSpec command, List<String> options, Request requ
     return word.length() > 1 && word.startsWith("-");
   }
 
-  /**
-   * Returns whether an option that precedes the command takes the next argument as its value.
-   */
+  /** Returns whether an option that precedes the command takes the next argument as its value. */
   private static boolean takesNextWord(CommandSpec parent, String word) throws UsageException {
     Word option = Word.of(word);
     if (option.value != null || word.equals("--json") || word.equals("--cluster")) {
@@ -178,14 +176,16 @@ public record Invocation(CommandSpec command, List<String> options, Request requ
   }
 
   /**
-   * Returns whether the command discovers all members by default, which etcdctl does only with {@code --cluster}.
+   * Returns whether the command discovers all members by default, which etcdctl does only with
+   * {@code --cluster}.
    */
   private static boolean discoversMembers(CommandSpec command) {
     return command.optionsMap().containsKey("--no-discover") || command.name().equals("can-stop");
   }
 
   /**
-   * Reads the option's value from the next argument if needed, and converts format aliases to {@code --format}.
+   * Reads the option's value from the next argument if needed, and converts format aliases to
+   * {@code --format}.
    */
   private static Word withValue(CommandSpec command, Word word, Deque<String> words)
       throws UsageException {
@@ -211,7 +211,8 @@ public record Invocation(CommandSpec command, List<String> options, Request requ
   }
 
   /**
-   * Returns the longest of etcdctl's timeouts, because {@code --timeout} covers both connecting and the request.
+   * Returns the longest of etcdctl's timeouts, because {@code --timeout} covers both connecting and
+   * the request.
    */
   private static Word longest(List<Word> timeouts) throws UsageException {
     Word longest = timeouts.getFirst();

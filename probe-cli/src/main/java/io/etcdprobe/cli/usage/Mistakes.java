@@ -18,9 +18,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Explains a mistake in the command line in one line, with the likely correction. */
 public final class Mistakes {
 
-  /**
-   * Command and option names from other tools, mapped to their etcd-probe equivalents.
-   */
+  /** Command and option names from other tools, mapped to their etcd-probe equivalents. */
   private static final List<Synonyms> SYNONYMS =
       List.of(
           new Synonyms("check", "status health endpoint member alarm doctor diagnose"),
@@ -43,9 +41,7 @@ public final class Mistakes {
           new Synonyms("--from", "--since"),
           new Synonyms("--to", "--until"));
 
-  /**
-   * Advice for options that a command intentionally does not have.
-   */
+  /** Advice for options that a command intentionally does not have. */
   private static final Map<String, String> ADVICE =
       Map.of(
           "watch --once",

@@ -1,6 +1,4 @@
-/**
- * Parses the command line, explains usage errors, and prints the help.
- */
+/** Parses the command line, explains usage errors, and prints the help. */
 @NullMarked
 package io.etcdprobe.cli.usage;
 

@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Mixin;
 
-/**
- * The options that select the cluster to watch and control how it is polled.
- */
+/** The options that select the cluster to watch and control how it is polled. */
 public final class ClusterArguments {
 
   @Mixin
@@ -38,9 +36,7 @@ public final class ClusterArguments {
     return access;
   }
 
-  /**
-   * Returns the connection settings, with missing values taken from etcdctl's variables.
-   */
+  /** Returns the connection settings, with missing values taken from etcdctl's variables. */
   public Settings settings() throws UsageException, ProbeException {
     return access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
   }

@@ -26,9 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Implements {@code etcd-probe demo}, which replays a recorded incident and needs no cluster.
- */
+/** Implements {@code etcd-probe demo}, which replays a recorded incident and needs no cluster. */
 @Command(
     name = "demo",
     description = {
@@ -51,7 +49,8 @@ public final class DemoCommand extends ProbeCommand {
       "Not your cluster. In this replay the leader's disk hangs for 20s.";
 
   /**
-   * A copy of kubernetes-leader-disk-hangs.3.5.30.3.trace.xz in examples/lab/traces. The disk starts to hang 15s into the trace.
+   * A copy of kubernetes-leader-disk-hangs.3.5.30.3.trace.xz in examples/lab/traces. The disk
+   * starts to hang 15s into the trace.
    */
   private static final TraceReplay TRACE =
       new TraceReplay(
@@ -88,7 +87,8 @@ public final class DemoCommand extends ProbeCommand {
   }
 
   /**
-   * Replays the trace in real time on the live screen, or at full speed as plain lines if there is no live screen.
+   * Replays the trace in real time on the live screen, or at full speed as plain lines if there is
+   * no live screen.
    */
   private void print() throws IOException, InterruptedException, ProbeException {
     try (WatchOutput output =
@@ -111,7 +111,8 @@ public final class DemoCommand extends ProbeCommand {
   }
 
   /**
-   * Replays the trace on the status page in a loop, so that a user who opens the page late still sees the incident.
+   * Replays the trace on the status page in a loop, so that a user who opens the page late still
+   * sees the incident.
    */
   private void serve(ListenAddress address)
       throws InterruptedException, ProbeException, UsageException {

@@ -42,9 +42,11 @@ public final class LiveCluster implements AutoCloseable {
    *
    * @param endpoints the members, with the local member first if there is one
    * @param interval the time between two requests to each source
-   * @param waitsForKeys whether a finding may be delayed by a few seconds, so that it can name the keys that cause it
+   * @param waitsForKeys whether a finding may be delayed by a few seconds, so that it can name the
+   *     keys that cause it
    * @throws UsageException if an option or endpoint is invalid
-   * @throws ProbeException if certificates or the password cannot be read, or the endpoints are wrong ({@link AccessOptions#checkConnection})
+   * @throws ProbeException if certificates or the password cannot be read, or the endpoints are
+   *     wrong ({@link AccessOptions#checkConnection})
    */
   public static LiveCluster start(
       ClusterArguments arguments,
@@ -70,7 +72,8 @@ public final class LiveCluster implements AutoCloseable {
   }
 
   /**
-   * Checks the connection while the watch is already polling, so that a hanging member adds no extra delay.
+   * Checks the connection while the watch is already polling, so that a hanging member adds no
+   * extra delay.
    */
   private void checkConnection(Settings settings)
       throws InterruptedException, UsageException, ProbeException {
@@ -99,7 +102,8 @@ public final class LiveCluster implements AutoCloseable {
   }
 
   /**
-   * Evaluates the rules now. Findings about the local machine name the processes that cause its load.
+   * Evaluates the rules now. Findings about the local machine name the processes that cause its
+   * load.
    */
   public WatchReport judge() {
     WatchReport judged = watch.judge();

@@ -21,7 +21,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the local member's volume, the host counters and the busiest processes once per second. It writes nothing, and uses a dedicated thread because a file system can hang.
+ * Reads the local member's volume, the host counters and the busiest processes once per second. It
+ * writes nothing, and uses a dedicated thread because a file system can hang.
  */
 public final class LocalMachine implements LocalSource, AutoCloseable {
 
@@ -36,7 +37,8 @@ public final class LocalMachine implements LocalSource, AutoCloseable {
   private volatile @Nullable ReadResult<HostReading> last;
 
   /**
-   * Starts the reader thread, which reads only if the etcd process that serves the endpoint is visible.
+   * Starts the reader thread, which reads only if the etcd process that serves the endpoint is
+   * visible.
    */
   LocalMachine(URI endpoint) {
     thread = Thread.ofPlatform().daemon().name("host").start(() -> run(endpoint));
@@ -104,9 +106,7 @@ public final class LocalMachine implements LocalSource, AutoCloseable {
     return pauses.delays();
   }
 
-  /**
-   * Adds the processes that caused load on this machine to the findings about the local member.
-   */
+  /** Adds the processes that caused load on this machine to the findings about the local member. */
   WatchReport complete(WatchReport report, String member) {
     return first == null ? report : users.complete(report, member, System.nanoTime());
   }

@@ -28,7 +28,8 @@ record TraceReplay(String name, TraceReader.Source source, Duration start) {
    * Replays the trace until it ends or {@code stop} is counted down, and returns the last report.
    *
    * @param realTime whether to wait for the recorded intervals between steps
-   * @throws ProbeException if the trace cannot be read to its end. The listener has already received the earlier steps
+   * @throws ProbeException if the trace cannot be read to its end. The listener has already
+   *     received the earlier steps
    */
   WatchReport run(boolean realTime, Listener listener, CountDownLatch stop)
       throws InterruptedException, ProbeException {

@@ -42,7 +42,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * Implements {@code etcd-probe watch}, which shows which member endangers the control plane and why.
+ * Implements {@code etcd-probe watch}, which shows which member endangers the control plane and
+ * why.
  */
 @Command(
     name = "watch",
@@ -75,16 +76,12 @@ public final class WatchCommand extends ProbeCommand {
   private static final Duration SHORTEST_ROUND = Duration.ofSeconds(5);
   private static final Duration LONGEST_ROUND = Duration.ofMinutes(1);
 
-  /**
-   * The options that are allowed with {@code --fleet}.
-   */
-  private static final Set<String> OF_FLEETS =
+  /** The options that are allowed with {@code --fleet}. */
+  private static final Set<String> FLEET_OPTIONS =
       Set.of("--fleet", "--interval", "--duration", "--format", "--no-color", "--verbose");
 
-  /**
-   * The options that are allowed with {@code --replay}.
-   */
-  private static final Set<String> OF_REPLAYS =
+  /** The options that are allowed with {@code --replay}. */
+  private static final Set<String> REPLAY_OPTIONS =
       Set.of("--replay", "--real-time", "--why", "--format", "--no-color", "--verbose");
 
   @Mixin private final ClusterArguments cluster = new ClusterArguments();
@@ -161,7 +158,7 @@ public final class WatchCommand extends ProbeCommand {
   private int replay(Path trace)
       throws InterruptedException, IOException, ProbeException, UsageException {
     for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
-      if (!OF_REPLAYS.contains(given.longestName())) {
+      if (!REPLAY_OPTIONS.contains(given.longestName())) {
         throw new UsageException(given.longestName() + " does not apply to a replay. Remove it.");
       }
     }
@@ -180,7 +177,7 @@ public final class WatchCommand extends ProbeCommand {
 
   private int watch(Path clusters) throws Exception {
     for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
-      if (!OF_FLEETS.contains(given.longestName())) {
+      if (!FLEET_OPTIONS.contains(given.longestName())) {
         Setting<?> setting = Settings.ofKey(given.longestName().substring(2));
         throw new UsageException(
             given.longestName()
@@ -236,9 +233,7 @@ public final class WatchCommand extends ProbeCommand {
     }
   }
 
-  /**
-   * Shows a report every second, until the duration has elapsed or a signal arrives.
-   */
+  /** Shows a report every second, until the duration has elapsed or a signal arrives. */
   private WatchReport follow(LiveCluster live, WatchOutput output)
       throws InterruptedException, IOException, ProbeException {
     long start = System.nanoTime();

@@ -21,7 +21,8 @@ import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints the reports of a watch. Text goes to the live screen if one is open, and is otherwise printed as one line per change. Other formats print each report in full.
+ * Prints the reports of a watch. Text goes to the live screen if one is open, and is otherwise
+ * printed as one line per change. Other formats print each report in full.
  */
 final class WatchOutput implements AutoCloseable {
 
@@ -43,7 +44,8 @@ final class WatchOutput implements AutoCloseable {
   }
 
   /**
-   * Opens the live screen if the terminal and the options allow it, and returns whether it was opened.
+   * Opens the live screen if the terminal and the options allow it, and returns whether it was
+   * opened.
    *
    * @param replayed a description of the recording being replayed, or empty for a live cluster
    * @param stop runs when the user quits or a signal arrives, and must not block
@@ -71,7 +73,8 @@ final class WatchOutput implements AutoCloseable {
   }
 
   /**
-   * Handles a report from the first seconds of the watch. Text output withholds an early OK, because the rules have not had time to confirm a fault that existed from the start.
+   * Handles a report from the first seconds of the watch. Text output withholds an early OK,
+   * because the rules have not had time to confirm a fault that existed from the start.
    */
   void showEarly(WatchReport report, @Nullable Evaluation evaluation)
       throws IOException, ProbeException {

@@ -1,6 +1,4 @@
-/**
- * Implements {@code etcd-probe watch}, including its options and its output.
- */
+/** Implements {@code etcd-probe watch}, including its options and its output. */
 @NullMarked
 package io.etcdprobe.cli.watch;
 

@@ -14,9 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests API server detection on real members, with Kubernetes keys that the test writes itself.
- */
+/** Tests API server detection on real members, with Kubernetes keys that the test writes itself. */
 class ApiServersIT {
 
   @TempDir(factory = MemoryDirectory.class)

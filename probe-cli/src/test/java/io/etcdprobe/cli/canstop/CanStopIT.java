@@ -37,9 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests {@code can-stop} on real clusters.
- */
+/** Tests {@code can-stop} on real clusters. */
 class CanStopIT {
 
   @TempDir(factory = MemoryDirectory.class)
@@ -107,7 +105,7 @@ class CanStopIT {
               "--holder=first",
               "--endpoints",
               cluster.endpoints());
-      waits.until("it waits", () -> waits.said().contains("waiting: no: m2: 1 of 3"));
+      waits.until("it waits", () -> waits.stderr().contains("waiting: no: m2: 1 of 3"));
       cluster.member(2).restart();
       Result back = waits.await();
       assertThat(back.status()).as(back.out()).isZero();
@@ -185,7 +183,8 @@ class CanStopIT {
   @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void worksWithDocumentedRoleAndReportsUnknownWithFewerPermissions(EtcdBuild build) throws Exception {
+  void worksWithDocumentedRoleAndReportsUnknownWithFewerPermissions(EtcdBuild build)
+      throws Exception {
     Path password = Files.writeString(data.resolve("password"), "secret");
     try (EtcdCluster cluster = new EtcdCluster(build, data, 3, "--bcrypt-cost=4")) {
       List<String> commands = new ArrayList<>();
@@ -402,7 +401,7 @@ class CanStopIT {
             "sidecar",
             "--listen=127.0.0.1:" + port,
             "--endpoints=" + cluster.url(1));
-    sidecar.until("it listens", () -> sidecar.said().contains("127.0.0.1:" + port));
+    sidecar.until("it listens", () -> sidecar.stderr().contains("127.0.0.1:" + port));
     sidecar.until("it judged", () -> sidecar(port, "--purpose=restart").status() < 3);
     Result own = sidecar(port, "--wait=20s");
     assertThat(own.status()).as(own.err()).isZero();

@@ -10,9 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the errors that {@code can-stop} reports before it contacts a member.
- */
+/** Tests the errors that {@code can-stop} reports before it contacts a member. */
 class CanStopUsageTest {
 
   @Test

@@ -15,9 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests {@code can-stop --move-leader} with scripted reports.
- */
+/** Tests {@code can-stop --move-leader} with scripted reports. */
 class HandoverTest {
 
   private static final Duration WAIT = Duration.ofSeconds(40);
@@ -27,9 +25,7 @@ class HandoverTest {
   private @Nullable ReadError error;
   private long movedAt = Long.MAX_VALUE / 2;
 
-  /**
-   * Scripts the reports to show the new leader one second after the move.
-   */
+  /** Scripts the reports to show the new leader one second after the move. */
   @BeforeEach
   void script() {
     reports.leader = time -> time < movedAt + 1000 ? "1" : "2";

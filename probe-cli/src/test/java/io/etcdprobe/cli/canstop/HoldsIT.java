@@ -26,9 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the hold (the lock for stopping a member) on a real etcd, with scripted reports.
- */
+/** Tests the hold (the lock for stopping a member) on a real etcd, with scripted reports. */
 class HoldsIT {
 
   private static final Duration TIME = Duration.ofMinutes(10);
@@ -56,9 +54,7 @@ class HoldsIT {
     }
   }
 
-  /**
-   * Returns a client whose first endpoint is down, so that it must fail over.
-   */
+  /** Returns a client whose first endpoint is down, so that it must fail over. */
   private Holds holds(String holder) {
     List<URI> endpoints = List.of(URI.create("http://127.0.0.1:1"), etcd.endpoint());
     return new Holds(sources, endpoints, holder, InstantSource.system());

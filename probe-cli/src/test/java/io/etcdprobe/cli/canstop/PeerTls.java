@@ -9,7 +9,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /**
- * A peer certificate that all members of a test cluster share. A test can replace it with an expired one.
+ * A peer certificate that all members of a test cluster share. A test can replace it with an
+ * expired one.
  */
 final class PeerTls {
 
@@ -46,9 +47,7 @@ final class PeerTls {
     renew();
   }
 
-  /**
-   * Returns the etcd flags that enable peer TLS with this certificate.
-   */
+  /** Returns the etcd flags that enable peer TLS with this certificate. */
   List<String> flags() {
     return List.of(
         "--peer-cert-file=" + directory.resolve("peer.crt"),

@@ -16,28 +16,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Forwards TCP connections on loopback, to simulate a load balancer or a network link that can be cut.
+ * Forwards TCP connections on loopback, to simulate a load balancer or a network link that can be
+ * cut.
  */
 final class Relay implements AutoCloseable {
 
-  /**
-   * The ways in which the relay can treat a connection.
-   */
+  /** The ways in which the relay can treat a connection. */
   enum Fate {
     PASSES,
-    /**
-     * The relay drops all data but keeps both ends open.
-     */
+    /** The relay drops all data but keeps both ends open. */
     SILENT,
-    /**
-     * The relay closes the connection.
-     */
+    /** The relay closes the connection. */
     REJECTED
   }
 
-  /**
-   * Matches the header in which etcd sends its member ID with each peer request.
-   */
+  /** Matches the header in which etcd sends its member ID with each peer request. */
   private static final Pattern SENDER = Pattern.compile("X-Server-From: (\\p{XDigit}+)");
 
   private final ServerSocket server = new ServerSocket();
@@ -49,7 +42,8 @@ final class Relay implements AutoCloseable {
    * Starts a relay on a loopback port.
    *
    * @param target returns the destination of each new connection
-   * @param fate decides how to treat a connection, given the ID of the member that opened it (empty for other clients)
+   * @param fate decides how to treat a connection, given the ID of the member that opened it (empty
+   *     for other clients)
    */
   Relay(int port, Supplier<InetSocketAddress> target, Function<String, Fate> fate)
       throws IOException {
@@ -110,9 +104,7 @@ final class Relay implements AutoCloseable {
     }
   }
 
-  /**
-   * Closes all connections, because a stream that has lost data cannot recover.
-   */
+  /** Closes all connections, because a stream that has lost data cannot recover. */
   void reset() throws IOException {
     for (Socket client : clients) {
       client.close();

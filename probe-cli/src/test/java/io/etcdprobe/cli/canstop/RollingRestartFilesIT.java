@@ -31,9 +31,7 @@ class RollingRestartFilesIT {
 
   @TempDir Path directory;
 
-  /**
-   * Checks that the arguments after {@code can-stop} parse without errors.
-   */
+  /** Checks that the arguments after {@code can-stop} parse without errors. */
   private static void check(List<String> command) {
     int start = command.indexOf("can-stop");
     assertThat(start).as("%s", command).isNotNegative();
@@ -70,9 +68,7 @@ class RollingRestartFilesIT {
     assertThat(unit).contains("After=etcd.service").doesNotContain("SuccessExitStatus");
   }
 
-  /**
-   * Writes a fake etcd-probe script that runs the given shell code.
-   */
+  /** Writes a fake etcd-probe script that runs the given shell code. */
   private Path probe(String code) throws IOException {
     Path probe = Files.writeString(directory.resolve("etcd-probe"), "#!/bin/sh\n" + code + "\n");
     assertThat(probe.toFile().setExecutable(true)).isTrue();
@@ -93,9 +89,7 @@ class RollingRestartFilesIT {
     assertThat(Files.readAllLines(calls)).hasSize(2);
   }
 
-  /**
-   * Runs the real playbook, with the reboot replaced by a command that creates a file.
-   */
+  /** Runs the real playbook, with the reboot replaced by a command that creates a file. */
   @Concurrent
   @ParameterizedTest
   @CsvSource({"exit 0,true", "exit 1,false", "exit 2,false", "exit 3,false", "kill -KILL $$,false"})

@@ -24,41 +24,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScriptedReports implements Reports {
 
-  /**
-   * The current time of the fake clock, in milliseconds.
-   */
+  /** The current time of the fake clock, in milliseconds. */
   long millis;
 
-  /**
-   * Maps a time in milliseconds to the state of m3.
-   */
+  /** Maps a time in milliseconds to the state of m3. */
   LongFunction<ServingState> third = time -> ServingState.SERVING;
 
-  /**
-   * Maps the current time to the time of the latest reading of m3, both in milliseconds.
-   */
+  /** Maps the current time to the time of the latest reading of m3, both in milliseconds. */
   LongUnaryOperator thirdReadAt = time -> time;
 
-  /**
-   * The time in milliseconds from which the member list includes the name of m3.
-   */
+  /** The time in milliseconds from which the member list includes the name of m3. */
   long namedAt;
 
   @Nullable String listError;
 
-  /**
-   * An action that runs before each report is built.
-   */
+  /** An action that runs before each report is built. */
   Runnable meanwhile = () -> {};
 
-  /**
-   * Maps a time in milliseconds to the ID of the leader.
-   */
+  /** Maps a time in milliseconds to the ID of the leader. */
   LongFunction<String> leader = time -> "1";
 
-  /**
-   * Whether m2 and m3 are too slow to become the leader.
-   */
+  /** Whether m2 and m3 are too slow to become the leader. */
   boolean slowFollowers;
 
   StopPurpose purpose = StopPurpose.RESTART;

@@ -10,9 +10,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests when {@code can-stop} reaches a verdict, and which readings it uses.
- */
+/** Tests when {@code can-stop} reaches a verdict, and which readings it uses. */
 class StopGateTest {
 
   private final ScriptedReports reports = new ScriptedReports();

@@ -28,12 +28,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares the can-stop verdict with the real outcome. Each test checks a member of a real cluster and then kills that member. The cluster counts as available if a write succeeds within a few election timeouts.
+ * Compares the can-stop verdict with the real outcome. Each test checks a member of a real cluster
+ * and then kills that member. The cluster counts as available if a write succeeds within a few
+ * election timeouts.
  */
 class StopTruthIT {
 
   /**
-   * The scenarios, one cluster per entry. Each cluster goes through the comma-separated states of {@link TroubledCluster}. In each state, the members after the colon are stopped one at a time.
+   * The scenarios, one cluster per entry. Each cluster goes through the comma-separated states of
+   * {@link TroubledCluster}. In each state, the members after the colon are stopped one at a time.
    */
   private static final List<String> CLUSTERS =
       List.of(
@@ -48,7 +51,8 @@ class StopTruthIT {
           "ok: m1, ok learner: n");
 
   /**
-   * The shorter scenario for each newer etcd build. Builds differ in their responses, but all count votes the same way.
+   * The shorter scenario for each newer etcd build. Builds differ in their responses, but all count
+   * votes the same way.
    */
   private static final String NEWER =
       "ok ok ok learner: m1, ok ok down learner: m2, ok ok paused learner: m3 n,"
@@ -61,7 +65,8 @@ class StopTruthIT {
   Path data;
 
   /**
-   * The result of one trial: the cluster state and stopped member, the verdict, and whether writes continued.
+   * The result of one trial: the cluster state and stopped member, the verdict, and whether writes
+   * continued.
    */
   private record Outcome(String state, StopAnswer answer, boolean writes) {
 
@@ -106,15 +111,14 @@ class StopTruthIT {
         .hasSizeLessThanOrEqualTo(2);
   }
 
-  /**
-   * A fault that a test injects into a healthy cluster led by m1.
-   */
+  /** A fault that a test injects into a healthy cluster led by m1. */
   private interface Fault {
     void inject(TroubledCluster cluster) throws Exception;
   }
 
   /**
-   * Runs can-stop for each member under the fault, and then kills each member in turn under the same fault.
+   * Runs can-stop for each member under the fault, and then kills each member in turn under the
+   * same fault.
    *
    * @return the verdicts, such as {@code no yes yes}
    */
@@ -140,7 +144,9 @@ class StopTruthIT {
   }
 
   /**
-   * The leader may be stopped only if its followers can reach each other. A follower that is disconnected from the leader serves no requests, so it is not counted, although it could vote once the leader is gone.
+   * The leader may be stopped only if its followers can reach each other. A follower that is
+   * disconnected from the leader serves no requests, so it is not counted, although it could vote
+   * once the leader is gone.
    */
   @Concurrent
   @ParameterizedTest(name = "{0}")
@@ -196,7 +202,8 @@ class StopTruthIT {
   }
 
   /**
-   * With an fdatasync latency of 1.2s some writes still succeed, so the test checks only the verdict.
+   * With an fdatasync latency of 1.2s some writes still succeed, so the test checks only the
+   * verdict.
    */
   @Concurrent
   @Test
@@ -232,7 +239,8 @@ class StopTruthIT {
   }
 
   /**
-   * m3 has different data from the other members, first at a different revision and then at the same revision.
+   * m3 has different data from the other members, first at a different revision and then at the
+   * same revision.
    */
   @Concurrent
   @ParameterizedTest(name = "{0}")
@@ -293,7 +301,8 @@ class StopTruthIT {
   }
 
   /**
-   * Runs can-stop for all given members concurrently. The leader's answer comes first in the result, because the leadership moves once members are stopped.
+   * Runs can-stop for all given members concurrently. The leader's answer comes first in the
+   * result, because the leadership moves once members are stopped.
    */
   private static Map<String, StopAnswer> answers(TroubledCluster cluster, List<String> members)
       throws Exception {

@@ -42,36 +42,35 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real cluster into which tests inject faults. Each member (m1, m2, ...) is {@code ok}, {@code down} or {@code paused}, or has delayed fdatasync calls: {@code slow} (300ms), {@code slower} (1.2s) or {@code stuck} (5s).
+ * A real cluster into which tests inject faults. Each member (m1, m2, ...) is {@code ok}, {@code
+ * down} or {@code paused}, or has delayed fdatasync calls: {@code slow} (300ms), {@code slower}
+ * (1.2s) or {@code stuck} (5s).
  *
- * <p>An extra state adds a member named n: {@code learner}, {@code joining} (a voter whose slow disk delays its start) or {@code new} (a voter that is never started). The extra state {@code full} raises a NOSPACE alarm.
+ * <p>An extra state adds a member named n: {@code learner}, {@code joining} (a voter whose slow
+ * disk delays its start) or {@code new} (a voter that is never started). The extra state {@code
+ * full} raises a NOSPACE alarm.
  */
 final class TroubledCluster implements AutoCloseable {
 
-  private static final Duration ANSWER = Duration.ofSeconds(1);
-  private static final HttpClient HTTP = HttpClient.newBuilder().connectTimeout(ANSWER).build();
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().connectTimeout(REQUEST_TIMEOUT).build();
 
   private final Path directory;
   private final EtcdCluster cluster;
   private final List<Process> processes = new ArrayList<>();
 
-  /**
-   * The current state of each member.
-   */
+  /** The current state of each member. */
   private final List<String> present;
 
   private final List<Relay> relays = new ArrayList<>();
 
-  /**
-   * The behavior of each cut link, keyed by the IDs of the two members that it connects.
-   */
+  /** The behavior of each cut link, keyed by the IDs of the two members that it connects. */
   private final Map<Set<String>, Relay.Fate> cuts = new ConcurrentHashMap<>();
 
   private @Nullable EtcdMember added;
 
-  /**
-   * Starts a cluster with all members in the {@code ok} state.
-   */
+  /** Starts a cluster with all members in the {@code ok} state. */
   TroubledCluster(EtcdBuild build, Path directory, int size, String... flags)
       throws IOException, InterruptedException {
     this.directory = directory;
@@ -84,9 +83,7 @@ final class TroubledCluster implements AutoCloseable {
     present = new CopyOnWriteArrayList<>(Collections.nCopies(size, "ok"));
   }
 
-  /**
-   * Puts the members into the given states, and waits until restarted members are healthy.
-   */
+  /** Puts the members into the given states, and waits until restarted members are healthy. */
   void become(List<String> states) throws IOException, InterruptedException {
     int size = cluster.members().size();
     List<EtcdMember> started = new ArrayList<>();
@@ -127,9 +124,7 @@ final class TroubledCluster implements AutoCloseable {
     }
   }
 
-  /**
-   * Waits until the new member has joined, because it has no name to query by before that.
-   */
+  /** Waits until the new member has joined, because it has no name to query by before that. */
   private void awaitName() {
     await("the new member joins")
         .pollInterval(Duration.ofMillis(200))
@@ -179,16 +174,12 @@ final class TroubledCluster implements AutoCloseable {
     added = cluster.member(0).add("n", learner, micros == 0 ? List.of() : tracer(micros, "-D"));
   }
 
-  /**
-   * Returns the cluster's initial members.
-   */
+  /** Returns the cluster's initial members. */
   EtcdCluster members() {
     return cluster;
   }
 
-  /**
-   * Restarts the members with a relay in front of each peer URL, so that links can be cut.
-   */
+  /** Restarts the members with a relay in front of each peer URL, so that links can be cut. */
   void relayPeers() throws IOException, InterruptedException {
     for (EtcdMember member : cluster.members()) {
       String id = member.id();
@@ -259,12 +250,14 @@ final class TroubledCluster implements AutoCloseable {
   /**
    * Runs the can-stop check for a member.
    *
-   * @param hold how long to keep the hold, or null for none. With a hold, a leader also transfers its leadership
+   * @param hold how long to keep the hold, or null for none. With a hold, a leader also transfers
+   *     its leadership
    * @param wait how long to wait for a yes, or zero to not wait
    */
   StopAnswer ask(String member, @Nullable Duration hold, Duration wait) throws Exception {
     WatchOptions options =
-        new WatchOptions(endpoints(), ANSWER, new Canary("etcd-probe/canary", true), true, null);
+        new WatchOptions(
+            endpoints(), REQUEST_TIMEOUT, new Canary("etcd-probe/canary", true), true, null);
     try (MemberSources sources =
             new MemberSources(
                 Credentials.of(Access.PLAIN), Duration.ofSeconds(2), MetricsEndpoints.NONE);
@@ -283,9 +276,7 @@ final class TroubledCluster implements AutoCloseable {
     }
   }
 
-  /**
-   * Releases the hold that an earlier check acquired.
-   */
+  /** Releases the hold that an earlier check acquired. */
   void release() throws Exception {
     try (MemberSources sources = new MemberSources(Access.PLAIN, Duration.ofSeconds(2));
         Holds holds = new Holds(sources, endpoints(), "test", InstantSource.system())) {
@@ -293,9 +284,7 @@ final class TroubledCluster implements AutoCloseable {
     }
   }
 
-  /**
-   * Kills a member abruptly, as a power failure would.
-   */
+  /** Kills a member abruptly, as a power failure would. */
   void stop(String name) {
     if (name.equals("n")) {
       Objects.requireNonNull(added).kill();
@@ -305,17 +294,13 @@ final class TroubledCluster implements AutoCloseable {
     }
   }
 
-  /**
-   * Restarts a member without waiting for it to become healthy.
-   */
+  /** Restarts a member without waiting for it to become healthy. */
   void start(String name) throws IOException {
     cluster.member(index(name)).restart();
     present.set(index(name), "ok");
   }
 
-  /**
-   * Returns the number of keys with this prefix, using a linearizable read.
-   */
+  /** Returns the number of keys with this prefix, using a linearizable read. */
   int count(String prefix) throws IOException, InterruptedException {
     String keys = running().getFirst().ctl("get", prefix, "--prefix", "--keys-only");
     return (int) keys.lines().filter(line -> !line.isBlank()).count();
@@ -331,16 +316,12 @@ final class TroubledCluster implements AutoCloseable {
         .toList();
   }
 
-  /**
-   * Returns whether a write through any running member succeeds within this time.
-   */
+  /** Returns whether a write through any running member succeeds within this time. */
   boolean writes(Duration time) {
     return writes("a", time);
   }
 
-  /**
-   * Returns whether a write of this key through any running member succeeds within this time.
-   */
+  /** Returns whether a write of this key through any running member succeeds within this time. */
   boolean writes(String key, Duration time) {
     return writes(cluster.members(), key, time);
   }
@@ -374,7 +355,7 @@ final class TroubledCluster implements AutoCloseable {
   private static boolean post(String url, String body) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(url))
-            .timeout(ANSWER)
+            .timeout(REQUEST_TIMEOUT)
             .POST(HttpRequest.BodyPublishers.ofString(body))
             .build();
     return HTTP.send(request, HttpResponse.BodyHandlers.ofString()).statusCode() == 200;

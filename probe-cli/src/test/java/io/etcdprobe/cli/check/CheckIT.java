@@ -22,9 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests {@code check} on a real cluster, and on machines without a running etcd.
- */
+/** Tests {@code check} on a real cluster, and on machines without a running etcd. */
 class CheckIT {
 
   @TempDir Path scratch;
@@ -144,7 +142,8 @@ class CheckIT {
   }
 
   /**
-   * Runs a command in namespaces that hide all other processes and listeners, with {@code varLib} mounted at /var/lib.
+   * Runs a command in namespaces that hide all other processes and listeners, with {@code varLib}
+   * mounted at /var/lib.
    */
   private Result onEmptyMachine(Path varLib, String... arguments) throws Exception {
     return inNamespaces("--net", varLib, arguments);

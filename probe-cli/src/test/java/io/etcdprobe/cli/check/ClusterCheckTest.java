@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests when the last report of {@code check} is complete enough to be the verdict.
- */
+/** Tests when the last report of {@code check} is complete enough to be the verdict. */
 class ClusterCheckTest {
 
   @Test
@@ -28,7 +26,8 @@ class ClusterCheckTest {
 
   @ParameterizedTest
   @CsvSource({"OK, NEVER_STARTED, true", "OK, NOT_GIVEN, false", "WARNING, NEVER_STARTED, false"})
-  void acceptsReportUnlessItIsOkWithAnUnstartedVoter(WatchStatus status, Kind kind, boolean learner) {
+  void acceptsReportUnlessItIsOkWithAnUnstartedVoter(
+      WatchStatus status, Kind kind, boolean learner) {
     assertThatCode(() -> ClusterCheck.requireComplete(report(status, kind, learner)))
         .doesNotThrowAnyException();
   }

@@ -43,14 +43,14 @@ class MonitoredIT {
   void reportsOnlyLocalMemberToNodeProblemDetector() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
       Result all = onceHealthy("--format=nagios", "--endpoints", cluster.endpoints());
-      Result well = onceHealthy("--format=npd", "--endpoints", cluster.url(0));
+      Result healthy = onceHealthy("--format=npd", "--endpoints", cluster.url(0));
       cluster.member(0).kill();
       Result gone = asked("--format=npd", "--endpoints", cluster.endpoints());
       Result other =
           onceHealthy("--format=npd", "--endpoints", cluster.url(1) + "," + cluster.url(2));
       Result started = watch("--format=npd", "--endpoints", cluster.endpoints());
 
-      assertThat(well.out()).startsWith("OK: m1 is healthy; m").hasLineCount(1);
+      assertThat(healthy.out()).startsWith("OK: m1 is healthy; m").hasLineCount(1);
       assertThat(all.out())
           .startsWith("OK: All 3 members are healthy; m")
           .contains(" | 'critical'=0;;;0 ", "'m1_put'=0.")
@@ -106,16 +106,16 @@ class MonitoredIT {
             "it judged, and measured a write",
             () -> asked(address, "--format=nagios", "--local").out().contains("'m1_put'=0"));
 
-        JsonNode told =
+        JsonNode report =
             new ObjectMapper().readTree(asked(address, "--format=json").out()).at("/watch");
         Result nagios = onceHealthy(address, "--format=nagios", "--local");
         Result text = onceHealthy(address);
         cluster.member(0).kill();
         sidecar.until("the member is down", () -> asked(address, "--local").status() == 2);
 
-        assertThat(told.at("/members/0/latency/put").asLong()).isPositive();
-        assertThat(told.at("/cluster/leader").asText()).isEqualTo("m1");
-        assertThat(told.fieldNames())
+        assertThat(report.at("/members/0/latency/put").asLong()).isPositive();
+        assertThat(report.at("/cluster/leader").asText()).isEqualTo("m1");
+        assertThat(report.fieldNames())
             .toIterable()
             .containsExactly(
                 "time",
@@ -128,7 +128,7 @@ class MonitoredIT {
                 "availability",
                 "certificates",
                 "protection");
-        assertThat(told.at("/peers/paths").isArray()).isTrue();
+        assertThat(report.at("/peers/paths").isArray()).isTrue();
         assertThat(nagios.out())
             .startsWith("OK: m1 is healthy; m1 leads in term ")
             .contains("'m1_put'=0");
@@ -150,12 +150,10 @@ class MonitoredIT {
         "--probe-off");
   }
 
-  /**
-   * Waits until the sidecar listens, and returns the {@code --sidecar} option with its address.
-   */
+  /** Waits until the sidecar listens, and returns the {@code --sidecar} option with its address. */
   private static String address(ProbeProcess sidecar) throws IOException {
-    sidecar.until("it listens", () -> LISTENS.matcher(sidecar.said()).find());
-    Matcher found = LISTENS.matcher(sidecar.said());
+    sidecar.until("it listens", () -> LISTENS.matcher(sidecar.stderr()).find());
+    Matcher found = LISTENS.matcher(sidecar.stderr());
     assertThat(found.find()).isTrue();
     return "--sidecar=" + found.group(1);
   }

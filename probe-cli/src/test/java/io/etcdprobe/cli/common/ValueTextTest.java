@@ -74,7 +74,8 @@ class ValueTextTest {
   }
 
   @Property(tries = 200)
-  void parsesAnyWholeNumberOfMillisecondsOrKibibytes(@ForAll @IntRange(min = 0, max = 1_000_000) int millis) {
+  void parsesAnyWholeNumberOfMillisecondsOrKibibytes(
+      @ForAll @IntRange(min = 0, max = 1_000_000) int millis) {
     assertThat(new DurationText().convert(millis + "ms")).isEqualTo(Duration.ofMillis(millis));
     assertThat(new SizeText().convert(millis + "k")).isEqualTo(millis * 1024L);
   }

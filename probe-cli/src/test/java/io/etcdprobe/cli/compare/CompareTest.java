@@ -16,9 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests {@code compare} with the results of two real runs, one on a disk and one on tmpfs.
- */
+/** Tests {@code compare} with the results of two real runs, one on a disk and one on tmpfs. */
 class CompareTest {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();

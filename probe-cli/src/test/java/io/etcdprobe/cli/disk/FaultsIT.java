@@ -27,9 +27,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests failures of a disk run, with real file systems and real signals.
- */
+/** Tests failures of a disk run, with real file systems and real signals. */
 @Timeout(180)
 class FaultsIT {
 
@@ -329,9 +327,7 @@ class FaultsIT {
     return writing(directory);
   }
 
-  /**
-   * Returns whether a run has started writing its files in this directory.
-   */
+  /** Returns whether a run has started writing its files in this directory. */
   static boolean writing(Path directory) {
     Path workspace = workspace(directory);
     return workspace != null

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests a disk that hangs completely, so that removing the run's files also hangs.
- */
+/** Tests a disk that hangs completely, so that removing the run's files also hangs. */
 @Timeout(180)
 class HangingDiskIT {
 
@@ -65,7 +63,8 @@ class HangingDiskIT {
   }
 
   /**
-   * Starts a run in which each writer thread hangs in its eighth fdatasync, and removing a file also hangs.
+   * Starts a run in which each writer thread hangs in its eighth fdatasync, and removing a file
+   * also hangs.
    */
   private ProbeProcess start(String duration) throws IOException {
     return ProbeProcess.start(

@@ -20,9 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/**
- * Tests disk errors, stalls and hangs, which strace injects into the command's system calls.
- */
+/** Tests disk errors, stalls and hangs, which strace injects into the command's system calls. */
 @Timeout(180)
 class InjectedFaultsIT {
 
@@ -138,9 +136,7 @@ class InjectedFaultsIT {
     FaultsIT.oneLine(result, "the disk quota in " + directory + " was exhausted after");
   }
 
-  /**
-   * An example is NFS without its lock service.
-   */
+  /** An example is NFS without its lock service. */
   @Concurrent
   @Test
   void measuresOnFileSystemWithoutLocks() throws Exception {

@@ -34,9 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests {@code disk --like} against real etcd members.
- */
+/** Tests {@code disk --like} against real etcd members. */
 class LikeIT {
 
   private static final int VALUE_BYTES = 1000;
@@ -156,9 +154,7 @@ class LikeIT {
     }
   }
 
-  /**
-   * Waits until the member's scrape counter shows that another client has read its metrics.
-   */
+  /** Waits until the member's scrape counter shows that another client has read its metrics. */
   private static void awaitReader(String url, long before) {
     // The counter in a response does not include that response.
     AtomicInteger ours = new AtomicInteger();
@@ -200,9 +196,7 @@ class LikeIT {
     assertThat(target).isEmptyDirectory();
   }
 
-  /**
-   * A client that puts values sequentially at a fixed rate.
-   */
+  /** A client that puts values sequentially at a fixed rate. */
   private static final class Puts implements AutoCloseable {
     private static final long INTERVAL_NANOS = 40_000_000;
 

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Checks the system calls of each write pattern, as recorded by strace.
- */
+/** Checks the system calls of each write pattern, as recorded by strace. */
 @Timeout(180)
 class PatternsIT {
 
@@ -37,8 +35,8 @@ class PatternsIT {
   }
 
   @Test
-  void makesSameSystemCallsAsFioRecipe(
-      @TempDir(factory = MemoryDirectory.class) Path memory) throws Exception {
+  void makesSameSystemCallsAsFioRecipe(@TempDir(factory = MemoryDirectory.class) Path memory)
+      throws Exception {
     Require.programs("fio");
     Path fioTrace = scratch.resolve("fio.trace");
     List<String> fio = new ArrayList<>(strace(fioTrace));
@@ -156,7 +154,8 @@ class PatternsIT {
   }
 
   /**
-   * Returns the system calls on files whose path contains the given text. Each entry has the call's name and arguments, without the data.
+   * Returns the system calls on files whose path contains the given text. Each entry has the call's
+   * name and arguments, without the data.
    */
   private static List<String> calls(Path trace, String path) throws IOException {
     List<String> calls = new ArrayList<>();

@@ -13,7 +13,8 @@ final class Strace {
   /**
    * Returns the strace arguments to put before the command. Requires strace.
    *
-   * @param injections values for strace's {@code inject} option, for example {@code fdatasync:error=EIO}
+   * @param injections values for strace's {@code inject} option, for example {@code
+   *     fdatasync:error=EIO}
    */
   static List<String> injecting(String... injections) {
     Require.programs("strace");
@@ -29,9 +30,7 @@ final class Strace {
     return words;
   }
 
-  /**
-   * Returns strace arguments that inject a fault only into calls on the given file.
-   */
+  /** Returns strace arguments that inject a fault only into calls on the given file. */
   static List<String> injectingAt(Path file, String injection) {
     List<String> words = injecting(injection);
     words.add("--trace-path=" + file);

@@ -22,9 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests {@code explain} on the logs of a real cluster and on a watch recording of that cluster.
- */
+/** Tests {@code explain} on the logs of a real cluster and on a watch recording of that cluster. */
 class ExplainIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -77,9 +75,7 @@ class ExplainIT {
     }
   }
 
-  /**
-   * Counts how often the member's log reports that it became a follower.
-   */
+  /** Counts how often the member's log reports that it became a follower. */
   private static long timesFollower(Path log) {
     try (Stream<String> lines = Files.lines(log)) {
       return lines.filter(line -> line.contains("became follower")).count();
@@ -88,9 +84,7 @@ class ExplainIT {
     }
   }
 
-  /**
-   * Returns whether the report has a warning or critical finding for the member.
-   */
+  /** Returns whether the report has a warning or critical finding for the member. */
   private static boolean blamed(JsonNode report, String member) {
     for (JsonNode finding : report.at("/findings")) {
       if (finding.at("/member").asText().equals(member)
@@ -101,9 +95,7 @@ class ExplainIT {
     return false;
   }
 
-  /**
-   * Counts the reports that blame the member. The watch prints one report per second.
-   */
+  /** Counts the reports that blame the member. The watch prints one report per second. */
   private static long timesBlamed(ProbeProcess watch, String member) {
     String printed = watch.printed();
     return printed
@@ -118,9 +110,7 @@ class ExplainIT {
     return leader.isEmpty() || leader.equals(member);
   }
 
-  /**
-   * Parses the last complete line of the watch's output.
-   */
+  /** Parses the last complete line of the watch's output. */
   private static JsonNode last(ProbeProcess watch) {
     String printed = watch.printed();
     int end = printed.lastIndexOf('\n');

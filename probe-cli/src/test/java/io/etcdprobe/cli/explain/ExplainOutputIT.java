@@ -12,9 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the size and exit status of the default output of {@code explain}.
- */
+/** Tests the size and exit status of the default output of {@code explain}. */
 class ExplainOutputIT {
 
   private static final Path FIXTURES =

@@ -31,9 +31,9 @@ class ExplainUsageTest {
 
   @TempDir Path scratch;
 
-  private record Said(int status, String out, String err) {}
+  private record RunResult(int status, String out, String err) {}
 
-  private static Said run(String... arguments) {
+  private static RunResult run(String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     PrintStream console = System.out;
@@ -43,7 +43,7 @@ class ExplainUsageTest {
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8));
     assertThat(System.out).isSameAs(console);
-    return new Said(
+    return new RunResult(
         status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }
 
@@ -66,17 +66,15 @@ class ExplainUsageTest {
         "explain --heartbeat-interval 1s --election-timeout 1s x|under five heartbeats"
       })
   void rejectsInvalidUsageWithOneLineOfAdvice(String command, String reason) {
-    Said said = run(command.split(" ", -1));
+    RunResult runResult = run(command.split(" ", -1));
 
-    assertThat(said.status).isEqualTo(3);
-    assertThat(said.out).isEmpty();
-    assertThat(said.err.lines()).hasSize(1);
-    assertThat(said.err).startsWith("etcd-probe: ").contains(reason);
+    assertThat(runResult.status).isEqualTo(3);
+    assertThat(runResult.out).isEmpty();
+    assertThat(runResult.err.lines()).hasSize(1);
+    assertThat(runResult.err).startsWith("etcd-probe: ").contains(reason);
   }
 
-  /**
-   * Error messages end up in the logs of scripts, so they must not contain secrets.
-   */
+  /** Error messages end up in the logs of scripts, so they must not contain secrets. */
   @ParameterizedTest
   @CsvSource({
     "--header, Authorization=Bearer hunter2",
@@ -86,14 +84,14 @@ class ExplainUsageTest {
   })
   void omitsSecretsFromErrors(String option, String value) {
     String url = option.equals("--prometheus") ? "" : "--prometheus=http://127.0.0.1:1";
-    Said said =
+    RunResult runResult =
         run(
             Stream.of("explain", "--from=1h", url, option, value)
                 .filter(each -> !each.isEmpty())
                 .toArray(String[]::new));
 
-    assertThat(said.status).isEqualTo(3);
-    assertThat(said.err).contains(option).doesNotContain("hunter2");
+    assertThat(runResult.status).isEqualTo(3);
+    assertThat(runResult.err).contains(option).doesNotContain("hunter2");
   }
 
   @Test

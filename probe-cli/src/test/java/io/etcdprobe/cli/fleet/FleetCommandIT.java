@@ -23,9 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests {@code watch --fleet} and {@code sidecar --fleet} with real clusters.
- */
+/** Tests {@code watch --fleet} and {@code sidecar --fleet} with real clusters. */
 @Timeout(180)
 class FleetCommandIT {
 
@@ -79,7 +77,7 @@ class FleetCommandIT {
       assertThat(once.status()).isIn(1, 2, 3);
 
       Files.writeString(file, "clusters: [}");
-      sidecar.until("the fault is told", () -> sidecar.said().contains("is not YAML"));
+      sidecar.until("the fault is told", () -> sidecar.stderr().contains("is not YAML"));
       assertThat(get(port, "/api/v1/clusters")).contains("\"name\":\"one\"");
 
       Files.writeString(file, "clusters:\n" + entry("two", second));
@@ -94,18 +92,17 @@ class FleetCommandIT {
     }
   }
 
-  /**
-   * Simulates a volume that is mounted later, so its directory exists but is empty at first.
-   */
+  /** Simulates a volume that is mounted later, so its directory exists but is empty at first. */
   @Test
   void waitsForFleetFileToAppear() throws Exception {
-    Path folder = Files.createDirectory(scratch.resolve("clusters"));
+    Path directory = Files.createDirectory(scratch.resolve("clusters"));
     ProbeProcess sidecar =
-        ProbeProcess.start(scratch, List.of(), "sidecar", "--listen=off", "--fleet=" + folder);
-    sidecar.until("it waits", () -> sidecar.said().contains(folder + " has no .yaml or .yml file"));
+        ProbeProcess.start(scratch, List.of(), "sidecar", "--listen=off", "--fleet=" + directory);
+    sidecar.until(
+        "it waits", () -> sidecar.stderr().contains(directory + " has no .yaml or .yml file"));
     Path file = Files.writeString(scratch.resolve("a.yaml"), "endpoints: http://127.0.0.1:1\n");
-    Files.move(file, folder.resolve("a.yaml"));
-    sidecar.until("it watches", () -> sidecar.said().contains("; watching 1 cluster from"));
+    Files.move(file, directory.resolve("a.yaml"));
+    sidecar.until("it watches", () -> sidecar.stderr().contains("; watching 1 cluster from"));
     sidecar.signal("TERM");
 
     assertThat(sidecar.await().status()).isZero();
@@ -139,9 +136,7 @@ class FleetCommandIT {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  /**
-   * Returns the response body, or an empty string if the server is not listening yet.
-   */
+  /** Returns the response body, or an empty string if the server is not listening yet. */
   private static String get(int port, String path) {
     try (HttpClient client = HttpClient.newHttpClient()) {
       return client

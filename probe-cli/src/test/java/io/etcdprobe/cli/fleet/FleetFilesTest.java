@@ -24,10 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FleetFilesTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Path write(String name, String text) throws IOException {
-    Path file = folder.resolve(name);
+    Path file = directory.resolve(name);
     Files.createDirectories(file.getParent());
     return Files.writeString(file, text);
   }
@@ -60,7 +60,7 @@ class FleetFilesTest {
     ClusterPlan prod = plan.clusters().getFirst();
     assertThat(prod.labels()).isEqualTo(Map.of("region", "eu", "tier", "gold"));
     assertThat(prod.endpoints()).hasSize(2);
-    assertThat(prod.access().trustedCa()).isEqualTo(folder.resolve("tls/ca.crt"));
+    assertThat(prod.access().trustedCa()).isEqualTo(directory.resolve("tls/ca.crt"));
     assertThat(prod.canary().written()).isFalse();
     assertThat(prod.timeout()).isEqualTo(Duration.ofSeconds(3));
     assertThat(plan.clusters().get(1).endpoints())
@@ -98,11 +98,12 @@ class FleetFilesTest {
   @Test
   void readsDirectoryOfMountedKubernetesSecrets() throws Exception {
     write("prod/..2026_12_01/cluster.yaml", "endpoints: 10.0.0.1:2379\n");
-    Files.createSymbolicLink(folder.resolve("prod/..data"), Path.of("..2026_12_01"));
-    Files.createSymbolicLink(folder.resolve("prod/cluster.yaml"), Path.of("..data/cluster.yaml"));
+    Files.createSymbolicLink(directory.resolve("prod/..data"), Path.of("..2026_12_01"));
+    Files.createSymbolicLink(
+        directory.resolve("prod/cluster.yaml"), Path.of("..data/cluster.yaml"));
     write("stage.yml", "endpoints: 10.0.1.1:2379\n");
     write("notes.txt", "nothing");
-    FleetFiles files = new FleetFiles(folder);
+    FleetFiles files = new FleetFiles(directory);
 
     assertThat(files.read().clusters())
         .extracting(ClusterPlan::name)
@@ -110,8 +111,8 @@ class FleetFilesTest {
     assertThat(files.changed()).isFalse();
 
     write("prod/..2026_12_02/cluster.yaml", "endpoints: 10.0.0.2:2379\n");
-    Files.delete(folder.resolve("prod/..data"));
-    Files.createSymbolicLink(folder.resolve("prod/..data"), Path.of("..2026_12_02"));
+    Files.delete(directory.resolve("prod/..data"));
+    Files.createSymbolicLink(directory.resolve("prod/..data"), Path.of("..2026_12_02"));
 
     assertThat(files.changed()).isTrue();
     assertThat(files.read().clusters().getFirst().endpoints())
@@ -122,7 +123,7 @@ class FleetFilesTest {
   void keepsPreviousClustersWhileFileIsInvalid() throws Exception {
     Path file = write("a.yaml", "clusters:\n  - {name: a, endpoints: 10.0.0.1:2379}\n");
     write("b.yaml", "clusters:\n  - {name: b, endpoints: 10.0.0.2:2379}\n");
-    FleetFiles files = new FleetFiles(folder);
+    FleetFiles files = new FleetFiles(directory);
     FleetPlan before = files.read();
 
     Files.writeString(file, "clusters: [}");
@@ -146,12 +147,12 @@ class FleetFilesTest {
   @ValueSource(strings = {"", "clusters:", "clusters: oops", "cluster:\n  - {name: a}", "\u0000"})
   void keepsPreviousClustersWhileFileHasNoValidList(String text) throws Exception {
     Path file = write("a.yaml", "clusters:\n  - {name: a, endpoints: 10.0.0.1:2379}\n");
-    FleetFiles files = new FleetFiles(folder);
+    FleetFiles files = new FleetFiles(directory);
     FleetPlan before = files.read();
 
     Files.writeString(file, text);
     FleetPlan broken = files.read();
-    FleetPlan unknown = read(folder);
+    FleetPlan unknown = read(directory);
     Files.writeString(file, "clusters: []");
 
     assertThat(broken.clusters()).isEqualTo(before.clusters());
@@ -187,7 +188,7 @@ class FleetFilesTest {
     assertThat(plan.refused())
         .singleElement()
         .extracting(ClusterState::trouble)
-        .isEqualTo(plan.faults().getFirst().replace(folder + "/", ""));
+        .isEqualTo(plan.faults().getFirst().replace(directory + "/", ""));
   }
 
   @Test
@@ -205,7 +206,7 @@ class FleetFilesTest {
   void keepsModulesWhenFileIsEmptyAndClustersWhenModulesAreInvalid() throws Exception {
     String modules = "modules:\n  - {name: m, targets: ['10.0.*:2379']}\n";
     Path file = write("a.yaml", modules);
-    FleetFiles files = new FleetFiles(folder);
+    FleetFiles files = new FleetFiles(directory);
     FleetPlan before = files.read();
 
     Files.writeString(file, "");
@@ -223,7 +224,7 @@ class FleetFilesTest {
     write("a.yaml", "clusters:\n  - {name: x, endpoints: 10.0.0.1:2379}\n");
     write("b.yaml", "clusters:\n  - {name: x, endpoints: 10.0.0.2:2379}\n");
 
-    FleetPlan plan = read(folder);
+    FleetPlan plan = read(directory);
 
     assertThat(plan.clusters())
         .singleElement()
@@ -246,13 +247,14 @@ class FleetFilesTest {
     assertThat(read(write("fleet.yaml", list.toString())).exposure())
         .contains(
             "all users can read 2 files with secrets. Restrict access, for example: chmod o-r "
-                + folder.resolve("open.key"));
+                + directory.resolve("open.key"));
   }
 
   @Test
   void rejectsEmptyOrMissingDirectory() {
-    assertThatThrownBy(() -> read(folder)).hasMessageContaining("no .yaml or .yml file");
-    assertThatThrownBy(() -> read(folder.resolve("gone"))).hasMessageContaining("does not exist");
+    assertThatThrownBy(() -> read(directory)).hasMessageContaining("no .yaml or .yml file");
+    assertThatThrownBy(() -> read(directory.resolve("gone")))
+        .hasMessageContaining("does not exist");
   }
 
   @Test

@@ -11,9 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the options that {@code --fleet} rejects.
- */
+/** Tests the options that {@code --fleet} rejects. */
 @Timeout(180)
 class FleetUsageTest {
 

@@ -54,13 +54,13 @@ class IopingIT {
    */
   @Test
   void doesNotCountEmptyReads() {
-    IopingPair.Said said =
+    IopingPair.Outcome outcome =
         IopingPair.ours(
             List.of(
                 "-C -c 3 -i 0 -s 512 -o 2048 -B /sys/devices/system/cpu/online".split(" ", -1)));
 
-    assertThat(said.out()).startsWith("0 0 0 0 0 0 0 0 0 ");
-    assertThat(said.err()).contains("request returned less than expected: 0");
+    assertThat(outcome.out()).startsWith("0 0 0 0 0 0 0 0 0 ");
+    assertThat(outcome.err()).contains("request returned less than expected: 0");
   }
 
   @Test
@@ -73,9 +73,9 @@ class IopingIT {
   void logsHistogramForEachSecond() throws Exception {
     Path log = scratch.resolve("log.hlog");
 
-    IopingPair.Said said = ours("-G -c 21 -i 0 -q --hdr " + log);
+    IopingPair.Outcome outcome = ours("-G -c 21 -i 0 -q --hdr " + log);
 
-    assertThat(said.status()).as(said.err()).isZero();
+    assertThat(outcome.status()).as(outcome.err()).isZero();
     long values = 0;
     try (HistogramLogReader reader = new HistogramLogReader(log.toFile())) {
       for (EncodableHistogram histogram = reader.nextIntervalHistogram();
@@ -101,12 +101,12 @@ class IopingIT {
         "-c 1 -i 0 --verdict --threshold 10s|3|UNKNOWN no request was measured"
       })
   void basesVerdictOnSlowRequests(String options, int status, String text) {
-    IopingPair.Said said = ours("-q " + options);
+    IopingPair.Outcome outcome = ours("-q " + options);
 
-    assertThat(said.status()).isEqualTo(status);
-    assertThat(said.out().replaceAll("\\s+", " ")).contains(text);
+    assertThat(outcome.status()).isEqualTo(status);
+    assertThat(outcome.out().replaceAll("\\s+", " ")).contains(text);
     if (status == 2) {
-      assertThat(said.out())
+      assertThat(outcome.out())
           .containsPattern(
               "  20\\d\\d-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d.* request=4 read took \\d");
     }
@@ -114,10 +114,10 @@ class IopingIT {
 
   @Test
   void keepsVerdictOutOfRawOutput() {
-    IopingPair.Said said = ours("-B -c 9 -i 0 --verdict --threshold 1ns");
+    IopingPair.Outcome outcome = ours("-B -c 9 -i 0 --verdict --threshold 1ns");
 
-    assertThat(said.out().strip()).matches("[0-9]+( [0-9]+){9}");
-    assertThat(said.err()).contains("CRITICAL  8 of 9");
+    assertThat(outcome.out().strip()).matches("[0-9]+( [0-9]+){9}");
+    assertThat(outcome.err()).contains("CRITICAL  8 of 9");
   }
 
   @Test
@@ -195,9 +195,10 @@ class IopingIT {
     ProbeProcess started =
         ProbeProcess.start(scratch, hanging, "ioping", "-i", "20ms", file.toString());
     started.until("requests", () -> started.printed().contains("request=2"));
-    long told = System.nanoTime();
+    long lastRequestNanos = System.nanoTime();
     started.until(
-        "no further request for a second", () -> System.nanoTime() - told > 1_000_000_000L);
+        "no further request for a second",
+        () -> System.nanoTime() - lastRequestNanos > 1_000_000_000L);
     assertThat(started.printed()).doesNotContain("request=3");
 
     started.interruptUntilExit();
@@ -222,13 +223,13 @@ class IopingIT {
         "--verd|unrecognized option '--verd'"
       })
   void rejectsInvalidArguments(String options, String reason) {
-    IopingPair.Said said = ours(options.replace("''", "EMPTY"));
+    IopingPair.Outcome outcome = ours(options.replace("''", "EMPTY"));
 
-    assertThat(said.status()).isIn(1, 3);
-    assertThat(said.err().lines()).hasSize(1);
-    assertThat(said.err()).startsWith("ioping: ");
+    assertThat(outcome.status()).isIn(1, 3);
+    assertThat(outcome.err().lines()).hasSize(1);
+    assertThat(outcome.err()).startsWith("ioping: ");
     if (!options.contains("''")) {
-      assertThat(said.err()).contains(reason);
+      assertThat(outcome.err()).contains(reason);
     }
     assertThat(directory).isEmptyDirectory();
   }
@@ -242,8 +243,8 @@ class IopingIT {
     Files.createLink(other.resolve("ioping.tmp"), precious);
 
     assertThat(IopingPair.ours(List.of("-WWW", "-c", "1", "-s", "1k", link.toString())))
-        .satisfies(said -> assertThat(said.err()).contains("is a symbolic link to a file"))
-        .satisfies(said -> assertThat(said.status()).isEqualTo(2));
+        .satisfies(outcome -> assertThat(outcome.err()).contains("is a symbolic link to a file"))
+        .satisfies(outcome -> assertThat(outcome.status()).isEqualTo(2));
     assertThat(ours("-k -W -c 1").status()).isEqualTo(2);
     assertThat(IopingPair.ours(List.of("-k", "-W", "-c", "1", other.toString())).err())
         .contains("is not a file of its own");
@@ -268,9 +269,9 @@ class IopingIT {
             List.of("-WWW", "-c", "1", "-s", "1k", database.toString()),
             List.of("-k", "-c", "1", member.resolve("wal").toString()),
             List.of("-c", "1", "-S", "1t", directory.toString()))) {
-      IopingPair.Said said = IopingPair.ours(words);
-      assertThat(said.status()).as("%s", words).isEqualTo(2);
-      assertThat(said.err())
+      IopingPair.Outcome outcome = IopingPair.ours(words);
+      assertThat(outcome.status()).as("%s", words).isEqualTo(2);
+      assertThat(outcome.err())
           .hasLineCount(1)
           .containsPattern("belongs to an etcd member|MiB are reserved for etcd")
           .contains("--force");
@@ -291,10 +292,10 @@ class IopingIT {
     Path database = Files.writeString(snap.resolve("db"), "precious".repeat(1000));
     String link = Files.createLink(directory.resolve("backup"), database).toString();
 
-    IopingPair.Said said = IopingPair.ours(List.of("-WWW", "-c", "1", "-s", "1k", link));
+    IopingPair.Outcome outcome = IopingPair.ours(List.of("-WWW", "-c", "1", "-s", "1k", link));
 
-    assertThat(said.status()).isEqualTo(2);
-    assertThat(said.err()).contains("has 2 hard links", "--force");
+    assertThat(outcome.status()).isEqualTo(2);
+    assertThat(outcome.err()).contains("has 2 hard links", "--force");
     assertThat(database).hasContent("precious".repeat(1000));
     assertThat(IopingPair.ours(List.of("--force", "-WWW", "-c", "1", "-s", "1k", link)).status())
         .isZero();
@@ -308,9 +309,9 @@ class IopingIT {
       Path mount = Files.createDirectory(scratch.resolve("mount"));
       assertThat(LoopDisk.run("mount", disk.device(), mount.toString())).isZero();
       try {
-        IopingPair.Said said = IopingPair.ours(List.of("-WWW", "-c", "1", disk.device()));
-        assertThat(said.status()).isEqualTo(2);
-        assertThat(said.err()).contains("it is mounted or in use: Device or resource busy");
+        IopingPair.Outcome outcome = IopingPair.ours(List.of("-WWW", "-c", "1", disk.device()));
+        assertThat(outcome.status()).isEqualTo(2);
+        assertThat(outcome.err()).contains("it is mounted or in use: Device or resource busy");
         assertThat(IopingPair.ours(List.of("-c", "2", "-i", "0", disk.device())).status()).isZero();
       } finally {
         LoopDisk.run("umount", mount.toString());
@@ -340,7 +341,7 @@ class IopingIT {
     assertThat(result.errLines()).hasSize(1);
   }
 
-  private IopingPair.Said ours(String options) {
+  private IopingPair.Outcome ours(String options) {
     List<String> words =
         new java.util.ArrayList<>(List.of((options + " " + directory).strip().split(" +", -1)));
     words.replaceAll(word -> word.equals("EMPTY") ? "" : word);
@@ -354,9 +355,7 @@ class IopingIT {
     return ProbeProcess.start(scratch, prefix, words.toArray(String[]::new)).await();
   }
 
-  /**
-   * Returns an strace command that counts and delays only the calls on the target.
-   */
+  /** Returns an strace command that counts and delays only the calls on the target. */
   private List<String> strace(Path target, String inject) {
     return List.of(
         "strace",

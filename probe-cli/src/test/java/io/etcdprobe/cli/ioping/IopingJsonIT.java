@@ -21,9 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests that every variant of the {@code etcd-probe ioping -J} output matches its schema.
- */
+/** Tests that every variant of the {@code etcd-probe ioping -J} output matches its schema. */
 class IopingJsonIT {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -47,9 +45,9 @@ class IopingJsonIT {
   }
 
   private JsonNode ours(String options) throws Exception {
-    IopingPair.Said said = IopingPair.ours(words(options));
-    assertThat(said.err()).isEmpty();
-    return MAPPER.readTree(said.out());
+    IopingPair.Outcome outcome = IopingPair.ours(words(options));
+    assertThat(outcome.err()).isEmpty();
+    return MAPPER.readTree(outcome.out());
   }
 
   @ParameterizedTest
@@ -108,7 +106,7 @@ class IopingJsonIT {
     Require.programs("ioping");
     directory = Files.createDirectory(scratch.resolve("plain"));
 
-    IopingPair.Said theirs = IopingPair.theirs(scratch, words(options));
+    IopingPair.Outcome theirs = IopingPair.theirs(scratch, words(options));
 
     assertThat(schema.validate(MAPPER.readTree(theirs.out()))).isEmpty();
   }

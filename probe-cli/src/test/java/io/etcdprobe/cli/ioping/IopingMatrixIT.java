@@ -21,13 +21,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that the original ioping and {@code etcd-probe ioping} print the same output for the same arguments.
+ * Tests that the original ioping and {@code etcd-probe ioping} print the same output for the same
+ * arguments.
  */
 class IopingMatrixIT {
 
-  /**
-   * Arguments that control how requests are made.
-   */
+  /** Arguments that control how requests are made. */
   private static final List<String> REQUESTS =
       List.of(
           "",
@@ -61,9 +60,7 @@ class IopingMatrixIT {
           "-o 128k -S 128k -e 7",
           "-R -S 1m -w 10");
 
-  /**
-   * Arguments that control the output.
-   */
+  /** Arguments that control the output. */
   private static final List<String> OUTPUTS =
       List.of(
           "-c 4 -i 0",
@@ -133,8 +130,8 @@ class IopingMatrixIT {
     // Do not compare the output, because whether a request waits depends on which pages are cached.
     List<String> arguments = words("-N -c 4 -i 0 " + directory);
 
-    IopingPair.Said theirs = IopingPair.theirs(scratch, arguments);
-    IopingPair.Said ours = IopingPair.ours(arguments);
+    IopingPair.Outcome theirs = IopingPair.theirs(scratch, arguments);
+    IopingPair.Outcome ours = IopingPair.ours(arguments);
 
     assertThat(ours.err()).isEqualTo(theirs.err()).contains("nowait without cached or direct");
     assertThat(ours.status()).isEqualTo(theirs.status()).isZero();
@@ -155,9 +152,9 @@ class IopingMatrixIT {
       for (String output : outputs) {
         List<String> arguments = words(request + " " + output + " " + target);
         fillCache(target);
-        IopingPair.Said theirs = IopingPair.theirs(scratch, arguments);
+        IopingPair.Outcome theirs = IopingPair.theirs(scratch, arguments);
         fillCache(target);
-        IopingPair.Said ours = IopingPair.ours(arguments);
+        IopingPair.Outcome ours = IopingPair.ours(arguments);
         compared++;
         differences
             .assertThat(ours.status())
@@ -174,9 +171,7 @@ class IopingMatrixIT {
     return compared;
   }
 
-  /**
-   * Loads the file into the page cache, because a request for an uncached page has to wait.
-   */
+  /** Loads the file into the page cache, because a request for an uncached page has to wait. */
   private static void fillCache(String target) throws IOException {
     if (Files.isRegularFile(Path.of(target))) {
       try (FileChannel channel = FileChannel.open(Path.of(target), StandardOpenOption.WRITE)) {
@@ -226,8 +221,8 @@ class IopingMatrixIT {
   void parsesArgumentsLikeIoping(String line) throws Exception {
     List<String> arguments = words(line.replace("DIR", directory.toString()));
 
-    IopingPair.Said theirs = IopingPair.theirs(scratch, arguments);
-    IopingPair.Said ours = IopingPair.ours(arguments);
+    IopingPair.Outcome theirs = IopingPair.theirs(scratch, arguments);
+    IopingPair.Outcome ours = IopingPair.ours(arguments);
 
     assertThat(IopingPair.masked(timeless(ours.out())))
         .isEqualTo(IopingPair.masked(timeless(theirs.out())));
@@ -251,7 +246,7 @@ class IopingMatrixIT {
   void printsExactlyTheSameVersionAsIoping(String line) throws Exception {
     assertThat(IopingPair.ours(words(line)))
         .isEqualTo(IopingPair.theirs(scratch, words(line)))
-        .isEqualTo(new IopingPair.Said(0, "ioping 1.3\n", ""));
+        .isEqualTo(new IopingPair.Outcome(0, "ioping 1.3\n", ""));
   }
 
   /** Masks the time, because a second may pass between the two runs. */
@@ -300,10 +295,10 @@ class IopingMatrixIT {
     List<String> arguments =
         words(line.replace("DIR", directory.toString()).replace("FILE", file.toString()));
 
-    IopingPair.Said ours = IopingPair.ours(arguments);
+    IopingPair.Outcome ours = IopingPair.ours(arguments);
 
     if (!reason.equals("No such")) {
-      IopingPair.Said theirs = IopingPair.theirs(scratch, arguments);
+      IopingPair.Outcome theirs = IopingPair.theirs(scratch, arguments);
       assertThat(ours.status()).as(theirs.err() + ours.err()).isEqualTo(theirs.status());
       String theirReason = theirs.err().lines().findFirst().orElse("");
       assertThat(ours.err()).startsWith(theirReason.replaceFirst("^.*?ioping: ", "ioping: "));

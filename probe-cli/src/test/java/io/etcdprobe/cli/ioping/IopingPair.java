@@ -12,15 +12,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/**
- * Runs the original ioping and {@code etcd-probe ioping} with the same arguments.
- */
+/** Runs the original ioping and {@code etcd-probe ioping} with the same arguments. */
 final class IopingPair {
 
-  /**
-   * The exit status and output of one run.
-   */
-  record Said(int status, String out, String err) {}
+  /** The exit status and output of one run. */
+  record Outcome(int status, String out, String err) {}
 
   private static final Pattern NOTICE = Pattern.compile(" \\((slow|fast)\\)");
   private static final Pattern QUANTITY =
@@ -36,7 +32,7 @@ final class IopingPair {
 
   private IopingPair() {}
 
-  static Said theirs(Path scratch, List<String> arguments)
+  static Outcome theirs(Path scratch, List<String> arguments)
       throws IOException, InterruptedException {
     Path out = Files.createTempFile(scratch, "theirs", ".out");
     Path err = Files.createTempFile(scratch, "theirs", ".err");
@@ -52,13 +48,13 @@ final class IopingPair {
       process.destroyForcibly();
       throw new AssertionError("ioping did not end: " + arguments);
     }
-    return new Said(
+    return new Outcome(
         process.exitValue(),
         Files.readString(out, StandardCharsets.ISO_8859_1),
         Files.readString(err, StandardCharsets.ISO_8859_1));
   }
 
-  static Said ours(List<String> arguments) {
+  static Outcome ours(List<String> arguments) {
     List<String> words = new ArrayList<>(List.of("ioping"));
     words.addAll(arguments);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -68,13 +64,11 @@ final class IopingPair {
             words.toArray(String[]::new),
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8));
-    return new Said(
+    return new Outcome(
         status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }
 
-  /**
-   * Returns the output with the measured numbers replaced by {@code #}.
-   */
+  /** Returns the output with the measured numbers replaced by {@code #}. */
   static String masked(String out) {
     if (out.startsWith("[")) {
       return MEASURED_JSON.matcher(out).replaceAll("#");

@@ -11,9 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Tests the help text and documentation of each {@code etcd-probe ioping} flag.
- */
+/** Tests the help text and documentation of each {@code etcd-probe ioping} flag. */
 class IopingUsageTest {
 
   @ParameterizedTest

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests {@code preflight listen} in a separate process.
- */
+/** Tests {@code preflight listen} in a separate process. */
 class PreflightListenIT {
 
   @TempDir private Path scratch;
@@ -35,8 +33,8 @@ class PreflightListenIT {
     String[] listen = {"preflight", "listen", "--listen=127.0.0.1:0", "--token-file=" + token};
     ProbeProcess asked = ProbeProcess.start(scratch, List.of(), listen);
     asked.until(
-        "it listens", () -> asked.said().contains("(TCP and UDP); ends 15m after the last call"));
-    Matcher port = Pattern.compile("listening on (\\d+)").matcher(asked.said());
+        "it listens", () -> asked.stderr().contains("(TCP and UDP); ends 15m after the last call"));
+    Matcher port = Pattern.compile("listening on (\\d+)").matcher(asked.stderr());
     assertThat(port.find()).isTrue();
     try (Socket stranger =
         new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(port.group(1)))) {

@@ -20,9 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the completion scripts in real shells and the man pages with man.
- */
+/** Tests the completion scripts in real shells and the man pages with man. */
 class ReferenceIT {
 
   @TempDir Path directory;

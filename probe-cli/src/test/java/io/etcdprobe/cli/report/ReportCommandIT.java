@@ -16,9 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests {@code report} on the result of a real measurement.
- */
+/** Tests {@code report} on the result of a real measurement. */
 class ReportCommandIT {
 
   @TempDir private Path scratch;

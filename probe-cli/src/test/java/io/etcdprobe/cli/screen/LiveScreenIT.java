@@ -11,9 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the live screen in tmux, using the demo recording instead of a cluster.
- */
+/** Tests the live screen in tmux, using the demo recording instead of a cluster. */
 class LiveScreenIT {
 
   private static final String VERDICT = "CRITICAL  m2: disk stalls";

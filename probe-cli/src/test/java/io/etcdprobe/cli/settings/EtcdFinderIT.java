@@ -23,7 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests etcd discovery in a fake root directory with a fake /proc. {@link Layout} cites the sources of the layouts.
+ * Tests etcd discovery in a fake root directory with a fake /proc. {@link Layout} cites the sources
+ * of the layouts.
  */
 class EtcdFinderIT {
 
@@ -34,10 +35,8 @@ class EtcdFinderIT {
           + " --cert-file=%1$sserver.crt --key-file=%1$sserver.key --trusted-ca-file=%1$sca.crt"
               .formatted(KUBEADM_PKI);
 
-  /**
-   * The ID of a user who owns none of the test's files.
-   */
-  private static final int STRANGER = 54321;
+  /** The ID of a user who owns none of the test's files. */
+  private static final int OTHER_UID = 54321;
 
   @TempDir static Path issued;
   @TempDir Path root;
@@ -196,7 +195,8 @@ class EtcdFinderIT {
     "Red Hat package, /etc/etcd/etcd.conf, /var/lib/etcd/default.etcd",
     "Debian package, /etc/default/etcd, /var/lib/etcd/default"
   })
-  void distinguishesStoppedMemberFromNotYetCreatedMember(String name, String file, String data) throws Exception {
+  void distinguishesStoppedMemberFromNotYetCreatedMember(String name, String file, String data)
+      throws Exception {
     write(file, "");
     assertThat(new EtcdFinder(root).find()).isEmpty();
     assertThat(new EtcdFinder(root).futureDataDirectory()).isEqualTo(at(data));
@@ -227,7 +227,7 @@ class EtcdFinderIT {
   void listsTheEndpointsOfSeveralMembers() throws Exception {
     process(50, 0, "etcd --listen-client-urls=http://127.0.0.1:22379", "", "/a");
     process(51, 0, "etcd --listen-client-urls=http://127.0.0.1:12379", "", "/b");
-    process(52, STRANGER, "etcd --listen-client-urls=http://127.0.0.1:32379", "", "/c");
+    process(52, OTHER_UID, "etcd --listen-client-urls=http://127.0.0.1:32379", "", "/c");
 
     assertThatThrownBy(this::find)
         .hasMessage(
@@ -249,7 +249,7 @@ class EtcdFinderIT {
   @Test
   void rejectsKeyThatEtcdProcessOwnerCannotRead() throws Exception {
     kubeadmFiles();
-    process(50, STRANGER, KUBEADM, "", "/var/lib/etcd");
+    process(50, OTHER_UID, KUBEADM, "", "/var/lib/etcd");
     assertThatThrownBy(this::find).hasMessageContaining("none of its own can be used");
 
     Path key = chmod(at(KUBEADM_PKI + "server.key"), "rw-r--r--");
@@ -270,7 +270,7 @@ class EtcdFinderIT {
 
   @Test
   void usesOnlyDirectoriesThatProcessOwnerCanWriteButNotRedirect() throws Exception {
-    process(50, STRANGER, "etcd", "", "/srv/home/data");
+    process(50, OTHER_UID, "etcd", "", "/srv/home/data");
     assertThat(find().usableWalDirectory()).isNull();
 
     chmod(at("/srv/home"), "rwxrwxrwx");
@@ -355,7 +355,8 @@ class EtcdFinderIT {
   }
 
   /**
-   * Writes the /proc entry of a fake process that shares the test's root directory. The process has a database open unless {@code data} is empty.
+   * Writes the /proc entry of a fake process that shares the test's root directory. The process has
+   * a database open unless {@code data} is empty.
    */
   private void process(int pid, int uid, String line, String environment, String data)
       throws IOException {
@@ -388,9 +389,7 @@ class EtcdFinderIT {
     Files.createSymbolicLink(prepared(file), Path.of(target));
   }
 
-  /**
-   * Creates the parent directory of a file, and returns the file's path.
-   */
+  /** Creates the parent directory of a file, and returns the file's path. */
   private Path prepared(String file) throws IOException {
     Files.createDirectories(at(file.substring(0, file.lastIndexOf('/'))));
     return at(file);

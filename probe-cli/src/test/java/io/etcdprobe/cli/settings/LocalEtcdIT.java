@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs commands without connection options next to a real member, in namespaces that hide all other members.
+ * Runs commands without connection options next to a real member, in namespaces that hide all other
+ * members.
  */
 class LocalEtcdIT {
 
@@ -37,7 +38,8 @@ class LocalEtcdIT {
       """;
 
   /**
-   * A script that starts etcd like Debian's etcd.service, with a system account and only two variables.
+   * A script that starts etcd like Debian's etcd.service, with a system account and only two
+   * variables.
    */
   private static final String DEBIAN =
       """
@@ -109,10 +111,11 @@ class LocalEtcdIT {
     String later = "(until [ -e " + go + " ]; do sleep 0.1; done\n" + rke2() + ") &\n";
     ProbeProcess sidecar = start(later, "sidecar", "--listen=off");
     try {
-      sidecar.until("it waits", () -> sidecar.said().contains("No etcd found on this machine yet"));
+      sidecar.until(
+          "it waits", () -> sidecar.stderr().contains("No etcd found on this machine yet"));
       Files.createFile(go);
-      sidecar.until("it found etcd", () -> sidecar.said().contains("Found etcd (RKE2) at https"));
-      sidecar.until("the member responds", () -> sidecar.said().contains("node1-5f3a"));
+      sidecar.until("it found etcd", () -> sidecar.stderr().contains("Found etcd (RKE2) at https"));
+      sidecar.until("the member responds", () -> sidecar.stderr().contains("node1-5f3a"));
     } finally {
       sidecar.signal("TERM");
       sidecar.await();
@@ -147,7 +150,8 @@ class LocalEtcdIT {
   }
 
   /**
-   * Returns a script that starts etcd with RKE2's layout, which uses only a configuration file, TLS and a metrics port.
+   * Returns a script that starts etcd with RKE2's layout, which uses only a configuration file, TLS
+   * and a metrics port.
    */
   private String rke2() throws IOException, InterruptedException {
     Path files = Files.createTempDirectory(scratch, "rke2");

@@ -14,9 +14,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests finding the process and the settings of a real local member.
- */
+/** Tests finding the process and the settings of a real local member. */
 class LocalMembersIT {
 
   @Test
@@ -35,8 +33,8 @@ class LocalMembersIT {
   }
 
   @Test
-  void rereadsSettingsOnlyAfterMemberRestarts(
-      @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
+  void rereadsSettingsOnlyAfterMemberRestarts(@TempDir(factory = MemoryDirectory.class) Path data)
+      throws Exception {
     EtcdBuild.onPath().require();
     try (EtcdMember etcd = EtcdMember.launch(EtcdBuild.onPath(), data)) {
       EtcdMember.awaitHealthy(etcd.url());

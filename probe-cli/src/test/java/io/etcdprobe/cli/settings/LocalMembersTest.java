@@ -7,9 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the parsing of etcd's configuration file, including malformed and malicious files.
- */
+/** Tests the parsing of etcd's configuration file, including malformed and malicious files. */
 class LocalMembersTest {
 
   @Test

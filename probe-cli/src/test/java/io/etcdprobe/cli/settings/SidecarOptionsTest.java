@@ -62,9 +62,7 @@ class SidecarOptionsTest {
         .returns(Duration.ofSeconds(15), FleetOptions::interval);
   }
 
-  /**
-   * A setting that is declared but missing from the list could not be set by users.
-   */
+  /** A setting that is declared but missing from the list could not be set by users. */
   @Test
   void listsEveryDeclaredSetting() throws Exception {
     List<Object> declared = new ArrayList<>();

@@ -38,9 +38,7 @@ class HeatmapFileTest {
     return written;
   }
 
-  /**
-   * Returns the heat map that a restarted process would load from the file.
-   */
+  /** Returns the heat map that a restarted process would load from the file. */
   private Heatmap restored() {
     HeatmapRecorder next = recorder();
     HeatmapFile file = new HeatmapFile(directory.resolve("record"));

@@ -11,7 +11,10 @@ class NoticeLogTest {
 
   private final List<String> lines = new ArrayList<>();
   private Instant now = Instant.parse("2026-11-01T10:00:00Z");
-  private long nanos = Long.MAX_VALUE - 5_000_000_000L; // Starts near overflow, because a monotonic clock can start at any value and wrap around.
+  private long nanos =
+      Long.MAX_VALUE
+          - 5_000_000_000L; // Starts near overflow, because a monotonic clock can start at any
+  // value and wrap around.
   private final NoticeLog log = new NoticeLog(lines::add, () -> now, () -> nanos);
 
   @Test

@@ -17,9 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests {@code --protect} on real members, one of which has delayed fdatasync calls.
- */
+/** Tests {@code --protect} on real members, one of which has delayed fdatasync calls. */
 class ProtectIT {
 
   @TempDir(factory = MemoryDirectory.class)

@@ -46,10 +46,10 @@ class ReachabilityLogTest {
   @Test
   void logsPersistentRequestFailureOnce() {
     look(1, true, Map.of());
-    look(ReachabilityLog.OFTEN - 1, true, NO_PUT);
+    look(ReachabilityLog.FAILURE_THRESHOLD - 1, true, NO_PUT);
     assertThat(lines).containsExactly("m1 (http://127.0.0.1:2379) is reachable");
 
-    look(2 * ReachabilityLog.OFTEN, true, NO_PUT);
+    look(2 * ReachabilityLog.FAILURE_THRESHOLD, true, NO_PUT);
     look(2, true, Map.of());
 
     assertThat(lines)
@@ -62,7 +62,7 @@ class ReachabilityLogTest {
   @Test
   void doesNotLogTransientRequestFailure() {
     for (int i = 0; i < 3; i++) {
-      look(ReachabilityLog.OFTEN - 1, true, NO_PUT);
+      look(ReachabilityLog.FAILURE_THRESHOLD - 1, true, NO_PUT);
       look(1, true, Map.of());
     }
 
@@ -72,7 +72,7 @@ class ReachabilityLogTest {
   @Test
   void doesNotLogRequestFailuresOfUnreachableMember() {
     look(1, true, Map.of());
-    look(4 * ReachabilityLog.OFTEN, false, NOTHING);
+    look(4 * ReachabilityLog.FAILURE_THRESHOLD, false, NOTHING);
     look(3, true, Map.of());
 
     assertThat(lines)

@@ -19,14 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests a member that uses {@code --wal-dir} and whose database volume is nearly full.
- */
+/** Tests a member that uses {@code --wal-dir} and whose database volume is nearly full. */
 class SeparateVolumesIT {
 
-  /**
-   * A command prefix that hides the member's process from the sidecar, as a container does.
-   */
+  /** A command prefix that hides the member's process from the sidecar, as a container does. */
   private static final List<String> CONTAINER =
       List.of("unshare", "--pid", "--fork", "--kill-child", "--mount-proc");
 
@@ -82,12 +78,12 @@ class SeparateVolumesIT {
       sidecar.signal("KILL");
       sidecar.await();
     });
-    sidecar.until("it listens", () -> sidecar.said().contains("listening on "));
+    sidecar.until("it listens", () -> sidecar.stderr().contains("listening on "));
     return sidecar;
   }
 
   private static String url(ProbeProcess sidecar) {
-    return "http://" + sidecar.said().replaceAll("(?s).*listening on (\\S+).*", "$1");
+    return "http://" + sidecar.stderr().replaceAll("(?s).*listening on (\\S+).*", "$1");
   }
 
   private static void awaitFindingAndRefusal(ProbeProcess sidecar) throws IOException {

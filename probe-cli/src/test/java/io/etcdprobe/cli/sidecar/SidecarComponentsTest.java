@@ -25,9 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the heat map of a sidecar that reaches no member and has not started its disk probe.
- */
+/** Tests the heat map of a sidecar that reaches no member and has not started its disk probe. */
 class SidecarComponentsTest {
 
   @TempDir Path scratch;
@@ -59,9 +57,7 @@ class SidecarComponentsTest {
         new EvaluationTimer(System::nanoTime));
   }
 
-  /**
-   * Returns a report in which a probe write has been pending for the given time.
-   */
+  /** Returns a report in which a probe write has been pending for the given time. */
   private SidecarReport report(Watch watch, Duration underWay) {
     DiskProbeReport probe =
         RecordBuilder.from(DiskProbeReport.off())

@@ -33,12 +33,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests {@code sidecar} as a separate process.
- */
+/** Tests {@code sidecar} as a separate process. */
 class SidecarIT {
 
-  private static final String NOBODY = "--endpoints=http://127.0.0.1:1";
+  private static final String CLOSED_ENDPOINT = "--endpoints=http://127.0.0.1:1";
 
   @TempDir Path scratch;
   private Path disk;
@@ -48,27 +46,26 @@ class SidecarIT {
     disk = Files.createDirectory(scratch.resolve("disk"));
   }
 
-  /**
-   * The launcher starts the sidecar with SIGHUP ignored.
-   */
+  /** The launcher starts the sidecar with SIGHUP ignored. */
   @Concurrent
   @Test
   void reloadsAlthoughItWasStartedWithSighupIgnored() throws Exception {
     Path file = Files.writeString(scratch.resolve("probe.yaml"), "listen: 127.0.0.1:0\n");
     List<String> ignoring = List.of("sh", "-c", "trap '' HUP; exec \"$@\"", "sh");
     ProbeProcess sidecar =
-        ProbeProcess.start(scratch, ignoring, "sidecar", NOBODY, "--config=" + file);
-    sidecar.until("it listens", () -> sidecar.said().contains("listening on "));
+        ProbeProcess.start(scratch, ignoring, "sidecar", CLOSED_ENDPOINT, "--config=" + file);
+    sidecar.until("it listens", () -> sidecar.stderr().contains("listening on "));
 
     sidecar.signal("HUP");
 
-    sidecar.until("it reloads", () -> sidecar.said().contains("reloaded the configuration"));
+    sidecar.until("it reloads", () -> sidecar.stderr().contains("reloaded the configuration"));
     sidecar.signal("TERM");
     assertThat(sidecar.await().status()).isZero();
   }
 
   /**
-   * Simulates a boot in which the volume with all of the sidecar's files is mounted late, and a reload arrives too early.
+   * Simulates a boot in which the volume with all of the sidecar's files is mounted late, and a
+   * reload arrives too early.
    */
   @Concurrent
   @Test
@@ -76,7 +73,7 @@ class SidecarIT {
     Path volume = scratch.resolve("volume");
     Path config = volume.resolve("probe.yaml");
     ProbeProcess sidecar = ProbeProcess.start(scratch, List.of(), "sidecar", "--config=" + config);
-    sidecar.until("it waits", () -> sidecar.said().contains("waiting for " + config));
+    sidecar.until("it waits", () -> sidecar.stderr().contains("waiting for " + config));
     sidecar.signal("HUP");
     Files.createDirectory(volume);
     Path password = volume.resolve("late/password");
@@ -88,9 +85,9 @@ class SidecarIT {
             + (password + "\nweb-config: " + web + "\nevents: " + events)
             + ("\nprobe-dir: " + disk + "\n"));
     Files.move(volume.resolve("new.yaml"), config);
-    sidecar.until("it probes", () -> sidecar.said().contains("probe of " + disk + ": running"));
-    sidecar.until("it names them", () -> sidecar.said().contains(password + " does not exist;"));
-    assertThat(sidecar.said())
+    sidecar.until("it probes", () -> sidecar.stderr().contains("probe of " + disk + ": running"));
+    sidecar.until("it names them", () -> sidecar.stderr().contains(password + " does not exist;"));
+    assertThat(sidecar.stderr())
         .contains(web + ": does not exist", events.getParent() + " does not exist")
         .contains("; not listening yet");
 
@@ -98,10 +95,10 @@ class SidecarIT {
     Files.writeString(late.resolve("password"), "secret\n");
     Files.writeString(late.resolve("web.yml"), "http_server_config: {http2: true}\n");
     Files.move(late, volume.resolve("late"));
-    sidecar.until("it listens", () -> sidecar.said().contains(": listening on 127.0.0.1:"));
-    sidecar.until("it asks", () -> sidecar.said().contains("loaded the credentials"));
+    sidecar.until("it listens", () -> sidecar.stderr().contains(": listening on 127.0.0.1:"));
+    sidecar.until("it asks", () -> sidecar.stderr().contains("loaded the credentials"));
     sidecar.until("it tells", () -> Files.exists(events) && read(events).contains("member-down"));
-    assertThat(count(sidecar.said(), web + ": does not exist")).isOne();
+    assertThat(count(sidecar.stderr(), web + ": does not exist")).isOne();
     sidecar.signal("TERM");
 
     assertThat(sidecar.await().status()).isZero();
@@ -120,7 +117,7 @@ class SidecarIT {
     ProbeProcess sidecar =
         ProbeProcess.start(
             scratch, unlimited, arguments("--user=probe", "--password-file=" + password));
-    sidecar.until("it has read it", () -> sidecar.said().contains("is unreachable"));
+    sidecar.until("it has read it", () -> sidecar.stderr().contains("is unreachable"));
     sidecar.signal("ABRT");
     sidecar.await();
 
@@ -141,14 +138,13 @@ class SidecarIT {
 
   @Concurrent
   @Test
-  void reloadsValidConfigRejectsInvalidConfigAndCleansUpOnExit()
-      throws Exception {
+  void reloadsValidConfigRejectsInvalidConfigAndCleansUpOnExit() throws Exception {
     Path file = scratch.resolve("probe.yaml");
     Path events = scratch.resolve("events");
     String common = "listen: 127.0.0.1:0\nendpoints: http://127.0.0.1:1\nevents: " + events + "\n";
     Files.writeString(file, common + "probe-dir: " + disk + "\n");
     ProbeProcess sidecar = start("--config=" + file);
-    sidecar.until("it probes", () -> sidecar.said().contains("probe of " + disk + ": running"));
+    sidecar.until("it probes", () -> sidecar.stderr().contains("probe of " + disk + ": running"));
 
     String url = url(sidecar);
     sidecar.until("a first judgement", () -> status(url + "/-/ready") == 200);
@@ -164,7 +160,7 @@ class SidecarIT {
         "it is taken",
         () ->
             sidecar
-                .said()
+                .stderr()
                 .contains("reloaded the configuration: probe-dir, probe.interval changed"));
     sidecar.until("the other is probed", () -> !entries(other).isEmpty());
     assertThat(entries(disk)).isEmpty();
@@ -176,7 +172,7 @@ class SidecarIT {
         "it is refused",
         () ->
             sidecar
-                .said()
+                .stderr()
                 .contains(
                     "keeping the previous configuration: " + file + ":5: interval: '1' has no"));
     assertThat(entries(other)).isNotEmpty();
@@ -200,7 +196,7 @@ class SidecarIT {
     ProbeProcess sidecar =
         startWithSlowSyncs(20_000_000, arguments("--probe-dir=" + disk, "--probe-interval=100ms"));
     // The log can defer this message by ten seconds, but the 20s sync is still hanging then.
-    sidecar.until("a sync hangs", () -> sidecar.said().contains("has not responded for"));
+    sidecar.until("a sync hangs", () -> sidecar.stderr().contains("has not responded for"));
 
     sidecar.signal("TERM");
     long before = System.nanoTime();
@@ -211,9 +207,7 @@ class SidecarIT {
     assertThat(sidecar.await().status()).isZero();
   }
 
-  /**
-   * Simulates a container that is CPU-throttled or frozen.
-   */
+  /** Simulates a container that is CPU-throttled or frozen. */
   @ResourceLock(Concurrent.MACHINE)
   @Test
   void doesNotBlameDiskForSidecarPauses() throws Exception {
@@ -227,13 +221,13 @@ class SidecarIT {
           startWithSlowSyncs(
               40_000,
               "sidecar",
-              NOBODY,
+              CLOSED_ENDPOINT,
               "--listen=127.0.0.1:0",
               "--probe-dir=" + quick,
               "--probe-interval=100ms");
-      sidecar.until("it probes", () -> sidecar.said().contains(quick + ": running"));
+      sidecar.until("it probes", () -> sidecar.stderr().contains(quick + ": running"));
       String url = url(sidecar);
-      sidecar.until("some are met", () -> standStill(sidecar) && stalls(url, "host|probe") >= 4);
+      sidecar.until("some are met", () -> pauseBriefly(sidecar) && stalls(url, "host|probe") >= 4);
 
       String said = "fdatasync of the WAL took ";
       String whose = ", while the whole host paused";
@@ -242,7 +236,7 @@ class SidecarIT {
       sidecar.until(
           "it is said",
           () ->
-              standStill(sidecar)
+              pauseBriefly(sidecar)
                   && body(url + "/api/v1/status")
                       .matches("(?s).*" + said + "[^\"]+" + whose + ".*"));
 
@@ -256,7 +250,8 @@ class SidecarIT {
   }
 
   /**
-   * Starts the process under strace, which delays each fdatasync after the warm-up by the given microseconds.
+   * Starts the process under strace, which delays each fdatasync after the warm-up by the given
+   * microseconds.
    */
   private ProbeProcess startWithSlowSyncs(long micros, String... arguments) throws IOException {
     Require.programs("strace");
@@ -278,7 +273,7 @@ class SidecarIT {
   /**
    * Pauses the process for twice the heartbeat interval, and then lets it take samples for a while.
    */
-  private static boolean standStill(ProbeProcess process) {
+  private static boolean pauseBriefly(ProbeProcess process) {
     try {
       process.signal("STOP");
       Thread.sleep(200);
@@ -313,7 +308,7 @@ class SidecarIT {
   }
 
   private static String url(ProbeProcess sidecar) {
-    return "http://" + sidecar.said().replaceAll("(?s).*listening on (\\S+).*", "$1");
+    return "http://" + sidecar.stderr().replaceAll("(?s).*listening on (\\S+).*", "$1");
   }
 
   @Concurrent
@@ -321,12 +316,13 @@ class SidecarIT {
   void keepsRunningWhenProbeDirectoryIsMissingOrDisappears() throws Exception {
     Path later = scratch.resolve("later");
     ProbeProcess sidecar = start("--probe-dir=" + later);
-    sidecar.until("it is missed", () -> sidecar.said().contains("failed: "));
+    sidecar.until("it is missed", () -> sidecar.stderr().contains("failed: "));
     Files.createDirectory(later);
-    sidecar.until("it is probed", () -> sidecar.said().contains("probe of " + later + ": running"));
+    sidecar.until(
+        "it is probed", () -> sidecar.stderr().contains("probe of " + later + ": running"));
 
     Files.move(later, scratch.resolve("gone"));
-    sidecar.until("it is missed again", () -> count(sidecar.said(), "failed: ") == 2);
+    sidecar.until("it is missed again", () -> count(sidecar.stderr(), "failed: ") == 2);
     assertThat(sidecar.alive()).isTrue();
     sidecar.signal("INT");
 
@@ -347,7 +343,7 @@ class SidecarIT {
       // different responses.
       sidecar.until(
           "it answers",
-          () -> sidecar.said().matches("(?s).*\\Q" + cluster.url(0) + "\\E\\)? is reachable.*"));
+          () -> sidecar.stderr().matches("(?s).*\\Q" + cluster.url(0) + "\\E\\)? is reachable.*"));
       String[] canStop = {"can-stop", "--sidecar=" + url(sidecar), "--format=json"};
       // The can-stop result uses the member's ID until its name is known.
       sidecar.until(
@@ -389,13 +385,11 @@ class SidecarIT {
   private static String[] arguments(String... options) {
     boolean configured = options[0].startsWith("--config");
     Stream<String> first =
-        configured ? Stream.of("sidecar") : Stream.of("sidecar", NOBODY, "--listen=off");
+        configured ? Stream.of("sidecar") : Stream.of("sidecar", CLOSED_ENDPOINT, "--listen=off");
     return Stream.concat(first, Stream.of(options)).toArray(String[]::new);
   }
 
-  /**
-   * Returns the HTTP status, or zero if the connection fails.
-   */
+  /** Returns the HTTP status, or zero if the connection fails. */
   private static int status(String url) {
     try {
       return get(url).statusCode();

@@ -15,12 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the errors that {@code sidecar} reports before it starts.
- */
+/** Tests the errors that {@code sidecar} reports before it starts. */
 class SidecarUsageTest {
 
-  private static final String NOBODY = "--endpoints=http://127.0.0.1:1";
+  private static final String CLOSED_ENDPOINT = "--endpoints=http://127.0.0.1:1";
 
   @TempDir Path scratch;
   private Path disk;
@@ -35,12 +33,14 @@ class SidecarUsageTest {
     Path file = Files.writeString(scratch.resolve("probe.yaml"), "probe-dir: /x\nintervall: 1s\n");
     Result bad =
         ProbeProcess.inside("sidecar", "--check-config", "--config=" + file, "--timeout=3");
-    Result good = ProbeProcess.inside("sidecar", "--check-config", "--probe-off", NOBODY);
+    Result good = ProbeProcess.inside("sidecar", "--check-config", "--probe-off", CLOSED_ENDPOINT);
     Result started = ProbeProcess.inside("sidecar", "--config=" + file, "--password=hunter2");
     Path nowhere = scratch.resolve("missing/events");
     Path events = scratch.resolve("events");
-    Result lost = ProbeProcess.inside("sidecar", "--check-config", NOBODY, "--events=" + nowhere);
-    Result kept = ProbeProcess.inside("sidecar", "--check-config", NOBODY, "--events=" + events);
+    Result lost =
+        ProbeProcess.inside("sidecar", "--check-config", CLOSED_ENDPOINT, "--events=" + nowhere);
+    Result kept =
+        ProbeProcess.inside("sidecar", "--check-config", CLOSED_ENDPOINT, "--events=" + events);
 
     assertThat(bad.status()).isEqualTo(3);
     assertThat(bad.errLines())
@@ -67,7 +67,7 @@ class SidecarUsageTest {
             scratch.resolve("web.yml"), "tls_server_conf: {}\nbasic_auth_users:\n  bob: hunter2\n");
 
     Result checked =
-        ProbeProcess.inside("sidecar", NOBODY, "--check-config", "--web-config=" + web);
+        ProbeProcess.inside("sidecar", CLOSED_ENDPOINT, "--check-config", "--web-config=" + web);
 
     assertThat(checked.status()).isEqualTo(3);
     assertThat(checked.errLines())
@@ -96,7 +96,7 @@ class SidecarUsageTest {
               List.of("--listen=127.0.0.1:0", "--web-config=" + web))) {
         Result result =
             ProbeProcess.inside(
-                Stream.concat(Stream.of("sidecar", NOBODY), options.stream())
+                Stream.concat(Stream.of("sidecar", CLOSED_ENDPOINT), options.stream())
                     .toArray(String[]::new));
 
         assertThat(result.status()).as(options.toString()).isEqualTo(3);

@@ -15,7 +15,7 @@ class StartCacheTest {
   @Test
   void doesNotWarnWhenCacheIsMapped() {
     assertThat(
-            StartCache.complaint(
+            StartCache.warning(
                 ASKED,
                 List.of(
                     CODE, "7fff00000000-7fff00001000 rw-p 00000000 fe:00 9   /opt/a b/lib/c.aot")))
@@ -25,7 +25,7 @@ class StartCacheTest {
   @Test
   void warnsAboutUnmappedCacheAndSuggestsRebuild() {
     assertThat(
-            StartCache.complaint(
+            StartCache.warning(
                 ASKED,
                 List.of(CODE, "7fff00000000-7fff00001000 r--p 00000000 fe:00 9 /x/lib/c.aot")))
         .hasValueSatisfying(line ->
@@ -36,7 +36,7 @@ class StartCacheTest {
 
   @Test
   void doesNotWarnWhenNoCacheIsConfigured() {
-    assertThat(StartCache.complaint(List.of("-Xmx20m"), List.of(CODE))).isEmpty();
-    assertThat(StartCache.complaint(List.of(), List.of())).isEmpty();
+    assertThat(StartCache.warning(List.of("-Xmx20m"), List.of(CODE))).isEmpty();
+    assertThat(StartCache.warning(List.of(), List.of())).isEmpty();
   }
 }

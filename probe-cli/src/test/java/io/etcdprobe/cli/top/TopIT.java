@@ -30,9 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests {@code top} on a real member that receives a steady write load.
- */
+/** Tests {@code top} on a real member that receives a steady write load. */
 class TopIT {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();

@@ -24,9 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests {@code watch} on real-world cluster setups in which not every member can be queried.
- */
+/** Tests {@code watch} on real-world cluster setups in which not every member can be queried. */
 class ClusterKindsIT {
 
   @TempDir Path scratch;
@@ -81,9 +79,7 @@ class ClusterKindsIT {
     }
   }
 
-  /**
-   * Serves gRPC and HTTP on different addresses, as k3s and RKE2 do.
-   */
+  /** Serves gRPC and HTTP on different addresses, as k3s and RKE2 do. */
   @Concurrent
   @ParameterizedTest
   @MethodSource("builds")
@@ -121,7 +117,8 @@ class ClusterKindsIT {
   }
 
   /**
-   * Starts a member as RKE2 does, so the timing and the HTTP address appear only in its configuration file.
+   * Starts a member as RKE2 does, so the timing and the HTTP address appear only in its
+   * configuration file.
    */
   @Concurrent
   @ParameterizedTest
@@ -266,9 +263,7 @@ class ClusterKindsIT {
     return new ObjectMapper().readTree(result.out()).at("/watch");
   }
 
-  /**
-   * Returns the causes of the findings, except for known bugs of an old etcd version.
-   */
+  /** Returns the causes of the findings, except for known bugs of an old etcd version. */
   private static List<String> causes(JsonNode report) {
     return StreamSupport.stream(report.at("/findings").spliterator(), false)
         .map(finding -> finding.at("/cause").asText())

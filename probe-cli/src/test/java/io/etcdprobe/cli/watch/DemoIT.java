@@ -13,9 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the demo on the status page. LiveScreenIT tests it in a terminal and in a pipe.
- */
+/** Tests the demo on the status page. LiveScreenIT tests it in a terminal and in a pipe. */
 class DemoIT {
 
   @Test
@@ -41,9 +39,7 @@ class DemoIT {
     assertThat(result.out()).contains("sudo etcd-probe check");
   }
 
-  /**
-   * Returns the page, or the error text if the page is not available yet.
-   */
+  /** Returns the page, or the error text if the page is not available yet. */
   private static String get(String url) {
     try (InputStream page = URI.create(url).toURL().openStream()) {
       return new String(page.readAllBytes(), StandardCharsets.UTF_8);

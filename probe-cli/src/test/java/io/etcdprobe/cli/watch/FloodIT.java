@@ -15,9 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests {@code watch} while a client writes one key repeatedly until the quota is reached.
- */
+/** Tests {@code watch} while a client writes one key repeatedly until the quota is reached. */
 class FloodIT {
 
   private static final String KEY = "configmaps/kube-system/extension-apiserver-authentication";
@@ -54,9 +52,7 @@ class FloodIT {
     }
   }
 
-  /**
-   * Writes 3 MB per second to one key until the quota is reached.
-   */
+  /** Writes 3 MB per second to one key until the quota is reached. */
   private static void flood(EtcdMember etcd) {
     try {
       for (long due = System.nanoTime(); ; due += 100_000_000) {

@@ -19,9 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests {@code watch --trace}, {@code --replay} and {@code --why} with real members.
- */
+/** Tests {@code watch --trace}, {@code --replay} and {@code --why} with real members. */
 class TraceIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -132,7 +130,7 @@ class TraceIT {
               "watch",
               "--endpoints=" + cluster.url(0),
               "--trace=" + trace);
-      watch.until("the trace stops", () -> watch.said().contains("stopped writing"));
+      watch.until("the trace stops", () -> watch.stderr().contains("stopped writing"));
       cluster.member(0).kill();
       watch.until("the watch notices", () -> watch.printed().contains("member-down"));
       watch.signal("TERM");

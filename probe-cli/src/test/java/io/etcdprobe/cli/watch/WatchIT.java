@@ -28,9 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests {@code watch} on real clusters.
- */
+/** Tests {@code watch} on real clusters. */
 class WatchIT {
 
   @TempDir Path scratch;
@@ -112,9 +110,7 @@ class WatchIT {
                 && finding.at("/cause").asText().equals(cause));
   }
 
-  /**
-   * Returns whether the last complete output line has a matching finding.
-   */
+  /** Returns whether the last complete output line has a matching finding. */
   private static boolean last(ProbeProcess watch, Predicate<JsonNode> wanted) {
     String printed = watch.printed();
     int end = printed.lastIndexOf('\n');
@@ -157,9 +153,7 @@ class WatchIT {
     }
   }
 
-  /**
-   * etcd's metrics listener does not support gRPC.
-   */
+  /** etcd's metrics listener does not support gRPC. */
   @Concurrent
   @Test
   void rejectsMetricsPortAsEndpoint() throws Exception {
@@ -217,8 +211,7 @@ class WatchIT {
         "ETCDCTL_CACERT=/no/such|ETCDCTL_CACERT: ",
         "ETCDCTL_USER=:hunter2|ETCDCTL_USER: the user name is empty"
       })
-  void namesTheInvalidEtcdctlVariable(String variable, String reason)
-      throws Exception {
+  void namesTheInvalidEtcdctlVariable(String variable, String reason) throws Exception {
     Result result =
         ProbeProcess.start(
                 scratch,

@@ -10,9 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the errors of {@code watch} and {@code check} that need no cluster.
- */
+/** Tests the errors of {@code watch} and {@code check} that need no cluster. */
 class WatchUsageTest {
 
   @Test

@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Refuses a stop while an alarm blocks writes (etcd's applierV3Capped and applierV3Corrupt), unless the stop is part of the fix.
+ * Refuses a stop while an alarm blocks writes (etcd's applierV3Capped and applierV3Corrupt), unless
+ * the stop is part of the fix.
  */
 final class AlarmCheck {
 
@@ -49,7 +50,8 @@ final class AlarmCheck {
   }
 
   /**
-   * Checks a stop under the CORRUPT alarm. The alarm only shows that a member differs from the leader, so the members' data is compared to find the corrupt one.
+   * Checks a stop under the CORRUPT alarm. The alarm only shows that a member differs from the
+   * leader, so the members' data is compared to find the corrupt one.
    */
   private static StopReason corrupt(ClusterAvailability cluster, MemberAvailability member) {
     String text = "the CORRUPT alarm blocks writes";

@@ -13,12 +13,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that Kubernetes keeps a working API server. An API server on the same node as a member is assumed to fail when that member stops, because kubeadm gives it only that member's endpoint.
+ * Checks that Kubernetes keeps a working API server. An API server on the same node as a member is
+ * assumed to fail when that member stops, because kubeadm gives it only that member's endpoint.
  */
 final class ApiServerCheck {
 
   /**
-   * The time that requests waited after a member returned from a 30s outage. An API server has one gRPC connection per resource, and each reconnects with its own backoff.
+   * The time that requests waited after a member returned from a 30s outage. An API server has one
+   * gRPC connection per resource, and each reconnects with its own backoff.
    */
   private static final Duration RECONNECT = Duration.ofSeconds(16);
 
@@ -26,7 +28,8 @@ final class ApiServerCheck {
   private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(144);
 
   /**
-   * An API server writes its key every 10s, so the third write shows that the key is older than {@link #RECONNECT}.
+   * An API server writes its key every 10s, so the third write shows that the key is older than
+   * {@link #RECONNECT}.
    */
   private static final int SETTLED_WRITES = 3;
 
@@ -35,7 +38,8 @@ final class ApiServerCheck {
   /**
    * Returns the reasons against the stop.
    *
-   * @param notBefore readings requested before this time are not accepted as evidence. Pass {@link Instant#MIN} to accept any reading
+   * @param notBefore readings requested before this time are not accepted as evidence. Pass {@link
+   *     Instant#MIN} to accept any reading
    */
   static List<StopReason> check(
       Instant now, ClusterAvailability cluster, MemberAvailability member, Instant notBefore) {
@@ -73,7 +77,8 @@ final class ApiServerCheck {
   }
 
   /**
-   * Returns a reason if no other API server is proven to be alive. Only a renewal is proof, because the key remains for a while after its API server dies.
+   * Returns a reason if no other API server is proven to be alive. Only a renewal is proof, because
+   * the key remains for a while after its API server dies.
    */
   private static Optional<StopReason> remaining(
       MemberAvailability member, List<ApiServer> servers, Instant notBefore) {
@@ -98,7 +103,8 @@ final class ApiServerCheck {
   }
 
   /**
-   * Returns a reason if the API server on another member's node may still be reconnecting. After a long outage its key has expired, so the wait starts when the key reappears.
+   * Returns a reason if the API server on another member's node may still be reconnecting. After a
+   * long outage its key has expired, so the wait starts when the key reappears.
    *
    * @param losesOne whether the stop also takes down an API server
    */
@@ -136,7 +142,8 @@ final class ApiServerCheck {
   }
 
   /**
-   * Returns the API server on the member's node, or null. Prefers a live one, because an API server may have moved to another address of its node.
+   * Returns the API server on the member's node, or null. Prefers a live one, because an API server
+   * may have moved to another address of its node.
    */
   private static @Nullable ApiServer on(MemberAvailability member, List<ApiServer> servers) {
     return servers.stream()

@@ -11,14 +11,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cluster state that decides whether a member can be stopped.
  *
- * @param listError the reason why the member list could not be read; null if it was read. Without the list, the cluster may have more members than are shown
+ * @param listError the reason why the member list could not be read; null if it was read. Without
+ *     the list, the cluster may have more members than are shown
  * @param members the members, in the order of the cluster's member list
  * @param alarmsSeen whether the alarms could be read
  * @param alarms the active alarms
- * @param version the cluster version, which is the minor version that the members agreed on, such as 3.5; null if unknown
+ * @param version the cluster version, which is the minor version that the members agreed on, such
+ *     as 3.5; null if unknown
  * @param comparing whether a hash comparison of the members' data is in progress
  * @param hold the latest read of the hold key; null unless a can-stop command has just requested it
- * @param kubernetes the state of the API servers; null if the cluster has no Kubernetes data or reading their keys is not permitted
+ * @param kubernetes the state of the API servers; null if the cluster has no Kubernetes data or
+ *     reading their keys is not permitted
  */
 public record ClusterAvailability(
     @Nullable String listError,
@@ -33,10 +36,13 @@ public record ClusterAvailability(
   /**
    * The Kubernetes API servers that use the cluster.
    *
-   * @param time when the latest successful read of their keys was requested, in UTC; null if no read has succeeded
+   * @param time when the latest successful read of their keys was requested, in UTC; null if no
+   *     read has succeeded
    * @param error the reason why the latest read failed; null if it did not fail
-   * @param apiServers the API servers that have a key, and those on a member's node that had a key earlier
-   * @param started the start time of each member's process in UTC, by member ID. Members whose metrics are unavailable are omitted
+   * @param apiServers the API servers that have a key, and those on a member's node that had a key
+   *     earlier
+   * @param started the start time of each member's process in UTC, by member ID. Members whose
+   *     metrics are unavailable are omitted
    */
   public record KubernetesState(
       @Nullable Instant time,
@@ -60,17 +66,13 @@ public record ClusterAvailability(
    */
   public record HoldReading(Instant time, @Nullable StopHold held, @Nullable String error) {}
 
-  /**
-   * Copies the lists.
-   */
+  /** Copies the lists. */
   public ClusterAvailability {
     members = List.copyOf(members);
     alarms = List.copyOf(alarms);
   }
 
-  /**
-   * Returns a copy in which the member with the given ID has the given free space.
-   */
+  /** Returns a copy in which the member with the given ID has the given free space. */
   public ClusterAvailability with(String id, FreeSpace free) {
     List<MemberAvailability> all =
         members.stream().map(each -> id.equals(each.id()) ? each.with(free) : each).toList();
@@ -78,15 +80,15 @@ public record ClusterAvailability(
         listError, all, alarmsSeen, alarms, version, comparing, hold, kubernetes);
   }
 
-  /**
-   * Returns the voting members, including those that are not serving.
-   */
+  /** Returns the voting members, including those that are not serving. */
   List<MemberAvailability> voters() {
     return members.stream().filter(member -> !member.learner()).toList();
   }
 
   /**
-   * Returns whether any member's name is still unknown. A member has no name until it first starts, so its address is used instead. Until the member list has been read, a member's address or ID is used as its name.
+   * Returns whether any member's name is still unknown. A member has no name until it first starts,
+   * so its address is used instead. Until the member list has been read, a member's address or ID
+   * is used as its name.
    */
   public boolean hasUnnamed() {
     return members.stream()
@@ -97,7 +99,8 @@ public record ClusterAvailability(
   }
 
   /**
-   * Returns the members that match a name, ID or URL. There is usually one match, but etcd allows several members to have the same name.
+   * Returns the members that match a name, ID or URL. There is usually one match, but etcd allows
+   * several members to have the same name.
    */
   public List<MemberAvailability> find(String text) {
     List<MemberAvailability> named =
@@ -114,15 +117,14 @@ public record ClusterAvailability(
         .toList();
   }
 
-  /**
-   * Returns the host and port of a URL.
-   */
+  /** Returns the host and port of a URL. */
   private static String address(String url) {
     return url.toLowerCase(Locale.ROOT).replaceFirst("^[a-z]+://", "").replaceFirst("/$", "");
   }
 
   /**
-   * Returns {@link MemberAvailability#etcdctl} for a serving member, or for the first member if none is serving.
+   * Returns {@link MemberAvailability#etcdctl} for a serving member, or for the first member if
+   * none is serving.
    */
   String etcdctl(String arguments) {
     return members.stream()

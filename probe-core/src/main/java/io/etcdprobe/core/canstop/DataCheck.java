@@ -3,7 +3,9 @@ package io.etcdprobe.core.canstop;
 import java.util.List;
 
 /**
- * Refuses a stop while members hold different data, because more clients would then read the wrong copy, and the correct copy could be lost. Only a member that differs from the majority may be stopped.
+ * Refuses a stop while members hold different data, because more clients would then read the wrong
+ * copy, and the correct copy could be lost. Only a member that differs from the majority may be
+ * stopped.
  */
 final class DataCheck {
 
@@ -39,7 +41,8 @@ final class DataCheck {
   }
 
   /**
-   * Returns whether a majority of the voters agree with each other but have different data than this member.
+   * Returns whether a majority of the voters agree with each other but have different data than
+   * this member.
    */
   static boolean isOutlier(ClusterAvailability cluster, MemberAvailability member) {
     List<MemberAvailability> others = differing(cluster, member);

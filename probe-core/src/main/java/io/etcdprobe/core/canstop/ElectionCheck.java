@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Checks that the remaining voters can elect a new leader. One of them must reach enough others to form a quorum (Raft, section 5.2). A voter that is serving now has only proven its link to the current leader.
+ * Checks that the remaining voters can elect a new leader. One of them must reach enough others to
+ * form a quorum (Raft, section 5.2). A voter that is serving now has only proven its link to the
+ * current leader.
  */
 final class ElectionCheck {
 
@@ -45,9 +47,7 @@ final class ElectionCheck {
                     + cluster.etcdctl("member list")));
   }
 
-  /**
-   * Returns the number of remaining voters that the voter is proven to reach.
-   */
+  /** Returns the number of remaining voters that the voter is proven to reach. */
   private long proven(MemberAvailability voter, Instant notBefore) {
     Links links = voter.links();
     if (links == null || links.since().isBefore(notBefore)) {
@@ -62,9 +62,7 @@ final class ElectionCheck {
     return Math.clamp(links.atLeast() - useless, 0, possible(voter));
   }
 
-  /**
-   * Returns the maximum number of remaining voters that the voter can reach.
-   */
+  /** Returns the maximum number of remaining voters that the voter can reach. */
   private long possible(MemberAvailability voter) {
     long others =
         remaining.stream()

@@ -5,9 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * An etcd version. Any suffix after the patch number, such as {@code -rc.1}, is ignored.
- */
+/** An etcd version. Any suffix after the patch number, such as {@code -rc.1}, is ignored. */
 public record EtcdVersion(int major, int minor, int patch) implements Comparable<EtcdVersion> {
 
   private static final Pattern FORM =
@@ -18,9 +16,7 @@ public record EtcdVersion(int major, int minor, int patch) implements Comparable
           .thenComparingInt(EtcdVersion::minor)
           .thenComparingInt(EtcdVersion::patch);
 
-  /**
-   * Parses a version such as {@code 3.5.26}. Returns empty if the text is not a version.
-   */
+  /** Parses a version such as {@code 3.5.26}. Returns empty if the text is not a version. */
   public static Optional<EtcdVersion> parse(String text) {
     Matcher matcher = FORM.matcher(text);
     return matcher.matches()
@@ -33,7 +29,8 @@ public record EtcdVersion(int major, int minor, int patch) implements Comparable
   }
 
   /**
-   * Returns the major and minor version, such as {@code 3.5}, or an empty string if the text is not a version.
+   * Returns the major and minor version, such as {@code 3.5}, or an empty string if the text is not
+   * a version.
    */
   public static String seriesOf(String text) {
     return parse(text).map(EtcdVersion::series).orElse("");
@@ -46,9 +43,7 @@ public record EtcdVersion(int major, int minor, int patch) implements Comparable
     return new EtcdVersion(major, minor, 0);
   }
 
-  /**
-   * Returns the major and minor version, such as {@code 3.5}.
-   */
+  /** Returns the major and minor version, such as {@code 3.5}. */
   String series() {
     return major + "." + minor;
   }

@@ -21,15 +21,19 @@ import org.jspecify.annotations.Nullable;
  * @param impairment the problem that slows the member down; null if none is known
  * @param links the member's network links to the other members; null if unknown
  * @param differsFrom the IDs of the members whose data is proven to differ from this member's data
- * @param quotaTooSmall whether the member's database is nearly at its quota, or other members have a larger quota
+ * @param quotaTooSmall whether the member's database is nearly at its quota, or other members have
+ *     a larger quota
  * @param peerTls whether the member's peer URL uses https
- * @param certificate the certificate served at the peer URL; null if there is none or it was not read
+ * @param certificate the certificate served at the peer URL; null if there is none or it was not
+ *     read
  * @param certificateError the reason why the certificate could not be read; null if no read failed
  * @param v2Store the state of the v2 store according to the member's v2 API; null if unknown
  * @param version the member's etcd version; null if unknown
- * @param storageVersion the version of the member's data format, reported since etcd 3.6; null if unknown
+ * @param storageVersion the version of the member's data format, reported since etcd 3.6; null if
+ *     unknown
  * @param dbInUseBytes database bytes in use, which a defragmentation has to copy; null if unknown
- * @param freeSpace free space on the database and WAL volumes; null unless etcd-probe runs on the member's machine
+ * @param freeSpace free space on the database and WAL volumes; null unless etcd-probe runs on the
+ *     member's machine
  */
 public record MemberAvailability(
     String name,
@@ -55,7 +59,8 @@ public record MemberAvailability(
    * Whether a member is serving as part of the cluster.
    *
    * @param state the member's state according to the readings
-   * @param since the request time of the oldest reading that proves the member is serving, in UTC; null if it is not serving
+   * @param since the request time of the oldest reading that proves the member is serving, in UTC;
+   *     null if it is not serving
    * @param error the reason why the member could not be checked; null in other states
    */
   public record Service(ServingState state, @Nullable Instant since, @Nullable String error) {}
@@ -90,9 +95,7 @@ public record MemberAvailability(
     differsFrom = List.copyOf(differsFrom);
   }
 
-  /**
-   * Returns a copy with the free space that was read on the member's machine.
-   */
+  /** Returns a copy with the free space that was read on the member's machine. */
   public MemberAvailability with(FreeSpace free) {
     return new MemberAvailability(
         name,
@@ -115,16 +118,12 @@ public record MemberAvailability(
         free);
   }
 
-  /**
-   * Returns whether the member is serving as part of the cluster.
-   */
+  /** Returns whether the member is serving as part of the cluster. */
   boolean serves() {
     return service.state() == ServingState.SERVING;
   }
 
-  /**
-   * Returns a colon and an etcdctl command for this member, to append to a sentence of advice.
-   */
+  /** Returns a colon and an etcdctl command for this member, to append to a sentence of advice. */
   String etcdctl(String arguments) {
     return urls.isEmpty()
         ? ": `etcdctl " + arguments + "`"
@@ -135,9 +134,7 @@ public record MemberAvailability(
                 arguments);
   }
 
-  /**
-   * Returns whether the member is a voter and is serving.
-   */
+  /** Returns whether the member is a voter and is serving. */
   boolean votes() {
     return !learner && serves();
   }

@@ -10,7 +10,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Checks that enough voting members remain without this member. Each write needs a majority of all listed voters, and that list includes voters that are down or were never started (Raft, section 5.3).
+ * Checks that enough voting members remain without this member. Each write needs a majority of all
+ * listed voters, and that list includes voters that are down or were never started (Raft, section
+ * 5.3).
  */
 final class QuorumCheck {
 
@@ -19,15 +21,14 @@ final class QuorumCheck {
   private final StopPurpose purpose;
   private final Instant notBefore;
 
-  /**
-   * All voters, including the member to stop if it is a voter.
-   */
+  /** All voters, including the member to stop if it is a voter. */
   private final List<MemberAvailability> voters;
 
   private final List<MemberAvailability> others;
 
   /**
-   * The current quorum size. {@code neededThen} is the quorum size after the member is stopped or removed.
+   * The current quorum size. {@code neededThen} is the quorum size after the member is stopped or
+   * removed.
    */
   private final int needed;
 
@@ -131,43 +132,41 @@ final class QuorumCheck {
     return reasons;
   }
 
-  /**
-   * Returns a reason if fewer than a quorum of the given voters have recent readings.
-   */
-  private List<StopReason> stale(List<MemberAvailability> them, int quorum) {
+  /** Returns a reason if fewer than a quorum of the given voters have recent readings. */
+  private List<StopReason> stale(List<MemberAvailability> candidates, int quorum) {
     List<MemberAvailability> stale =
         where(
-            them,
+            candidates,
             voter ->
                 Objects.requireNonNullElse(voter.service().since(), Instant.MIN)
                     .isBefore(notBefore));
-    return them.size() - stale.size() >= quorum
+    return candidates.size() - stale.size() >= quorum
         ? List.of()
         : List.of(StopReason.unknown("there are no current readings of " + names(stale), null));
   }
 
-  /**
-   * Returns a reason if too few of the given voters are serving to form a quorum.
-   */
-  private List<StopReason> lacking(List<MemberAvailability> them, int quorum, String prefix) {
-    int serving = serving(them);
+  /** Returns a reason if too few of the given voters are serving to form a quorum. */
+  private List<StopReason> lacking(List<MemberAvailability> candidates, int quorum, String prefix) {
+    int serving = serving(candidates);
     if (serving >= quorum) {
       return List.of();
     }
-    String why = states(where(them, voter -> !voter.votes()));
+    String why = states(where(candidates, voter -> !voter.votes()));
     String verb =
-        them.equals(voters) ? (serving == 1 ? "is available" : "are available") : "would remain";
+        candidates.equals(voters)
+            ? (serving == 1 ? "is available" : "are available")
+            : "would remain";
     String text =
-        prefix + count(serving, them, verb, quorum) + (why.isEmpty() ? "" : ", because " + why);
+        prefix
+            + count(serving, candidates, verb, quorum)
+            + (why.isEmpty() ? "" : ", because " + why);
     return List.of(
-        serving + where(them, QuorumCheck::unchecked).size() >= quorum
+        serving + where(candidates, QuorumCheck::unchecked).size() >= quorum
             ? StopReason.unknown(text, null)
             : StopReason.no(text, null));
   }
 
-  /**
-   * Explains why the cluster keeps its quorum if the member is stopped.
-   */
+  /** Explains why the cluster keeps its quorum if the member is stopped. */
   String margin() {
     if (member.learner()) {
       return "it does not vote";
@@ -177,9 +176,9 @@ final class QuorumCheck {
         : count(serving(voters), voters, "are available", needed);
   }
 
-  private String count(int serving, List<MemberAvailability> them, String verb, int quorum) {
+  private String count(int serving, List<MemberAvailability> candidates, String verb, int quorum) {
     return "%d of %d voters %s (quorum is %d)"
-        .formatted(serving, (purpose.removes() ? them : voters).size(), verb, quorum);
+        .formatted(serving, (purpose.removes() ? candidates : voters).size(), verb, quorum);
   }
 
   private static boolean unchecked(MemberAvailability voter) {

@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param version the target version of an upgrade; null for other purposes
  * @param verdict the worst verdict among the reasons
  * @param reasons at least one reason, worst first
- * @param successor the member to move the leadership to; null if the member to stop is not the leader or no other member can take over
- * @param hold the active hold, which is the exclusive permission to stop a member of the cluster; null if there is none or it is unknown
+ * @param successor the member to move the leadership to; null if the member to stop is not the
+ *     leader or no other member can take over
+ * @param hold the active hold, which is the exclusive permission to stop a member of the cluster;
+ *     null if there is none or it is unknown
  */
 public record StopAnswer(
     Instant time,
@@ -32,17 +34,13 @@ public record StopAnswer(
     @Nullable String successor,
     @Nullable StopHold hold) {
 
-  /**
-   * Sorts the reasons, worst first.
-   */
+  /** Sorts the reasons, worst first. */
   public StopAnswer {
     reasons =
         reasons.stream().sorted(Comparator.comparing(StopReason::verdict).reversed()).toList();
   }
 
-  /**
-   * Returns an UNKNOWN answer for a case where the required data is missing.
-   */
+  /** Returns an UNKNOWN answer for a case where the required data is missing. */
   public static StopAnswer unknown(Instant time, String member, StopPurpose purpose, String why) {
     return new StopAnswer(
         time,
@@ -62,17 +60,13 @@ public record StopAnswer(
     return verdict == StopVerdict.YES;
   }
 
-  /**
-   * Returns a copy with the cluster's name, for use when several clusters are checked.
-   */
+  /** Returns a copy with the cluster's name, for use when several clusters are checked. */
   public StopAnswer of(String name) {
     return new StopAnswer(
         time, name, member, id, purpose, version, verdict, reasons, successor, hold);
   }
 
-  /**
-   * Returns a copy with the active hold, or with no hold if the argument is null.
-   */
+  /** Returns a copy with the active hold, or with no hold if the argument is null. */
   public StopAnswer held(@Nullable StopHold present) {
     return new StopAnswer(
         time, cluster, member, id, purpose, version, verdict, reasons, successor, present);
@@ -88,9 +82,7 @@ public record StopAnswer(
         .held(other);
   }
 
-  /**
-   * Returns a copy with one more reason, and with that reason's verdict if it is worse.
-   */
+  /** Returns a copy with one more reason, and with that reason's verdict if it is worse. */
   public StopAnswer with(StopReason reason) {
     List<StopReason> all = new ArrayList<>(reasons);
     all.add(reason);

@@ -6,9 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides whether the cluster will keep accepting writes if a member is stopped.
- */
+/** Decides whether the cluster will keep accepting writes if a member is stopped. */
 public final class StopJudge {
 
   private StopJudge() {}
@@ -25,7 +23,8 @@ public final class StopJudge {
   }
 
   /**
-   * Returns one answer per member, each assuming that only that member is stopped. Returns an empty list if the cluster state is unknown.
+   * Returns one answer per member, each assuming that only that member is stopped. Returns an empty
+   * list if the cluster state is unknown.
    */
   public static List<StopAnswer> all(
       Instant time, @Nullable ClusterAvailability cluster, StopPurpose purpose) {
@@ -35,17 +34,18 @@ public final class StopJudge {
   }
 
   /**
-   * Returns an answer that a caller may act on. The answer is yes only if readings taken after the request prove that the stop is safe, and there is no hold for another member.
+   * Returns an answer that a caller may act on. The answer is yes only if readings taken after the
+   * request prove that the stop is safe, and there is no hold for another member.
    *
-   * @param question the time of the caller's request, on the same clock as {@code time}
+   * @param requestTime the time of the caller's request, on the same clock as {@code time}
    */
   public static StopAnswer confirm(
       Instant time,
       ClusterAvailability cluster,
       MemberAvailability member,
       StopPurpose purpose,
-      Instant question) {
-    StopAnswer answer = judge(time, cluster, member, purpose, question);
+      Instant requestTime) {
+    StopAnswer answer = judge(time, cluster, member, purpose, requestTime);
     ClusterAvailability.HoldReading reading = cluster.hold();
     StopHold hold = reading == null ? null : reading.held();
     if (hold != null && !hold.member().equals(member.id())) {
@@ -54,7 +54,7 @@ public final class StopJudge {
     if (!answer.allowed()) {
       return answer.held(hold);
     }
-    if (reading == null || reading.time().isBefore(question)) {
+    if (reading == null || reading.time().isBefore(requestTime)) {
       return answer.with(StopReason.unknown("the hold has not been read yet", null));
     }
     return reading.error() == null
@@ -109,7 +109,8 @@ public final class StopJudge {
   }
 
   /**
-   * Returns the best member to take over the leadership, or null if none can. Prefers the voter that reaches the most peers, and then a voter without an impairment.
+   * Returns the best member to take over the leadership, or null if none can. Prefers the voter
+   * that reaches the most peers, and then a voter without an impairment.
    */
   public static @Nullable MemberAvailability successor(
       ClusterAvailability cluster, MemberAvailability leader) {

@@ -11,37 +11,29 @@ import org.jspecify.annotations.Nullable;
  */
 public record StopPurpose(Kind kind, @Nullable EtcdVersion version) {
 
-  /**
-   * A restart of the member's process or machine.
-   */
+  /** A restart of the member's process or machine. */
   public static final StopPurpose RESTART = new StopPurpose(Kind.RESTART, null);
 
   private static final String UPGRADE = "upgrade=";
 
-  /**
-   * The maintenance operation that is performed on a member.
-   */
+  /** The maintenance operation that is performed on a member. */
   public enum Kind implements Keyed {
-    /**
-     * The member's process or machine is restarted.
-     */
+    /** The member's process or machine is restarted. */
     RESTART,
     /**
-     * The member's database is rewritten. During that time, the member serves no requests but still votes.
+     * The member's database is rewritten. During that time, the member serves no requests but still
+     * votes.
      */
     DEFRAG,
-    /**
-     * The member leaves the cluster permanently.
-     */
+    /** The member leaves the cluster permanently. */
     REMOVE,
-    /**
-     * The member is restarted with a different etcd version.
-     */
+    /** The member is restarted with a different etcd version. */
     UPGRADE;
   }
 
   /**
-   * Parses {@code restart}, its alias {@code reboot}, {@code defrag}, {@code remove} or {@code upgrade=3.5.26}.
+   * Parses {@code restart}, its alias {@code reboot}, {@code defrag}, {@code remove} or {@code
+   * upgrade=3.5.26}.
    *
    * @throws IllegalArgumentException with a message for the user, if the text is none of these
    */
@@ -71,16 +63,12 @@ public record StopPurpose(Kind kind, @Nullable EtcdVersion version) {
     return version == null ? null : version.toString();
   }
 
-  /**
-   * Returns whether the member stops voting during the operation.
-   */
+  /** Returns whether the member stops voting during the operation. */
   boolean stops() {
     return kind != Kind.DEFRAG;
   }
 
-  /**
-   * Returns whether the member leaves the cluster.
-   */
+  /** Returns whether the member leaves the cluster. */
   boolean removes() {
     return kind == Kind.REMOVE;
   }

@@ -16,9 +16,7 @@ public record StopReason(StopVerdict verdict, String text, @Nullable String advi
     return new StopReason(StopVerdict.YES, text, advice);
   }
 
-  /**
-   * Returns a reason why the stop cannot be proven safe.
-   */
+  /** Returns a reason why the stop cannot be proven safe. */
   public static StopReason unknown(String text, @Nullable String advice) {
     return new StopReason(StopVerdict.UNKNOWN, text, advice);
   }

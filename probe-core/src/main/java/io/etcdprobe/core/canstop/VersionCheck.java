@@ -11,14 +11,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the target version of an upgrade or rollback can start with the member's data and join the other members.
+ * Checks that the target version of an upgrade or rollback can start with the member's data and
+ * join the other members.
  *
- * <p>etcd compares its own minor version with the cluster version, which increases only after all members run the new version (membership/cluster.go, mustDetectDowngrade). Until then, a member can be rolled back. The other rules come from etcd's upgrade and downgrade guides.
+ * <p>etcd compares its own minor version with the cluster version, which increases only after all
+ * members run the new version (membership/cluster.go, mustDetectDowngrade). Until then, a member
+ * can be rolled back. The other rules come from etcd's upgrade and downgrade guides.
  */
 final class VersionCheck {
 
   /**
-   * For each target minor version, the minimum release that all members must run before the upgrade.
+   * For each target minor version, the minimum release that all members must run before the
+   * upgrade.
    */
   private static final Map<String, EtcdVersion> REQUIRED_BEFORE =
       Map.of("3.6", new EtcdVersion(3, 5, 26), "3.7", new EtcdVersion(3, 6, 11));
@@ -107,9 +111,7 @@ final class VersionCheck {
         : List.of();
   }
 
-  /**
-   * Returns the reason against a target version that is older than the cluster version.
-   */
+  /** Returns the reason against a target version that is older than the cluster version. */
   private static StopReason downgrade(
       ClusterAvailability cluster, EtcdVersion agreed, EtcdVersion target) {
     String version = "the cluster version is " + agreed.series();
@@ -127,7 +129,8 @@ final class VersionCheck {
   }
 
   /**
-   * Checks whether the v2 store is in use. All members hold the same v2 store, so the v2 API of any member is enough.
+   * Checks whether the v2 store is in use. All members hold the same v2 store, so the v2 API of any
+   * member is enough.
    */
   private static List<StopReason> v2Store(ClusterAvailability cluster, MemberAvailability member) {
     Set<V2Store> seen = EnumSet.noneOf(V2Store.class);

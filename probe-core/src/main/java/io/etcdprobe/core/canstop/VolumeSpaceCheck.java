@@ -3,19 +3,13 @@ package io.etcdprobe.core.canstop;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Checks that a member's volumes have enough free space for a restart or a defragmentation.
- */
+/** Checks that a member's volumes have enough free space for a restart or a defragmentation. */
 final class VolumeSpaceCheck {
 
-  /**
-   * The size of the WAL segment that etcd preallocates at startup (wal.go, SegmentSizeBytes).
-   */
+  /** The size of the WAL segment that etcd preallocates at startup (wal.go, SegmentSizeBytes). */
   private static final long SEGMENT_BYTES = 64_000_000;
 
-  /**
-   * The database file grows in steps of about this size (bbolt, DefaultAllocSize).
-   */
+  /** The database file grows in steps of about this size (bbolt, DefaultAllocSize). */
   private static final long GROWTH_BYTES = 17_000_000;
 
   private static final double MEGABYTE = 1e6;

@@ -44,7 +44,8 @@ public record CheckReport(
    * A row of the checklist.
    *
    * @param topic the area that was checked
-   * @param status ok, warning, critical, or unknown if the area was not measured or a problem is not confirmed
+   * @param status ok, warning, critical, or unknown if the area was not measured or a problem is
+   *     not confirmed
    * @param text the measurements or the problems, worst first
    */
   public record Item(Topic topic, WatchStatus status, String text) {}

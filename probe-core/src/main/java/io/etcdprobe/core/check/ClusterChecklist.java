@@ -36,11 +36,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the checklist from the findings of a watch. It adds no rules of its own, so {@code check} and {@code watch} always agree. A row is OK only if its values were measured.
+ * Builds the checklist from the findings of a watch. It adds no rules of its own, so {@code check}
+ * and {@code watch} always agree. A row is OK only if its values were measured.
  *
  * @param watch the last report of the watch
  * @param unconfirmed suspected problems that have not lasted long enough to be reported
- * @param machine measurements of the local member's machine; null if the cluster was checked remotely
+ * @param machine measurements of the local member's machine; null if the cluster was checked
+ *     remotely
  */
 public record ClusterChecklist(
     WatchReport watch, List<Finding> unconfirmed, @Nullable MachineReading machine) {
@@ -55,9 +57,7 @@ public record ClusterChecklist(
           Topic.CERTIFICATES,
           Topic.SETTINGS);
 
-  /**
-   * Creates a checklist from only a report, such as a sidecar's report or a saved one.
-   */
+  /** Creates a checklist from only a report, such as a sidecar's report or a saved one. */
   public ClusterChecklist(WatchReport watch) {
     this(watch, List.of(), null);
   }
@@ -65,7 +65,8 @@ public record ClusterChecklist(
   /**
    * Builds the check report.
    *
-   * @param place text that follows the version in the subject, such as " at 10.0.0.1:2379"; may be empty
+   * @param place text that follows the version in the subject, such as " at 10.0.0.1:2379"; may be
+   *     empty
    */
   public CheckReport report(Tool tool, String place) {
     List<Item> items = TOPICS.stream().map(this::item).toList();
@@ -85,7 +86,8 @@ public record ClusterChecklist(
   }
 
   /**
-   * Returns a headline with the main finding's cause and all affected members, followed by at most one more cause.
+   * Returns a headline with the main finding's cause and all affected members, followed by at most
+   * one more cause.
    */
   private String problems(Finding lead) {
     List<Finding> problems =
@@ -116,7 +118,8 @@ public record ClusterChecklist(
   }
 
   /**
-   * Returns the text of the first finding for each cause, plus the names of the other members with that cause.
+   * Returns the text of the first finding for each cause, plus the names of the other members with
+   * that cause.
    */
   private static String texts(List<Finding> findings) {
     return byCause(findings).stream().map(ClusterChecklist::text).collect(Collectors.joining("; "));
@@ -138,7 +141,8 @@ public record ClusterChecklist(
   }
 
   /**
-   * Returns the headline for a report without problems. It calls the members healthy only if every row was measured.
+   * Returns the headline for a report without problems. It calls the members healthy only if every
+   * row was measured.
    */
   private String withoutProblem(Headline headline, List<Item> items) {
     List<String> unknown =
@@ -206,7 +210,7 @@ public record ClusterChecklist(
   }
 
   private Item measured(Topic topic) {
-    if (watch.answering() == 0) {
+    if (watch.respondingCount() == 0) {
       return new Item(topic, UNKNOWN, "no member responds");
     }
     return switch (topic) {
@@ -224,11 +228,11 @@ public record ClusterChecklist(
 
   private Item quorum() {
     String leader = watch.cluster().leader();
-    int silent = watch.members().size() - watch.answering();
+    int silent = watch.members().size() - watch.respondingCount();
     String text =
         "%d of %s up, %s"
             .formatted(
-                watch.answering(),
+                watch.respondingCount(),
                 count(watch.known(), "member"),
                 leader.isEmpty() ? "no leader is known" : leader + " leads");
     if (watch.status() == UNKNOWN) {
@@ -259,7 +263,7 @@ public record ClusterChecklist(
     boolean last =
         watch.unwatched().isEmpty()
             && watch.cluster().learners() == 0
-            && watch.answering() == watch.cluster().quorum();
+            && watch.respondingCount() == watch.cluster().quorum();
     return "; no response from "
         + String.join(", ", silent)
         + (last ? ", so one more failure stops all writes" : "");
@@ -268,7 +272,7 @@ public record ClusterChecklist(
   private Item disk() {
     List<String> unseen =
         responding().filter(MemberReport::diskUnseen).map(MemberReport::name).toList();
-    if (unseen.size() == watch.answering()) {
+    if (unseen.size() == watch.respondingCount()) {
       return new Item(Topic.DISK, UNKNOWN, "not visible from here (no access to the metrics)");
     }
     String p99 = latencies(MemberReport.DISK);
@@ -285,7 +289,8 @@ public record ClusterChecklist(
   }
 
   /**
-   * Returns whether any member's fsync p99 exceeds etcd's limit. This alone is not enough for a finding.
+   * Returns whether any member's fsync p99 exceeds etcd's limit. This alone is not enough for a
+   * finding.
    */
   private boolean slowFsync() {
     return responding()
@@ -417,7 +422,8 @@ public record ClusterChecklist(
   }
 
   /**
-   * Formats each member's latency if the list is short, or else only the highest. Returns an empty string if there are no values.
+   * Formats each member's latency if the list is short, or else only the highest. Returns an empty
+   * string if there are no values.
    */
   private String latencies(String source) {
     Map<String, Long> values = new TreeMap<>();

@@ -23,16 +23,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks whether a machine is suitable for etcd, based on a disk test of a few seconds.
  *
- * <p>The test is long enough for the p99 of the WAL fdatasync. It is too short for database commits and does not measure the write rate, so those two results count only if they already fail.
+ * <p>The test is long enough for the p99 of the WAL fdatasync. It is too short for database commits
+ * and does not measure the write rate, so those two results count only if they already fail.
  *
  * @param disk the result of the disk test
  * @param clockSynchronized whether a time service sets the clock; null if unknown
  */
 public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchronized) {
 
-  /**
-   * The free space that etcd needs: its default quota of 2 GiB plus six WAL segments of 64 MB.
-   */
+  /** The free space that etcd needs: its default quota of 2 GiB plus six WAL segments of 64 MB. */
   private static final long NEEDED_BYTES = (2L << 30) + 6 * 64_000_000L;
 
   /**

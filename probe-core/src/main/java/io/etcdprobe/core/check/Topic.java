@@ -3,9 +3,7 @@ package io.etcdprobe.core.check;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.finding.Cause;
 
-/**
- * The topic of a row in the checklist.
- */
+/** The topic of a row in the checklist. */
 public enum Topic implements Keyed {
   QUORUM("Quorum"),
   DISK("Disk"),
@@ -23,9 +21,7 @@ public enum Topic implements Keyed {
     this.title = title;
   }
 
-  /**
-   * Returns the display name.
-   */
+  /** Returns the display name. */
   public String title() {
     return title;
   }

@@ -4,38 +4,41 @@ import io.etcdprobe.core.common.limit.Limits;
 import io.etcdprobe.core.common.limit.Status;
 
 /**
- * Limits the length of the burst at the end of a rate-limited run. The burst writes back to back to measure how many durable writes the disk completes per second.
+ * Limits the length of the burst at the end of a rate-limited run. The burst writes back to back to
+ * measure how many durable writes the disk completes per second.
  */
 public final class Burst {
 
-  /**
-   * The maximum duration of a burst.
-   */
-  public static final long MOST_NANOS = 10_000_000_000L;
+  /** The maximum duration of a burst. */
+  public static final long MAX_NANOS = 10_000_000_000L;
 
   /**
-   * The maximum size of a burst, which is half an etcd WAL segment. The segments of the rate-limited run have room for this much.
+   * The maximum size of a burst, which is half an etcd WAL segment. The segments of the
+   * rate-limited run have room for this much.
    */
-  public static final long MOST_BYTES = 32_000_000;
+  public static final long MAX_BYTES = 32_000_000;
 
   private Burst() {}
 
   /**
-   * Returns the maximum duration of the burst after a run, in nanoseconds. It is at most a fifth of the run, because a user who passes a short {@code --duration} wants a short run.
+   * Returns the maximum duration of the burst after a run, in nanoseconds. It is at most a fifth of
+   * the run, because a user who passes a short {@code --duration} wants a short run.
    *
    * @param durationNanos the maximum duration of the rate-limited run, or 0 for no limit
    */
-  public static long mostNanos(long durationNanos) {
-    return durationNanos == 0 ? MOST_NANOS : Math.min(MOST_NANOS, durationNanos / 5);
+  public static long maxNanos(long durationNanos) {
+    return durationNanos == 0 ? MAX_NANOS : Math.min(MAX_NANOS, durationNanos / 5);
   }
 
   /**
-   * Returns whether more writes would leave the verdict unchanged. A burst lasts at least {@link EarlyEnd#LEAST_TO_PASS_NANOS}, because a short sample proves little and a disk may allow a higher rate for a few seconds.
+   * Returns whether more writes would leave the verdict unchanged. A burst lasts at least {@link
+   * EarlyEnd#MIN_NANOS_TO_PASS}, because a short sample proves little and a disk may allow a higher
+   * rate for a few seconds.
    *
    * @param rate the write rate of the burst so far
    */
   public static boolean isDecided(SequentialIops rate, Limits limits) {
-    return rate.nanos() >= EarlyEnd.LEAST_TO_PASS_NANOS
+    return rate.nanos() >= EarlyEnd.MIN_NANOS_TO_PASS
         && RateJudge.certain(rate, limits) != Status.UNKNOWN;
   }
 }

@@ -10,10 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param version the member's etcd version; null if unknown
  * @param watchedNanos how long the member was observed, in nanoseconds
  * @param proposalsPerSecond proposals applied per second
- * @param walBytesPerProposal WAL growth per proposal, in bytes; null if the member has no such metric (old versions)
+ * @param walBytesPerProposal WAL growth per proposal, in bytes; null if the member has no such
+ *     metric (old versions)
  * @param syncsPerSecond WAL fdatasync calls per second
  * @param commitsPerSecond database commits per second
- * @param timing the heartbeat interval and election timeout from the member's flags; null if unknown
+ * @param timing the heartbeat interval and election timeout from the member's flags; null if
+ *     unknown
  * @param voters the number of voting members in the cluster; null if unknown
  * @param scale the factor by which the run multiplies the proposal rate
  */
@@ -30,13 +32,13 @@ public record CopiedLoad(
     double scale) {
 
   /**
-   * The WAL bytes per proposal in addition to the payload. These are the frames and headers of the entry (34 bytes) and of the hard state that marks it as committed (40 bytes). See wal/encoder.go in etcd.
+   * The WAL bytes per proposal in addition to the payload. These are the frames and headers of the
+   * entry (34 bytes) and of the hard state that marks it as committed (40 bytes). See
+   * wal/encoder.go in etcd.
    */
   private static final int OVERHEAD_BYTES = 74;
 
-  /**
-   * Returns the number of proposals per second that the run generates.
-   */
+  /** Returns the number of proposals per second that the run generates. */
   public double ratePerSecond() {
     return proposalsPerSecond * scale;
   }
@@ -44,12 +46,12 @@ public record CopiedLoad(
   /**
    * Returns the payload size that makes the WAL grow as much per proposal as the member's WAL does.
    *
-   * @param otherwise the size to return if the member does not report its WAL growth
-   * @param most the maximum payload size
+   * @param defaultBytes the size to return if the member does not report its WAL growth
+   * @param maxBytes the maximum payload size
    */
-  public int sizeBytes(int otherwise, int most) {
+  public int sizeBytes(int defaultBytes, int maxBytes) {
     return walBytesPerProposal == null
-        ? otherwise
-        : Math.clamp(Math.round(walBytesPerProposal - OVERHEAD_BYTES), 1, most);
+        ? defaultBytes
+        : Math.clamp(Math.round(walBytesPerProposal - OVERHEAD_BYTES), 1, maxBytes);
   }
 }

@@ -4,12 +4,21 @@ import io.etcdprobe.core.common.limit.Limits;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 
 /**
- * The limits that a disk is judged by. Every limit can be overridden. The {@link #defaults} are etcd's documented limits, where such limits exist.
+ * The limits that a disk is judged by. Every limit can be overridden. The {@link #defaults} are
+ * etcd's documented limits, where such limits exist.
  *
- * @param walFsyncP99 limits for the p99 of WAL fdatasync, in nanoseconds. The soft limit of 10ms comes from the etcd FAQ ("p99 duration should be less than 10ms"). The hard limit of 50ms is the warning alert threshold derived from OpenShift's fleet data (etcd pull request 20917)
- * @param backendCommitP99 limits for the p99 of bbolt commits, in nanoseconds. The soft limit of 25ms comes from the etcd FAQ. The hard limit of 100ms is the critical alert threshold derived from the same fleet data
- * @param sequentialIops limits for durable sequential writes per second. The etcd hardware guide gives the soft limit of 500 (for heavily loaded clusters) and the hard limit of 50 (the minimum)
- * @param stall limits for the longest stall of the Raft loop, in nanoseconds. The soft limit is one heartbeat interval. The hard limit is long enough to trigger an election (see {@link ElectionTiming})
+ * @param walFsyncP99 limits for the p99 of WAL fdatasync, in nanoseconds. The soft limit of 10ms
+ *     comes from the etcd FAQ ("p99 duration should be less than 10ms"). The hard limit of 50ms is
+ *     the warning alert threshold derived from OpenShift's fleet data (etcd pull request 20917)
+ * @param backendCommitP99 limits for the p99 of bbolt commits, in nanoseconds. The soft limit of
+ *     25ms comes from the etcd FAQ. The hard limit of 100ms is the critical alert threshold derived
+ *     from the same fleet data
+ * @param sequentialIops limits for durable sequential writes per second. The etcd hardware guide
+ *     gives the soft limit of 500 (for heavily loaded clusters) and the hard limit of 50 (the
+ *     minimum)
+ * @param stall limits for the longest stall of the Raft loop, in nanoseconds. The soft limit is one
+ *     heartbeat interval. The hard limit is long enough to trigger an election (see {@link
+ *     ElectionTiming})
  */
 public record DiskBounds(
     Limits walFsyncP99, Limits backendCommitP99, Limits sequentialIops, Limits stall) {
@@ -24,9 +33,7 @@ public record DiskBounds(
     requireOrder("stall", stall, true);
   }
 
-  /**
-   * Returns the default limits for a cluster with the given timing.
-   */
+  /** Returns the default limits for a cluster with the given timing. */
   public static DiskBounds defaults(ElectionTiming timing) {
     return new DiskBounds(
         new Limits(10e6, 50e6),

@@ -11,18 +11,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * The measurements that a disk is judged by.
  *
- * @param walFsync the latency of the call that makes a write durable: fdatasync, or the write itself if the file is opened with O_DSYNC
+ * @param walFsync the latency of the call that makes a write durable: fdatasync, or the write
+ *     itself if the file is opened with O_DSYNC
  * @param backendCommit the latency of bbolt commits
  * @param commits whether the write pattern includes bbolt commits
  * @param writes the rate of back-to-back durable writes; null if it was not measured
  * @param judgesWrites whether the write rate is judged; false if the user skipped the burst
- * @param stalls the longest stalls above the heartbeat interval, or above the soft limit if that is lower
- * @param history the first stalls above the heartbeat interval, for the forecast. Stalls that etcd-probe caused itself are excluded
+ * @param stalls the longest stalls above the heartbeat interval, or above the soft limit if that is
+ *     lower
+ * @param history the first stalls above the heartbeat interval, for the forecast. Stalls that
+ *     etcd-probe caused itself are excluded
  * @param measuredNanos the duration of the measurement, without the warm-up
  * @param targetWarnings problems of the target that do not depend on its speed, one phrase each
  * @param ioError a readable description of the error that the disk returned; null if there was none
- * @param certain the status of each criterion that was decided when the run stopped early; empty if the run stopped for another reason. These statuses apply regardless of the last samples
- * @param throttled for each criterion that CPU throttling makes worse, the largest fraction of the time for which the cgroup's CPU limit may have paused etcd-probe, 0 to 1
+ * @param certain the status of each criterion that was decided when the run stopped early; empty if
+ *     the run stopped for another reason. These statuses apply regardless of the last samples
+ * @param throttled for each criterion that CPU throttling makes worse, the largest fraction of the
+ *     time for which the cgroup's CPU limit may have paused etcd-probe, 0 to 1
  */
 public record DiskEvidence(
     LatencyProfile walFsync,
@@ -38,9 +43,7 @@ public record DiskEvidence(
     Map<Bound, Status> certain,
     Map<Bound, Double> throttled) {
 
-  /**
-   * Creates the evidence for a run without a CPU limit.
-   */
+  /** Creates the evidence for a run without a CPU limit. */
   public DiskEvidence(
       LatencyProfile walFsync,
       LatencyProfile backendCommit,
@@ -77,7 +80,8 @@ public record DiskEvidence(
   }
 
   /**
-   * Returns the status that was decided for a criterion before the run ended, or UNKNOWN if none was.
+   * Returns the status that was decided for a criterion before the run ended, or UNKNOWN if none
+   * was.
    */
   Status certain(Bound bound) {
     return certain.getOrDefault(bound, Status.UNKNOWN);

@@ -13,12 +13,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges a disk on each criterion and then combines the results into a verdict. The same evidence always gives the same verdict.
+ * Judges a disk on each criterion and then combines the results into a verdict. The same evidence
+ * always gives the same verdict.
  */
 public final class DiskJudge {
 
   /**
-   * The throttled fraction of the time at which CPU throttling can raise a p99, because 1% of the samples determine the p99.
+   * The throttled fraction of the time at which CPU throttling can raise a p99, because 1% of the
+   * samples determine the p99.
    */
   public static final double THROTTLED = 0.01;
 
@@ -28,9 +30,10 @@ public final class DiskJudge {
   private DiskJudge() {}
 
   /**
-   * Judges the evidence against the limits. Stalls are compared with the heartbeat interval and the election timeout.
+   * Judges the evidence against the limits. Stalls are compared with the heartbeat interval and the
+   * election timeout.
    *
-   * @param members the number of voting members, 1 to {@value ElectionLaw#MOST_MEMBERS}
+   * @param members the number of voting members, 1 to {@value ElectionLaw#MAX_MEMBERS}
    */
   public static Verdict judge(
       DiskEvidence evidence, DiskBounds bounds, ElectionTiming timing, int members) {
@@ -47,7 +50,7 @@ public final class DiskJudge {
   /**
    * Returns a one-day forecast based on the observed stalls, or null if nothing was measured.
    *
-   * @param members the number of voting members, 1 to {@value ElectionLaw#MOST_MEMBERS}
+   * @param members the number of voting members, 1 to {@value ElectionLaw#MAX_MEMBERS}
    */
   public static @Nullable Forecast forecast(
       DiskEvidence evidence, ElectionTiming timing, int members) {
@@ -102,23 +105,24 @@ public final class DiskJudge {
   }
 
   /**
-   * Changes a bad result to UNKNOWN if CPU throttling of etcd-probe, rather than the disk, could explain it.
+   * Changes a bad result to UNKNOWN if CPU throttling of etcd-probe, rather than the disk, could
+   * explain it.
    */
   private static Reason unlessThrottled(Reason reason, DiskEvidence evidence) {
     Reason.Decision decision = reason.decision();
-    double part = evidence.throttled().getOrDefault(reason.bound(), 0.0);
-    if (part < THROTTLED
+    double throttledFraction = evidence.throttled().getOrDefault(reason.bound(), 0.0);
+    if (throttledFraction < THROTTLED
         || decision == null
         || decision.samples() == 0
         || reason.status() == Status.OK
-        || isBadAnyway(reason, decision, part, evidence)) {
+        || isBadAnyway(reason, decision, throttledFraction, evidence)) {
       return reason;
     }
     return new Reason(
         reason.bound(),
         Status.UNKNOWN,
         "a CPU limit paused etcd-probe up to "
-            + Math.round(100 * part)
+            + Math.round(100 * throttledFraction)
             + "% of the time, so the result may not be the disk's: "
             + reason.text(),
         new Reason.Decision(
@@ -129,30 +133,33 @@ public final class DiskJudge {
    * Returns whether a value still violates its limit after all of the throttled time is subtracted.
    */
   private static boolean isBadAnyway(
-      Reason reason, Reason.Decision decision, double part, DiskEvidence evidence) {
+      Reason reason, Reason.Decision decision, double throttledFraction, DiskEvidence evidence) {
     if (reason.status() == Status.UNKNOWN) {
       return false;
     }
     Limits limits = decision.limits();
     double limit = reason.status() == Status.CRITICAL ? limits.hard() : limits.soft();
-    double lostNanos = part * evidence.measuredNanos();
+    double lostNanos = throttledFraction * evidence.measuredNanos();
     return switch (reason.bound()) {
       case WAL_FSYNC_P99 -> excessNanos(evidence.walFsync(), limit) > lostNanos;
       case BACKEND_COMMIT_P99 -> excessNanos(evidence.backendCommit(), limit) > lostNanos;
-      case SEQUENTIAL_IOPS -> decision.high() < limit * (1 - part);
+      case SEQUENTIAL_IOPS -> decision.high() < limit * (1 - throttledFraction);
       case STALL, IO_ERROR, TARGET -> false;
     };
   }
 
   /**
-   * Returns the minimum total time, in nanoseconds, that must be subtracted to bring 99% of the samples within a limit. The estimate relies on the operations being sequential, and on half of them taking at least the median.
+   * Returns the minimum total time, in nanoseconds, that must be subtracted to bring 99% of the
+   * samples within a limit. The estimate relies on the operations being sequential, and on half of
+   * them taking at least the median.
    */
   private static double excessNanos(LatencyProfile profile, double limit) {
     return (0.5 - 0.01) * profile.count() * (profile.quantileNanos(0.5) - limit);
   }
 
   /**
-   * Returns the sort order of a problem. I/O errors come first, then stalls, then all other problems.
+   * Returns the sort order of a problem. I/O errors come first, then stalls, then all other
+   * problems.
    */
   private static int urgency(Reason reason) {
     if (reason.status().compareTo(Status.WARNING) < 0) {

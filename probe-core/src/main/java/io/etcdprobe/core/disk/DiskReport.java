@@ -21,7 +21,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one run of etcd-probe disk. Latencies are in nanoseconds. Null means that the system does not report the value.
+ * The result of one run of etcd-probe disk. Latencies are in nanoseconds. Null means that the
+ * system does not report the value.
  *
  * @param tool the program that produced the result
  * @param start when the measurement started, in UTC
@@ -32,11 +33,15 @@ import org.jspecify.annotations.Nullable;
  * @param host other activity on the host during the run
  * @param workload the load that the run put on the disk
  * @param latency the latency of each phase, in nanoseconds
- * @param stalls stalls longer than the heartbeat interval, in time order; only the longest 1000 are kept
+ * @param stalls stalls longer than the heartbeat interval, in time order; only the longest 1000 are
+ *     kept
  * @param stallCount the total number of stalls
- * @param backToBack the rate of durable writes when each write starts as soon as the previous one completes; null if it was not measured
- * @param timeline the measurements over time, as an object with one column per metric. Each point covers about one second, or several seconds in a long run
- * @param samplesPerIndependent how many samples carry as much information about another run as one independent sample. The compare command needs this value
+ * @param backToBack the rate of durable writes when each write starts as soon as the previous one
+ *     completes; null if it was not measured
+ * @param timeline the measurements over time, as an object with one column per metric. Each point
+ *     covers about one second, or several seconds in a long run
+ * @param samplesPerIndependent how many samples carry as much information about another run as one
+ *     independent sample. The compare command needs this value
  */
 public record DiskReport(
     Tool tool,
@@ -62,9 +67,7 @@ public record DiskReport(
    */
   public record Dependence(SampleDependence walFsync, SampleDependence backendCommit) {}
 
-  /**
-   * The maximum number of stalls that a report lists individually.
-   */
+  /** The maximum number of stalls that a report lists individually. */
   public static final int MAX_STALLS = 1000;
 
   /** Copies the collections; a phase that was not measured gets an empty profile. */
@@ -79,7 +82,9 @@ public record DiskReport(
   }
 
   /**
-   * Returns the other processes that may have slowed the disk, largest writer first. Each wrote at least as much as this run and, if there were stalls, wrote during one of them. The list is empty if the disk is fast enough.
+   * Returns the other processes that may have slowed the disk, largest writer first. Each wrote at
+   * least as much as this run and, if there were stalls, wrote during one of them. The list is
+   * empty if the disk is fast enough.
    */
   public List<HostNoise.OtherWriter> neighbours() {
     boolean slow =
@@ -92,13 +97,11 @@ public record DiskReport(
         .toList();
   }
 
-  /**
-   * Returns the longest stalls, in time order.
-   */
-  public List<Stall> longestStalls(int most) {
+  /** Returns the longest stalls, in time order. */
+  public List<Stall> longestStalls(int limit) {
     return stalls.stream()
         .sorted(Comparator.comparingLong(Stall::nanos).reversed())
-        .limit(most)
+        .limit(limit)
         .sorted(Comparator.comparing(Stall::at))
         .toList();
   }

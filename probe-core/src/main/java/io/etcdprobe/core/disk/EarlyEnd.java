@@ -7,33 +7,36 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a measurement can stop because more samples would not change the verdict. The statistical tests stay valid however often {@link #due} is called. The overall verdict is wrong in at most 5% of runs ({@link QuantileInterval#ERROR_ABOVE}, {@link QuantileInterval#ERROR_BELOW}).
+ * Decides when a measurement can stop because more samples would not change the verdict. The
+ * statistical tests stay valid however often {@link #due} is called. The overall verdict is wrong
+ * in at most 5% of runs ({@link QuantileInterval#ERROR_ABOVE}, {@link
+ * QuantileInterval#ERROR_BELOW}).
  *
- * <p>The measurement stops as soon as one metric is known to violate its hard limit. Otherwise, every metric must be known to be either within its soft limit or between the two limits.
+ * <p>The measurement stops as soon as one metric is known to violate its hard limit. Otherwise,
+ * every metric must be known to be either within its soft limit or between the two limits.
  *
- * <p>Observed stalls count, but {@link #due} does not wait for one, because a one-minute run cannot predict whether a stall will occur.
+ * <p>Observed stalls count, but {@link #due} does not wait for one, because a one-minute run cannot
+ * predict whether a stall will occur.
  *
  * <p>This class is thread-safe, and adding a sample does not allocate.
  */
 public final class EarlyEnd {
 
-  /**
-   * The minimum number of samples for a p99 to pass, if all of them are within the limit.
-   */
-  public static final int FEWEST = 382;
+  /** The minimum number of samples for a p99 to pass, if all of them are within the limit. */
+  public static final int MIN_SAMPLES = 382;
 
   /**
-   * The minimum measurement time before a limit is reported as violated. An observed stall is reported regardless.
+   * The minimum measurement time before a limit is reported as violated. An observed stall is
+   * reported regardless.
    */
-  public static final long LEAST_TO_FAIL_NANOS = 2_000_000_000L;
+  public static final long MIN_NANOS_TO_FAIL = 2_000_000_000L;
+
+  /** The minimum measurement time before a run can stop early with a pass. */
+  public static final long MIN_NANOS_TO_PASS = 5_000_000_000L;
 
   /**
-   * The minimum measurement time before a run can stop early with a pass.
-   */
-  public static final long LEAST_TO_PASS_NANOS = 5_000_000_000L;
-
-  /**
-   * The approximate commit rate of etcd. A bbolt commit starts 100ms after the previous one ends (backend.go in etcd) and takes some time itself.
+   * The approximate commit rate of etcd. A bbolt commit starts 100ms after the previous one ends
+   * (backend.go in etcd) and takes some time itself.
    */
   private static final double COMMITS_PER_SECOND = 9;
 
@@ -48,7 +51,8 @@ public final class EarlyEnd {
   private Status rate = Status.UNKNOWN;
 
   /**
-   * Creates an instance for a rate-limited measurement. The {@link Burst} that follows measures the rate of durable writes.
+   * Creates an instance for a rate-limited measurement. The {@link Burst} that follows measures the
+   * rate of durable writes.
    *
    * @param commits whether the write pattern includes bbolt commits
    */
@@ -72,7 +76,8 @@ public final class EarlyEnd {
   }
 
   /**
-   * Allows a small number of commits to decide the commit p99 of a disk that is well within its limits.
+   * Allows a small number of commits to decide the commit p99 of a disk that is well within its
+   * limits.
    *
    * @param burst the burst that showed the disk to be well within its limits
    */
@@ -81,7 +86,8 @@ public final class EarlyEnd {
   }
 
   /**
-   * Returns the minimum time to collect {@value #FEWEST} samples of each kind, in nanoseconds, or 0 if it depends only on the speed of the disk.
+   * Returns the minimum time to collect {@value #MIN_SAMPLES} samples of each kind, in nanoseconds,
+   * or 0 if it depends only on the speed of the disk.
    *
    * @param writesPerSecond the write rate, or 0 for back-to-back writes
    * @param commits whether the write pattern includes bbolt commits
@@ -89,35 +95,27 @@ public final class EarlyEnd {
   public static long samplesNanos(double writesPerSecond, boolean commits) {
     double slowest = writesPerSecond == 0 ? Double.POSITIVE_INFINITY : writesPerSecond;
     slowest = commits ? Math.min(slowest, COMMITS_PER_SECOND) : slowest;
-    return (long) Math.ceil(FEWEST * 1e9 / slowest);
+    return (long) Math.ceil(MIN_SAMPLES * 1e9 / slowest);
   }
 
-  /**
-   * Records the latency of the call that made a write durable, in nanoseconds.
-   */
+  /** Records the latency of the call that made a write durable, in nanoseconds. */
   public void durable(long fsyncNanos) {
     fsync.add(fsyncNanos);
     headroom.durable(fsyncNanos);
   }
 
-  /**
-   * Records the latency of a bbolt commit, in nanoseconds.
-   */
+  /** Records the latency of a bbolt commit, in nanoseconds. */
   public void commit(long nanos) {
     commit.add(nanos);
     headroom.commit(nanos);
   }
 
-  /**
-   * Returns how many consecutive fdatasync calls count as one independent sample, 1 or more.
-   */
+  /** Returns how many consecutive fdatasync calls count as one independent sample, 1 or more. */
   public double fsyncAlike() {
     return fsync.alike();
   }
 
-  /**
-   * Returns how many consecutive commits count as one independent sample, 1 or more.
-   */
+  /** Returns how many consecutive commits count as one independent sample, 1 or more. */
   public double commitAlike() {
     return commit.alike();
   }
@@ -125,28 +123,34 @@ public final class EarlyEnd {
   /**
    * Evaluates the samples so far and returns whether the measurement can stop.
    *
-   * @param longestStallNanos the longest stall that etcd-probe did not cause itself, or 0 if there was none
-   * @param measuredNanos the measurement time so far. No limit counts as violated before {@link #LEAST_TO_FAIL_NANOS}, and no disk passes before {@link #LEAST_TO_PASS_NANOS}. Consecutive samples are correlated, so a short period proves little even with many samples
+   * @param longestStallNanos the longest stall that etcd-probe did not cause itself, or 0 if there
+   *     was none
+   * @param measuredNanos the measurement time so far. No limit counts as violated before {@link
+   *     #MIN_NANOS_TO_FAIL}, and no disk passes before {@link #MIN_NANOS_TO_PASS}. Consecutive
+   *     samples are correlated, so a short period proves little even with many samples
    */
   public boolean due(long longestStallNanos, long measuredNanos) {
     return due(longestStallNanos, measuredNanos, 0);
   }
 
   /**
-   * Returns whether the measurement can stop, taking into account a warm-up that already violated a hard limit.
+   * Returns whether the measurement can stop, taking into account a warm-up that already violated a
+   * hard limit.
    *
-   * @param brokenBeforeNanos the duration of that warm-up, or 0 if it violated no hard limit. Its time counts toward {@link #LEAST_TO_FAIL_NANOS}, but its samples are not used
+   * @param brokenBeforeNanos the duration of that warm-up, or 0 if it violated no hard limit. Its
+   *     time counts toward {@link #MIN_NANOS_TO_FAIL}, but its samples are not used
    */
   public boolean due(long longestStallNanos, long measuredNanos, long brokenBeforeNanos) {
-    look(measuredNanos + brokenBeforeNanos >= LEAST_TO_FAIL_NANOS, measuredNanos);
+    evaluate(measuredNanos + brokenBeforeNanos >= MIN_NANOS_TO_FAIL, measuredNanos);
     Map<Bound, Status> certain = certain();
     return longestStallNanos >= bounds.stall().hard()
         || certain.containsValue(Status.CRITICAL)
-        || (certain.size() == bounds() && measuredNanos >= LEAST_TO_PASS_NANOS);
+        || (certain.size() == bounds() && measuredNanos >= MIN_NANOS_TO_PASS);
   }
 
   /**
-   * Returns whether the disk can still pass, which means that the last evaluation found no clear violation of a soft limit.
+   * Returns whether the disk can still pass, which means that the last evaluation found no clear
+   * violation of a soft limit.
    *
    * @param longestStallNanos see {@link #due}
    * @param burst the write rate that a burst measured, or null if there is none
@@ -159,23 +163,20 @@ public final class EarlyEnd {
         && (rate == Status.OK || rate == Status.UNKNOWN);
   }
 
-  /**
-   * Returns the number of criteria that must be decided.
-   */
+  /** Returns the number of criteria that must be decided. */
   private int bounds() {
     return 1 + (commits ? 1 : 0) + (writes == null ? 0 : 1);
   }
 
-  /**
-   * Returns whether a latency is known to exceed its hard limit.
-   */
+  /** Returns whether a latency is known to exceed its hard limit. */
   public boolean fails() {
-    look(true, 0);
+    evaluate(true, 0);
     return certain().containsValue(Status.CRITICAL);
   }
 
   /**
-   * Returns the status of each criterion that the last evaluation decided. Undecided criteria are omitted.
+   * Returns the status of each criterion that the last evaluation decided. Undecided criteria are
+   * omitted.
    */
   public synchronized Map<Bound, Status> certain() {
     Map<Bound, Status> certain = new EnumMap<>(Bound.class);
@@ -191,11 +192,14 @@ public final class EarlyEnd {
     return certain;
   }
 
-  private void look(boolean blames, long measuredNanos) {
-    fsync.look(blames);
+  private void evaluate(boolean canFail, long measuredNanos) {
+    fsync.look(canFail);
     EarlyBurst shown = burst;
     commit.look(
-        blames, shown == null ? EvidenceThresholds.OF_KEPT : EvidenceThresholds.OF_KEPT_BESIDE_FEW);
+        canFail,
+        shown == null
+            ? EvidenceThresholds.WITHIN_LIMIT
+            : EvidenceThresholds.WITHIN_LIMIT_WITH_FEW_COMMITS);
     boolean few = shown != null && headroom.decides(shown.commits(), measuredNanos);
     Status now =
         writes == null
@@ -203,7 +207,7 @@ public final class EarlyEnd {
             : RateJudge.certain(writes.rate(measuredNanos), bounds.sequentialIops());
     synchronized (this) {
       fewCommitsDecide = few;
-      rate = blames || now == Status.OK ? now : Status.UNKNOWN;
+      rate = canFail || now == Status.OK ? now : Status.UNKNOWN;
     }
   }
 }

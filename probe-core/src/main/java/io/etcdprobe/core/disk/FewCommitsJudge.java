@@ -12,13 +12,24 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
- * Decides from a small number of commits that their p99 is within its limit. This applies only after an {@link EarlyBurst} has shown that the disk is well within all of its limits. A single commit that reaches the limit rules it out.
+ * Decides from a small number of commits that their p99 is within its limit. This applies only
+ * after an {@link EarlyBurst} has shown that the disk is well within all of its limits. A single
+ * commit that reaches the limit rules it out.
  *
  * <p>All three conditions must hold:
+ *
  * <ul>
- * <li>Few commits at etcd's normal rate reach an eighth of the limit. The frequency of slow commits falls at least in proportion to their latency, so if 1% reached the limit, 8% would reach an eighth of it. About 60 commits rule that out. The same test with a quarter of the limit needs about 160.
- * <li>The WAL fdatasync calls are within their limit by a safety factor, and are slow for at most {@link #SLOW_TIME} of the time. The assumption above fails on a fast disk with brief slow periods, and the far more frequent fdatasync calls reveal such periods.
- * <li>The p99 of back-to-back commits is within the limit after scaling by the ratio of the medians (normal rate to back to back). This covers disks that are slow only for commits. The WAL p99 is added for each of the two fdatasync calls of a commit, because occasional delays are rare in back-to-back writes.
+ *   <li>Few commits at etcd's normal rate reach an eighth of the limit. The frequency of slow
+ *       commits falls at least in proportion to their latency, so if 1% reached the limit, 8% would
+ *       reach an eighth of it. About 60 commits rule that out. The same test with a quarter of the
+ *       limit needs about 160.
+ *   <li>The WAL fdatasync calls are within their limit by a safety factor, and are slow for at most
+ *       {@link #SLOW_TIME} of the time. The assumption above fails on a fast disk with brief slow
+ *       periods, and the far more frequent fdatasync calls reveal such periods.
+ *   <li>The p99 of back-to-back commits is within the limit after scaling by the ratio of the
+ *       medians (normal rate to back to back). This covers disks that are slow only for commits.
+ *       The WAL p99 is added for each of the two fdatasync calls of a commit, because occasional
+ *       delays are rare in back-to-back writes.
  * </ul>
  *
  * <p>This class is thread-safe, and adding a sample does not allocate.
@@ -26,25 +37,20 @@ import org.HdrHistogram.Histogram;
 final class FewCommitsJudge {
 
   /**
-   * The safety factor by which a metric must be within its limit. A run of a few seconds cannot detect that a disk slows down over minutes.
+   * The safety factor by which a metric must be within its limit. A run of a few seconds cannot
+   * detect that a disk slows down over minutes.
    */
   static final double FACTOR = 1.5;
 
-  /**
-   * The maximum fraction of the time that fdatasync calls may spend above their limit.
-   */
+  /** The maximum fraction of the time that fdatasync calls may spend above their limit. */
   private static final double SLOW_TIME = 0.005;
 
-  /**
-   * The maximum number of commits to keep. With more commits, the regular test decides.
-   */
-  private static final int MOST = 512;
+  /** The maximum number of commits to keep. With more commits, the regular test decides. */
+  private static final int MAX_COMMITS = 512;
 
   private static final ShareEvidence P99 = new ShareEvidence(0.01);
 
-  /**
-   * A test against the limit divided by {@code times}, and its probability of a false pass.
-   */
+  /** A test against the limit divided by {@code times}, and its probability of a false pass. */
   private record Part(int times, double error) {
 
     ShareEvidence test() {
@@ -54,22 +60,20 @@ final class FewCommitsJudge {
 
   private static final List<Part> PARTS = List.of(new Part(8, 0.008), new Part(4, 0.002));
 
-  /**
-   * The probability that this class passes a disk by mistake.
-   */
+  /** The probability that this class passes a disk by mistake. */
   static final double ERROR = 0.01;
 
   private final Limits fsyncLimits;
   private final LimitTally fsync;
   private final Histogram fsyncNanos = LatencyRecorder.emptyHistogram();
   private final double commitLimit;
-  private final long[] commits = new long[MOST];
+  private final long[] commits = new long[MAX_COMMITS];
   private int number;
   private boolean reached;
   private double slowNanos;
 
   FewCommitsJudge(DiskBounds bounds) {
-    this.fsyncLimits = demanded(bounds).walFsyncP99();
+    this.fsyncLimits = withSafetyMargin(bounds).walFsyncP99();
     this.fsync = new LimitTally(fsyncLimits);
     this.commitLimit = bounds.backendCommitP99().soft();
   }
@@ -77,7 +81,7 @@ final class FewCommitsJudge {
   /**
    * Returns a copy of the limits with stricter soft limits for fdatasync latency and write rate.
    */
-  static DiskBounds demanded(DiskBounds bounds) {
+  static DiskBounds withSafetyMargin(DiskBounds bounds) {
     Limits fsync = bounds.walFsyncP99();
     Limits rate = bounds.sequentialIops();
     return new DiskBounds(
@@ -87,9 +91,7 @@ final class FewCommitsJudge {
         bounds.stall());
   }
 
-  /**
-   * Records the latency of a WAL fdatasync.
-   */
+  /** Records the latency of a WAL fdatasync. */
   void durable(long nanos) {
     fsync.add(nanos);
     synchronized (this) {
@@ -98,12 +100,10 @@ final class FewCommitsJudge {
     }
   }
 
-  /**
-   * Records the latency of a commit made at etcd's normal rate.
-   */
+  /** Records the latency of a commit made at etcd's normal rate. */
   synchronized void commit(long nanos) {
     reached |= nanos >= commitLimit;
-    if (number < MOST) {
+    if (number < MAX_COMMITS) {
       commits[number++] = nanos;
     }
   }
@@ -118,7 +118,10 @@ final class FewCommitsJudge {
     long[] paced;
     long fsyncP99;
     synchronized (this) {
-      if (reached || number == 0 || number == MOST || slowNanos > SLOW_TIME * measuredNanos) {
+      if (reached
+          || number == 0
+          || number == MAX_COMMITS
+          || slowNanos > SLOW_TIME * measuredNanos) {
         return false;
       }
       paced = Arrays.copyOf(commits, number);
@@ -135,7 +138,8 @@ final class FewCommitsJudge {
   }
 
   /**
-   * Returns the evidence from a small number of commits that their p99 is below a limit, on the scale of {@link ShareEvidence}.
+   * Returns the evidence from a small number of commits that their p99 is below a limit, on the
+   * scale of {@link ShareEvidence}.
    */
   static double evidence(LatencyProfile commits, double limit) {
     double most = 0;
@@ -147,7 +151,8 @@ final class FewCommitsJudge {
   }
 
   /**
-   * Returns the upper end of the 95% confidence interval of the p99 from a small number of commits, in nanoseconds.
+   * Returns the upper end of the 95% confidence interval of the p99 from a small number of commits,
+   * in nanoseconds.
    */
   static double p99Below(LatencyProfile commits) {
     double least = Double.POSITIVE_INFINITY;

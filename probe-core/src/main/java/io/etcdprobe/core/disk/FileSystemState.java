@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The file system settings that are known to harm etcd. All output formats take their warnings from this record. The numbers were measured on Linux 6.18 and are listed in docs/reference/disk.md.
+ * The file system settings that are known to harm etcd. All output formats take their warnings from
+ * this record. The numbers were measured on Linux 6.18 and are listed in docs/reference/disk.md.
  *
  * @param type the type as in /proc/self/mountinfo, such as {@code ext4} or {@code btrfs}
  * @param mountOptions the options of the mount and of the superblock
  * @param freeBytes the bytes available to an unprivileged user
- * @param fastCommits whether ext4 has made fast commits since it was mounted. Also false if the kernel does not report it, or if nothing has been synced yet
+ * @param fastCommits whether ext4 has made fast commits since it was mounted. Also false if the
+ *     kernel does not report it, or if nothing has been synced yet
  * @param limitedGroups the cgroups with a write limit on the device; empty if none are visible
  */
 public record FileSystemState(
@@ -19,9 +21,7 @@ public record FileSystemState(
     boolean fastCommits,
     List<String> limitedGroups) {
 
-  /**
-   * The size of a WAL segment (SegmentSizeBytes in etcd's wal.go).
-   */
+  /** The size of a WAL segment (SegmentSizeBytes in etcd's wal.go). */
   private static final long SEGMENT_BYTES = 64L * 1000 * 1000;
 
   /** Copies the lists. */
@@ -30,9 +30,7 @@ public record FileSystemState(
     limitedGroups = List.copyOf(limitedGroups);
   }
 
-  /**
-   * Returns a copy with a different amount of free space.
-   */
+  /** Returns a copy with a different amount of free space. */
   public FileSystemState withFree(long bytes) {
     return new FileSystemState(type, mountOptions, bytes, fastCommits, limitedGroups);
   }

@@ -9,13 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Other activity in this process, on the host and on the device during the measurement, excluding the warm-up. Null means that the system does not report the value.
+ * Other activity in this process, on the host and on the device during the measurement, excluding
+ * the warm-up. Null means that the system does not report the value.
  *
  * @param kernel the kernel release
  * @param cpus the number of CPUs that this process may use
- * @param hiccups the wake-up delays of a thread that only sleeps. Any thread of this process would have seen these pauses
+ * @param hiccups the wake-up delays of a thread that only sleeps. Any thread of this process would
+ *     have seen these pauses
  * @param gcCount the number of garbage collections in this process
- * @param gcNanos the time spent in garbage collection, in nanoseconds (the JVM counts whole milliseconds)
+ * @param gcNanos the time spent in garbage collection, in nanoseconds (the JVM counts whole
+ *     milliseconds)
  * @param runDelayNanos how long the measuring thread waited for a CPU, in nanoseconds (schedstat)
  * @param stealRatio the fraction of CPU time that the hypervisor gave to other guests, 0 to 1
  * @param pressure the stall totals from /proc/pressure
@@ -43,7 +46,9 @@ public record HostNoise(
   }
 
   /**
-   * Returns the bytes written to the device per byte made durable. The excess is journal, metadata and copies. The result is null if the device statistics were not read, or if other processes wrote enough to dominate the value.
+   * Returns the bytes written to the device per byte made durable. The excess is journal, metadata
+   * and copies. The result is null if the device statistics were not read, or if other processes
+   * wrote enough to dominate the value.
    */
   @JsonProperty(access = READ_ONLY)
   public @Nullable Double writtenPerDurableByte() {
@@ -58,13 +63,18 @@ public record HostNoise(
   }
 
   /**
-   * Pressure stall information (PSI), which is the fraction of the time in which some or all tasks waited, 0 to 1.
+   * Pressure stall information (PSI), which is the fraction of the time in which some or all tasks
+   * waited, 0 to 1.
    *
-   * @param cpuSomeRatio the fraction of the time in which at least one task waited for a CPU, 0 to 1
-   * @param ioSomeRatio the fraction of the time in which at least one task waited for I/O, 0 to 1. This includes etcd-probe's own fdatasync calls
+   * @param cpuSomeRatio the fraction of the time in which at least one task waited for a CPU, 0 to
+   *     1
+   * @param ioSomeRatio the fraction of the time in which at least one task waited for I/O, 0 to 1.
+   *     This includes etcd-probe's own fdatasync calls
    * @param ioFullRatio the fraction of the time in which all non-idle tasks waited for I/O, 0 to 1
-   * @param memorySomeRatio the fraction of the time in which at least one task waited for memory, 0 to 1
-   * @param memoryFullRatio the fraction of the time in which all non-idle tasks waited for memory, 0 to 1
+   * @param memorySomeRatio the fraction of the time in which at least one task waited for memory, 0
+   *     to 1
+   * @param memoryFullRatio the fraction of the time in which all non-idle tasks waited for memory,
+   *     0 to 1
    */
   public record Pressure(
       double cpuSomeRatio,
@@ -74,7 +84,8 @@ public record HostNoise(
       double memoryFullRatio) {}
 
   /**
-   * The I/O statistics of the device during the measurement (/sys/block/DEV/stat), for all processes.
+   * The I/O statistics of the device during the measurement (/sys/block/DEV/stat), for all
+   * processes.
    *
    * @param name the kernel name of the device
    * @param writes the number of completed writes
@@ -84,7 +95,8 @@ public record HostNoise(
    * @param flushes the number of completed cache flushes; null before kernel 5.5
    * @param flushNanos the total time of all flushes, in nanoseconds
    * @param busyRatio the fraction of the time with I/O in progress, 0 to 1
-   * @param othersWrittenBytes the estimated bytes written in addition to etcd-probe's own data, including metadata and journal
+   * @param othersWrittenBytes the estimated bytes written in addition to etcd-probe's own data,
+   *     including metadata and journal
    */
   public record DeviceActivity(
       String name,
@@ -103,7 +115,8 @@ public record HostNoise(
    * @param pid the process ID
    * @param command the process name
    * @param bytes the bytes written to the disk that could be attributed to the process
-   * @param stalls the number of stalls during which the process wrote. Only the 256 longest stalls are checked
+   * @param stalls the number of stalls during which the process wrote. Only the 256 longest stalls
+   *     are checked
    */
   public record OtherWriter(int pid, String command, long bytes, long stalls) {}
 

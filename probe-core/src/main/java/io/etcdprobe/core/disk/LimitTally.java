@@ -6,7 +6,8 @@ import io.etcdprobe.core.common.stat.Autocorrelation;
 import io.etcdprobe.core.common.stat.ShareEvidence;
 
 /**
- * Counts the latencies that reach the soft and the hard limit, so that the p99 can be judged at any time. This class is thread-safe, and adding a sample does not allocate.
+ * Counts the latencies that reach the soft and the hard limit, so that the p99 can be judged at any
+ * time. This class is thread-safe, and adding a sample does not allocate.
  */
 final class LimitTally {
 
@@ -35,37 +36,36 @@ final class LimitTally {
    * @param nanos 0 or more
    */
   synchronized void add(long nanos) {
-    boolean softly = nanos >= limits.soft();
-    boolean hardly = nanos >= limits.hard();
+    boolean reachesSoft = nanos >= limits.soft();
+    boolean reachesHard = nanos >= limits.hard();
     samples++;
-    reachedSoft += softly ? 1 : 0;
-    reachedHard += hardly ? 1 : 0;
-    soft.add(softly ? 1 : 0);
-    hard.add(hardly ? 1 : 0);
+    reachedSoft += reachesSoft ? 1 : 0;
+    reachedHard += reachesHard ? 1 : 0;
+    soft.add(reachesSoft ? 1 : 0);
+    hard.add(reachesHard ? 1 : 0);
   }
 
-  /**
-   * Returns how many consecutive samples count as one independent sample, 1 or more.
-   */
+  /** Returns how many consecutive samples count as one independent sample, 1 or more. */
   synchronized double alike() {
     return Math.max(soft.time(), hard.time());
   }
 
   /**
-   * Evaluates the samples so far and replaces the previous conclusions. Earlier conclusions do not count, because a disk that was fast may slow down.
+   * Evaluates the samples so far and replaces the previous conclusions. Earlier conclusions do not
+   * count, because a disk that was fast may slow down.
    *
-   * @param blames whether the evaluation may also conclude that the p99 is above a limit
+   * @param canFail whether the evaluation may also conclude that the p99 is above a limit
    */
-  void look(boolean blames) {
-    look(blames, EvidenceThresholds.OF_KEPT);
+  void look(boolean canFail) {
+    look(canFail, EvidenceThresholds.WITHIN_LIMIT);
   }
 
   /**
    * Evaluates the samples so far, with a custom threshold for a pass.
    *
-   * @param kept the evidence needed to conclude that the p99 is within a limit
+   * @param passThreshold the evidence needed to conclude that the p99 is within a limit
    */
-  void look(boolean blames, double kept) {
+  void look(boolean canFail, double passThreshold) {
     double n;
     double atSoft;
     double atHard;
@@ -75,10 +75,10 @@ final class LimitTally {
       atSoft = reachedSoft / alike;
       atHard = reachedHard / alike;
     }
-    boolean isWithinSoft = P99.below(atSoft, n) >= kept;
-    boolean isWithinHard = P99.below(atHard, n) >= kept;
-    boolean isBeyondSoft = blames && P99.above(atSoft, n) >= EvidenceThresholds.OF_BROKEN;
-    boolean isBeyondHard = blames && P99.above(atHard, n) >= EvidenceThresholds.OF_BROKEN;
+    boolean isWithinSoft = P99.below(atSoft, n) >= passThreshold;
+    boolean isWithinHard = P99.below(atHard, n) >= passThreshold;
+    boolean isBeyondSoft = canFail && P99.above(atSoft, n) >= EvidenceThresholds.ABOVE_LIMIT;
+    boolean isBeyondHard = canFail && P99.above(atHard, n) >= EvidenceThresholds.ABOVE_LIMIT;
     synchronized (this) {
       withinSoft = isWithinSoft;
       withinHard = isWithinHard;
@@ -87,16 +87,12 @@ final class LimitTally {
     }
   }
 
-  /**
-   * Returns whether the last evaluation concluded that the p99 is above the soft limit.
-   */
+  /** Returns whether the last evaluation concluded that the p99 is above the soft limit. */
   synchronized boolean isBeyondSoft() {
     return beyondSoft || beyondHard;
   }
 
-  /**
-   * Returns the status from the last evaluation, or UNKNOWN if more samples could change it.
-   */
+  /** Returns the status from the last evaluation, or UNKNOWN if more samples could change it. */
   synchronized Status certain() {
     if (beyondHard) {
       return Status.CRITICAL;

@@ -9,31 +9,27 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stat.ShareEvidence;
 
 /**
- * Judges a p99 by its confidence interval. The p99 counts as below or above a limit only if the whole interval is on that side. Otherwise, the result is undecided.
+ * Judges a p99 by its confidence interval. The p99 counts as below or above a limit only if the
+ * whole interval is on that side. Otherwise, the result is undecided.
  */
 final class QuantileJudge {
 
   private static final double QUANTILE = 0.99;
   private static final double BEYOND = 1 - QUANTILE;
 
-  /**
-   * The 97.5th percentile of the standard normal distribution, for a two-sided 95% interval.
-   */
+  /** The 97.5th percentile of the standard normal distribution, for a two-sided 95% interval. */
   private static final double Z = 1.959964;
 
   /**
-   * The minimum expected number of samples above the quantile. With fewer, the fraction of samples above the limit is too uncertain to conclude that the p99 is close to the limit.
+   * The minimum expected number of samples above the quantile. With fewer, the fraction of samples
+   * above the limit is too uncertain to conclude that the p99 is close to the limit.
    */
   private static final double ENOUGH_BEYOND = 10;
 
-  /**
-   * The number of samples that a pass needs if none of them exceeds the limit, rounded up.
-   */
+  /** The number of samples that a pass needs if none of them exceeds the limit, rounded up. */
   private static final double UNANIMOUS = 400;
 
-  /**
-   * The longest run that etcd-probe recommends.
-   */
+  /** The longest run that etcd-probe recommends. */
   private static final double LONGEST_ADVICE_NANOS = 24 * 3600e9;
 
   private static final ShareEvidence P99 = new ShareEvidence(BEYOND);
@@ -43,7 +39,8 @@ final class QuantileJudge {
   /**
    * Judges the p99 of a latency profile against its limits.
    *
-   * @param certain the status decided during the measurement, or UNKNOWN if none was decided. A pass is ignored if later samples raised the p99 to the limit
+   * @param certain the status decided during the measurement, or UNKNOWN if none was decided. A
+   *     pass is ignored if later samples raised the p99 to the limit
    */
   static Reason judge(
       Bound bound,
@@ -62,9 +59,9 @@ final class QuantileJudge {
           case OK, UNKNOWN ->
               byFew
                   ? sure(FewCommitsJudge.evidence(profile, limits.soft()))
-                  : sureBelow(profile, limits.soft());
-          case WARNING -> sureBeyond(profile, limits.soft());
-          case CRITICAL -> sureBeyond(profile, limits.hard());
+                  : confidenceBelow(profile, limits.soft());
+          case WARNING -> confidenceAbove(profile, limits.soft());
+          case CRITICAL -> confidenceAbove(profile, limits.hard());
         };
     long longer = status == Status.UNKNOWN ? runLonger(profile, limits, measuredNanos) : 0;
     Reason.Decision decision =
@@ -91,14 +88,16 @@ final class QuantileJudge {
   }
 
   /**
-   * Returns the confidence that the quantile is below the limit. If the quantile were at or above the limit, the probability of ever seeing such strong evidence would be at most 1 minus this value.
+   * Returns the confidence that the quantile is below the limit. If the quantile were at or above
+   * the limit, the probability of ever seeing such strong evidence would be at most 1 minus this
+   * value.
    */
-  private static double sureBelow(LatencyProfile profile, double limit) {
+  private static double confidenceBelow(LatencyProfile profile, double limit) {
     double exceeding = profile.countAtLeast((long) limit) / profile.alike();
     return sure(P99.below(exceeding, profile.count() / profile.alike()));
   }
 
-  private static double sureBeyond(LatencyProfile profile, double limit) {
+  private static double confidenceAbove(LatencyProfile profile, double limit) {
     double exceeding = profile.countAtLeast((long) limit) / profile.alike();
     return sure(P99.above(exceeding, profile.count() / profile.alike()));
   }
@@ -108,18 +107,22 @@ final class QuantileJudge {
   }
 
   /**
-   * Estimates the run duration needed for a decision, assuming that the fraction of samples above the limit stays the same. The estimate uses the normal approximation of the binomial distribution, plus two thirds because the result is tested continuously.
+   * Estimates the run duration needed for a decision, assuming that the fraction of samples above
+   * the limit stays the same. The estimate uses the normal approximation of the binomial
+   * distribution, plus two thirds because the result is tested continuously.
    *
-   * <p>With few samples, the fraction is uncertain, so the estimate assumes the plausible value farthest from 1%. A longer run then tests that assumption. A small sample never leads to the conclusion that no run can decide.
+   * <p>With few samples, the fraction is uncertain, so the estimate assumes the plausible value
+   * farthest from 1%. A longer run then tests that assumption. A small sample never leads to the
+   * conclusion that no run can decide.
    */
   private static long runLonger(LatencyProfile profile, Limits limits, long measuredNanos) {
     long n = profile.count();
     if (n == 0 || measuredNanos <= 0) {
       return 0;
     }
-    double part = (double) profile.countAtLeast((long) limits.soft()) / n;
+    double fraction = (double) profile.countAtLeast((long) limits.soft()) / n;
     boolean few = n * BEYOND < ENOUGH_BEYOND;
-    double distance = few ? farthest(part, n) : Math.max(Math.abs(part - BEYOND), 1e-9);
+    double distance = few ? farthest(fraction, n) : Math.max(Math.abs(fraction - BEYOND), 1e-9);
     double samples =
         profile.alike()
             * Math.max(UNANIMOUS, Z * Z * BEYOND * QUANTILE / (distance * distance) * 5 / 3);
@@ -128,11 +131,13 @@ final class QuantileJudge {
   }
 
   /**
-   * Returns the largest plausible distance between the fraction of slow samples and 1%, using the Wilson score interval (1927).
+   * Returns the largest plausible distance between the fraction of slow samples and 1%, using the
+   * Wilson score interval (1927).
    */
-  private static double farthest(double part, long n) {
-    double middle = (part + Z * Z / (2 * n)) / (1 + Z * Z / n);
-    double half = Z / (1 + Z * Z / n) * Math.sqrt(part * (1 - part) / n + Z * Z / (4.0 * n * n));
+  private static double farthest(double fraction, long n) {
+    double middle = (fraction + Z * Z / (2 * n)) / (1 + Z * Z / n);
+    double half =
+        Z / (1 + Z * Z / n) * Math.sqrt(fraction * (1 - fraction) / n + Z * Z / (4.0 * n * n));
     return Math.max(Math.abs(middle - half - BEYOND), Math.abs(middle + half - BEYOND));
   }
 

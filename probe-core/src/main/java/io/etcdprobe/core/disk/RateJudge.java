@@ -8,7 +8,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the rate of back-to-back durable writes by its confidence interval. The latency of rate-limited writes cannot show this rate, because a disk with an IOPS cap is as fast as any other while it stays below the cap.
+ * Judges the rate of back-to-back durable writes by its confidence interval. The latency of
+ * rate-limited writes cannot show this rate, because a disk with an IOPS cap is as fast as any
+ * other while it stays below the cap.
  */
 final class RateJudge {
 
@@ -46,7 +48,8 @@ final class RateJudge {
   }
 
   /**
-   * Returns the status of a write rate. It is UNKNOWN if no write completed, because a hung disk is judged as a stall.
+   * Returns the status of a write rate. It is UNKNOWN if no write completed, because a hung disk is
+   * judged as a stall.
    */
   private static Status status(SequentialIops rate, Limits limits) {
     if (rate.writes() == 0) {
@@ -62,7 +65,8 @@ final class RateJudge {
   }
 
   /**
-   * Returns the status if more writes are unlikely to change it. Returns UNKNOWN for a warning that could still become critical.
+   * Returns the status if more writes are unlikely to change it. Returns UNKNOWN for a warning that
+   * could still become critical.
    */
   static Status certain(SequentialIops rate, Limits limits) {
     Status status = status(rate, limits);
@@ -75,11 +79,12 @@ final class RateJudge {
   }
 
   /**
-   * Estimates the run duration needed for a decision. The confidence interval narrows with the square root of the duration.
+   * Estimates the run duration needed for a decision. The confidence interval narrows with the
+   * square root of the duration.
    */
   private static long runLonger(SequentialIops rate, Limits limits) {
     double half = rate.high() - rate.perSecond();
-    double least = Math.max(2 * Burst.MOST_NANOS, 2.0 * rate.nanos());
+    double least = Math.max(2 * Burst.MAX_NANOS, 2.0 * rate.nanos());
     if (!Double.isFinite(half) || rate.writes() < FEW) {
       return (long) least;
     }

@@ -23,9 +23,7 @@ public record Reason(
     String source,
     @Nullable Decision decision) {
 
-  /**
-   * Creates a reason with the unit and source of the given criterion.
-   */
+  /** Creates a reason with the unit and source of the given criterion. */
   public Reason(Bound bound, Status status, String text, @Nullable Decision decision) {
     this(bound, status, text, bound.unit(), bound.source(), decision);
   }
@@ -49,12 +47,16 @@ public record Reason(
    * The numbers that a reason is based on, in the unit of the reason.
    *
    * @param measured the point estimate
-   * @param ci95 the 95% confidence interval; the upper end is null if the samples do not determine it
+   * @param ci95 the 95% confidence interval; the upper end is null if the samples do not determine
+   *     it
    * @param limits the limits that the value was compared with
-   * @param confidence the confidence in the status, 0 to 1. For an unknown status, this is the confidence in the better status
+   * @param confidence the confidence in the status, 0 to 1. For an unknown status, this is the
+   *     confidence in the better status
    * @param samples the number of samples
-   * @param runLongerNanos the run duration that would probably give a decision, in nanoseconds; null if the result is already decided or the duration is unknown
-   * @param decidable false if the value is so close to the limit that no run of reasonable length can decide
+   * @param runLongerNanos the run duration that would probably give a decision, in nanoseconds;
+   *     null if the result is already decided or the duration is unknown
+   * @param decidable false if the value is so close to the limit that no run of reasonable length
+   *     can decide
    */
   public record Decision(
       double measured,
@@ -65,15 +67,14 @@ public record Reason(
       @Nullable Long runLongerNanos,
       boolean decidable) {
 
-    /**
-     * Marks a value so close to the limit that no run of reasonable length can decide.
-     */
+    /** Marks a value so close to the limit that no run of reasonable length can decide. */
     static final long NEVER = Long.MAX_VALUE;
 
     /**
      * Creates a decision from a run duration that uses special values instead of null.
      *
-     * @param runLongerNanos the run duration needed for a decision, 0 for null, or {@link #NEVER} if no run can decide
+     * @param runLongerNanos the run duration needed for a decision, 0 for null, or {@link #NEVER}
+     *     if no run can decide
      */
     Decision(
         double measured,
@@ -92,15 +93,14 @@ public record Reason(
           runLongerNanos != NEVER);
     }
 
-    /**
-     * Returns the lower end of the confidence interval.
-     */
+    /** Returns the lower end of the confidence interval. */
     public double low() {
       return ci95.low();
     }
 
     /**
-     * Returns the upper end of the confidence interval, or positive infinity if the samples do not determine it.
+     * Returns the upper end of the confidence interval, or positive infinity if the samples do not
+     * determine it.
      */
     public double high() {
       return ci95.high();

@@ -7,20 +7,18 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The measurements of a run over time, without gaps. Each point covers about one second, or several seconds if the run is longer than {@link #MOST} seconds.
+ * The measurements of a run over time, without gaps. Each point covers about one second, or several
+ * seconds if the run is longer than {@link #MAX_POINTS} seconds.
  *
- * @param points at most {@link #MOST} points in time order; empty if nothing was measured, or if the run comes from a version that recorded no timeline
+ * @param points at most {@link #MAX_POINTS} points in time order; empty if nothing was measured, or
+ *     if the run comes from a version that recorded no timeline
  */
 public record RunTimeline(List<Point> points) {
 
-  /**
-   * The maximum number of points, regardless of the length of the run.
-   */
-  public static final int MOST = 600;
+  /** The maximum number of points, regardless of the length of the run. */
+  public static final int MAX_POINTS = 600;
 
-  /**
-   * An empty timeline.
-   */
+  /** An empty timeline. */
   public static final RunTimeline NONE = new RunTimeline();
 
   /** Copies the list. */
@@ -51,8 +49,10 @@ public record RunTimeline(List<Point> points) {
    * @param walFsync the WAL fdatasync calls that completed in the interval
    * @param segmentCut the WAL segment cuts that completed in the interval
    * @param backendCommit the bbolt commits that completed in the interval
-   * @param hiccupNanos the longest wake-up delay of a thread that only sleeps, in nanoseconds; 0 if all delays were under 1ms
-   * @param stealRatio the fraction of CPU time that the hypervisor gave to other guests, 0 to 1; null if the system does not report it
+   * @param hiccupNanos the longest wake-up delay of a thread that only sleeps, in nanoseconds; 0 if
+   *     all delays were under 1ms
+   * @param stealRatio the fraction of CPU time that the hypervisor gave to other guests, 0 to 1;
+   *     null if the system does not report it
    */
   public record Point(
       long startNanos,
@@ -63,16 +63,12 @@ public record RunTimeline(List<Point> points) {
       long hiccupNanos,
       @Nullable Double stealRatio) {
 
-    /**
-     * Rounds the steal ratio to 0.01%, because the kernel's counters are no more precise.
-     */
+    /** Rounds the steal ratio to 0.01%, because the kernel's counters are no more precise. */
     public Point {
       stealRatio = stealRatio == null ? null : (Double) (Math.round(stealRatio * 1e4) / 1e4);
     }
 
-    /**
-     * Merges this point with the next one.
-     */
+    /** Merges this point with the next one. */
     public Point with(Point next) {
       return new Point(
           startNanos,
@@ -100,19 +96,16 @@ public record RunTimeline(List<Point> points) {
    * The latencies of one phase in one timeline point.
    *
    * @param count the number of operations that completed in the interval
-   * @param p50 the median latency in nanoseconds; 0 if there were no operations. For a point that covers several seconds, this is the mean of the per-second medians, weighted by count
+   * @param p50 the median latency in nanoseconds; 0 if there were no operations. For a point that
+   *     covers several seconds, this is the mean of the per-second medians, weighted by count
    * @param max the maximum latency in nanoseconds; 0 if there were no operations
    */
   public record Latencies(long count, long p50, long max) {
 
-    /**
-     * The value for an interval in which no operation completed.
-     */
+    /** The value for an interval in which no operation completed. */
     public static final Latencies NONE = new Latencies(0, 0, 0);
 
-    /**
-     * Summarizes a histogram of latencies in nanoseconds.
-     */
+    /** Summarizes a histogram of latencies in nanoseconds. */
     public static Latencies of(Histogram histogram) {
       long count = histogram.getTotalCount();
       return count == 0

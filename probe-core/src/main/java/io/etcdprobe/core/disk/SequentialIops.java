@@ -5,15 +5,19 @@ import io.etcdprobe.core.common.stat.SettledMean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The number of durable writes per second when each write starts as soon as the previous one is durable. If the rate dropped during the measurement, this is the rate after the drop, because a disk may allow a burst before its IOPS cap applies.
+ * The number of durable writes per second when each write starts as soon as the previous one is
+ * durable. If the rate dropped during the measurement, this is the rate after the drop, because a
+ * disk may allow a burst before its IOPS cap applies.
  *
  * @param perSecond the steady-state rate, in writes per second
- * @param ci95 the 95% confidence interval of the rate; the upper end is null if the samples do not determine it
+ * @param ci95 the 95% confidence interval of the rate; the upper end is null if the samples do not
+ *     determine it
  * @param parts the number of equal time windows that the confidence interval is computed from
  * @param writes the total number of writes
  * @param nanos the total duration of the writes, in nanoseconds
  * @param longestNanos the latency of the slowest write, in nanoseconds
- * @param faster the initial period, before the rate dropped by half or more; null if it did not drop
+ * @param faster the initial period, before the rate dropped by half or more; null if it did not
+ *     drop
  */
 public record SequentialIops(
     double perSecond,
@@ -32,15 +36,14 @@ public record SequentialIops(
    */
   public record Faster(double perSecond, long nanos) {}
 
-  /**
-   * Returns the lower end of the confidence interval.
-   */
+  /** Returns the lower end of the confidence interval. */
   public double low() {
     return ci95.low();
   }
 
   /**
-   * Returns the upper end of the confidence interval, or positive infinity if the samples do not determine it.
+   * Returns the upper end of the confidence interval, or positive infinity if the samples do not
+   * determine it.
    */
   public double high() {
     return ci95.high();
@@ -69,10 +72,11 @@ public record SequentialIops(
   }
 
   /**
-   * Returns the confidence, 0.5 to 1, that the true rate is on the same side of a limit as the estimate.
+   * Returns the confidence, 0.5 to 1, that the true rate is on the same side of a limit as the
+   * estimate.
    */
   double sure(double limit) {
-    return SettledMean.sure(
+    return SettledMean.confidence(
         perSecond - limit, Math.max(ci95.high() - perSecond, perSecond - ci95.low()), parts);
   }
 }

@@ -4,17 +4,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage that holds the measured directory. Null means that the system does not report the value.
+ * The storage that holds the measured directory. Null means that the system does not report the
+ * value.
  *
  * @param path the directory
- * @param fileSystem the type as in /proc/self/mountinfo, such as {@code ext4}, {@code xfs} or {@code overlay}
+ * @param fileSystem the type as in /proc/self/mountinfo, such as {@code ext4}, {@code xfs} or
+ *     {@code overlay}
  * @param mountPoint where the file system is mounted
  * @param mountSource the mounted device or network export
  * @param mountOptions the per-mount and superblock options
  * @param totalBytes the size of the file system, in bytes
  * @param freeBytes the bytes available to an unprivileged user
  * @param device the block device; null for a file system without one
- * @param virtualisation {@code none}, a hypervisor ({@code kvm}, {@code firecracker}) or a container engine
+ * @param virtualisation {@code none}, a hypervisor ({@code kvm}, {@code firecracker}) or a
+ *     container engine
  */
 public record TargetFacts(
     String path,
@@ -35,17 +38,20 @@ public record TargetFacts(
   /**
    * The block device under a file system, as shown in /sys/block.
    *
-   * @param name the kernel name of the whole disk or mapped device, such as {@code nvme0n1}, {@code vda} or {@code dm-0}
+   * @param name the kernel name of the whole disk or mapped device, such as {@code nvme0n1}, {@code
+   *     vda} or {@code dm-0}
    * @param partition the kernel name of the mounted partition, or null for the whole device
    * @param model the vendor's model string
    * @param rotational whether the device is a spinning disk
    * @param scheduler the active I/O scheduler
    * @param writeCache {@code write back} or {@code write through}
-   * @param fua whether the device supports Force Unit Access, which sends a single write directly to the medium
+   * @param fua whether the device supports Force Unit Access, which sends a single write directly
+   *     to the medium
    * @param logicalBlockBytes the logical block size, in bytes
    * @param physicalBlockBytes the physical block size, in bytes
    * @param sizeBytes the size of the device, in bytes
-   * @param backing the storage under a stacked device, such as the file of a loop device or the disks of a mapped device
+   * @param backing the storage under a stacked device, such as the file of a loop device or the
+   *     disks of a mapped device
    */
   public record BlockDevice(
       String name,

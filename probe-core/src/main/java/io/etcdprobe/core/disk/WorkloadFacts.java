@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pattern the write pattern
  * @param ratePerSecond the target rate in proposals per second; null for back-to-back writes
- * @param sizeBytes the size in bytes of one proposal's payload (etcd pattern) or of one write (other patterns)
+ * @param sizeBytes the size in bytes of one proposal's payload (etcd pattern) or of one write
+ *     (other patterns)
  * @param plannedNanos the planned duration, in nanoseconds; null if only a count was given
  * @param measuredNanos the duration of the measurement without the warm-up, in nanoseconds
  * @param warmupNanos the duration of the warm-up, in nanoseconds
@@ -39,7 +40,8 @@ public record WorkloadFacts(
    *
    * @param proposals the number of proposals (writes) measured
    * @param batches the number of write-and-fdatasync pairs for these proposals
-   * @param lateProposals the number of proposals that started late because an earlier batch was still in progress
+   * @param lateProposals the number of proposals that started late because an earlier batch was
+   *     still in progress
    * @param writtenBytes the bytes that etcd-probe wrote, including WAL frames and database pages
    */
   public record WriteCounts(long proposals, long batches, long lateProposals, long writtenBytes) {}
@@ -48,7 +50,8 @@ public record WorkloadFacts(
    * How the WAL files were created.
    *
    * @param segmentBytes the size of a WAL segment, in bytes; null for a pattern without segments
-   * @param preallocation {@code fallocate} or {@code ftruncate}; null for a pattern that does not preallocate
+   * @param preallocation {@code fallocate} or {@code ftruncate}; null for a pattern that does not
+   *     preallocate
    */
   public record SegmentFacts(@Nullable Long segmentBytes, @Nullable String preallocation) {}
 }

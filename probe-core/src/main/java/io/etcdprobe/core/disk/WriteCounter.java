@@ -8,25 +8,28 @@ import java.util.Arrays;
 /**
  * Counts back-to-back writes in time windows and estimates the number of writes per second.
  *
- * <p>Latencies would not show this rate, because an IOPS cap allows some writes at full speed and then blocks the rest for up to a second. The windows are therefore long. They are whole seconds once four seconds have passed, and otherwise between 1/15 and 1/8 of the elapsed time.
+ * <p>Latencies would not show this rate, because an IOPS cap allows some writes at full speed and
+ * then blocks the rest for up to a second. The windows are therefore long. They are whole seconds
+ * once four seconds have passed, and otherwise between 1/15 and 1/8 of the elapsed time.
  *
  * <p>This class is thread-safe, and adding a write does not allocate.
  */
 public final class WriteCounter {
 
   /**
-   * The minimum number of time windows. Fewer windows show the variance poorly, and more would make each window shorter.
+   * The minimum number of time windows. Fewer windows show the variance poorly, and more would make
+   * each window shorter.
    */
-  private static final int FEWEST_PARTS = 8;
+  private static final int MIN_WINDOWS = 8;
 
-  private static final int BLOCKS = 16 * FEWEST_PARTS;
+  private static final int BLOCKS = 16 * MIN_WINDOWS;
 
   private static final long SECOND_NANOS = 1_000_000_000;
 
   /**
    * The minimum duration for one-second windows, because fewer windows show the variance poorly.
    */
-  private static final int FEWEST_SECONDS = 4;
+  private static final int MIN_SECONDS = 4;
 
   /**
    * The initial block length. It is 1/512 of a second, so that blocks can add up to whole seconds.
@@ -62,15 +65,17 @@ public final class WriteCounter {
   }
 
   /**
-   * Returns the write rate so far. The lower end of its confidence interval is at least the rate that would result if no more writes completed until {@link EarlyEnd#LEAST_TO_PASS_NANOS}. A disk that has accepted many writes cannot have a low cap, however unevenly they completed.
+   * Returns the write rate so far. The lower end of its confidence interval is at least the rate
+   * that would result if no more writes completed until {@link EarlyEnd#MIN_NANOS_TO_PASS}. A disk
+   * that has accepted many writes cannot have a low cap, however unevenly they completed.
    *
    * @param nanos the time since the first write started, in nanoseconds
    */
   public synchronized SequentialIops rate(long nanos) {
     makeRoom(nanos);
     int whole = (int) (nanos / blockNanos);
-    int each = Math.max(1, Integer.highestOneBit(whole / FEWEST_PARTS));
-    if (each * blockNanos < SECOND_NANOS && whole * blockNanos >= FEWEST_SECONDS * SECOND_NANOS) {
+    int each = Math.max(1, Integer.highestOneBit(whole / MIN_WINDOWS));
+    if (each * blockNanos < SECOND_NANOS && whole * blockNanos >= MIN_SECONDS * SECOND_NANOS) {
       each = (int) (SECOND_NANOS / blockNanos);
     }
     double[] parts = new double[whole / each];
@@ -85,8 +90,8 @@ public final class WriteCounter {
     // Even at a steady rate, the write count in a period can be off by one.
     double one = 1 / (Math.max(1, settled.values()) * seconds);
     double least =
-        nanos < EarlyEnd.LEAST_TO_PASS_NANOS
-            ? settled.mean() * settled.values() * 1e9 / EarlyEnd.LEAST_TO_PASS_NANOS
+        nanos < EarlyEnd.MIN_NANOS_TO_PASS
+            ? settled.mean() * settled.values() * 1e9 / EarlyEnd.MIN_NANOS_TO_PASS
             : 0;
     return new SequentialIops(
         parts.length == 0 ? writes * 1e9 / Math.max(1, nanos) : settled.mean() / seconds,

@@ -45,8 +45,10 @@ import org.jspecify.annotations.Nullable;
  * @param zoneAssumed whether any timestamps had no time zone
  * @param dropped the number of events dropped because there were too many distinct kinds
  * @param working whether the sources show a working cluster
- * @param planned member joins and requested leader transfers, which are not incidents; the last 100, oldest first
- * @param totals totals from metrics that were scraped only once, which do not show when anything happened
+ * @param planned member joins and requested leader transfers, which are not incidents; the last
+ *     100, oldest first
+ * @param totals totals from metrics that were scraped only once, which do not show when anything
+ *     happened
  * @param incidents the incidents, oldest first
  */
 @JsonPropertyOrder({"status", "blames"})
@@ -65,68 +67,50 @@ public record Explanation(
     List<ProcessTotals> totals,
     List<Incident> incidents) {
 
-  private static final int MOST_PLANNED = 100;
+  private static final int MAX_PLANNED = 100;
 
   /**
-   * Whether the sources show a working cluster. The absence of errors does not prove that it worked.
+   * Whether the sources show a working cluster. The absence of errors does not prove that it
+   * worked.
    */
   public enum Working implements Keyed {
     /**
-     * The sources cover the time range and contain output that only a cluster with a leader produces.
+     * The sources cover the time range and contain output that only a cluster with a leader
+     * produces.
      */
     SHOWN,
-    /**
-     * The sources cover the time range, but show neither problems nor normal activity.
-     */
+    /** The sources cover the time range, but show neither problems nor normal activity. */
     NOT_SHOWN,
-    /**
-     * The sources start too late or end too early for the requested time range.
-     */
+    /** The sources start too late or end too early for the requested time range. */
     NOT_COVERED,
-    /**
-     * The sources show a working cluster, but one was truncated or another cluster was skipped.
-     */
+    /** The sources show a working cluster, but one was truncated or another cluster was skipped. */
     INCOMPLETE
   }
 
-  /**
-   * The overall result of an analysis, from best to worst.
-   */
+  /** The overall result of an analysis, from best to worst. */
   public enum Status implements Keyed {
-    /**
-     * The sources show a working cluster and no incidents.
-     */
+    /** The sources show a working cluster and no incidents. */
     QUIET,
-    /**
-     * There were incidents, but no culprit was identified.
-     */
+    /** There were incidents, but no culprit was identified. */
     OPEN,
-    /**
-     * There were incidents, and a culprit was identified for at least one.
-     */
+    /** There were incidents, and a culprit was identified for at least one. */
     EXPLAINED,
-    /**
-     * The sources show no problems, but they do not prove that the cluster was healthy.
-     */
+    /** The sources show no problems, but they do not prove that the cluster was healthy. */
     UNKNOWN
   }
 
-  /**
-   * Copies the lists.
-   */
+  /** Copies the lists. */
   public Explanation {
     sources = List.copyOf(sources);
     members = List.copyOf(members);
     others = List.copyOf(others);
     planned =
-        List.copyOf(planned.subList(Math.max(0, planned.size() - MOST_PLANNED), planned.size()));
+        List.copyOf(planned.subList(Math.max(0, planned.size() - MAX_PLANNED), planned.size()));
     totals = List.copyOf(totals);
     incidents = List.copyOf(incidents);
   }
 
-  /**
-   * Returns the total time range that the sources cover.
-   */
+  /** Returns the total time range that the sources cover. */
   public TimeRange time() {
     return members.stream()
         .map(MemberCoverage::time)
@@ -175,9 +159,7 @@ public record Explanation(
           caused.stream().mapToInt(Incident::elections).sum());
     }
 
-    /**
-     * Describes the cause, and the alternative cause if there is one.
-     */
+    /** Describes the cause, and the alternative cause if there is one. */
     public String why() {
       return Culprit.why(cause, alternative);
     }
@@ -204,7 +186,8 @@ public record Explanation(
   }
 
   /**
-   * Returns the overall result: quiet, open (incidents without a known culprit), explained, or unknown (no sign of problems, but no proof of health).
+   * Returns the overall result: quiet, open (incidents without a known culprit), explained, or
+   * unknown (no sign of problems, but no proof of health).
    */
   @JsonProperty(access = READ_ONLY)
   public Status status() {
@@ -231,7 +214,8 @@ public record Explanation(
   }
 
   /**
-   * Returns advice on which input to add. It is usually empty if there are incidents or if all members have metrics.
+   * Returns advice on which input to add. It is usually empty if there are incidents or if all
+   * members have metrics.
    */
   public Optional<String> unseen() {
     Optional<String> advice =
@@ -266,9 +250,7 @@ public record Explanation(
         : "";
   }
 
-  /**
-   * Explains why the status is {@link Status#UNKNOWN}.
-   */
+  /** Explains why the status is {@link Status#UNKNOWN}. */
   public String unknown() {
     if (working == Working.INCOMPLETE) {
       return "no incident in the part of the input that was used";

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param outage the longest period without a leader; null if no log shows one
  * @param course the events in time order; only the most relevant if there were too many
  * @param leftOut the number of events omitted from the timeline
- * @param clients the clients with a significant share of the slow requests or of their bytes, most bytes first
+ * @param clients the clients with a significant share of the slow requests or of their bytes, most
+ *     bytes first
  */
 @JsonPropertyOrder({"culprit", "experience", "impact"})
 public record Incident(
@@ -41,7 +42,9 @@ public record Incident(
     List<ClientRequests> clients) {
 
   /**
-   * Orders incidents from worst to mildest. Slow periods with a known cause come before other slow periods, because their length says little (one long fdatasync is a single log line). Data loss needs a repair, so only an ongoing loss of quorum ranks above it.
+   * Orders incidents from worst to mildest. Slow periods with a known cause come before other slow
+   * periods, because their length says little (one long fdatasync is a single log line). Data loss
+   * needs a repair, so only an ongoing loss of quorum ranks above it.
    */
   public static final Comparator<Incident> WORST_FIRST =
       Comparator.comparing(Incident::critical)
@@ -54,23 +57,15 @@ public record Incident(
           .thenComparingDouble(incident -> incident.time.nanos())
           .reversed();
 
-  /**
-   * Whether an incident put the leadership at risk. The milder kind comes first.
-   */
+  /** Whether an incident put the leadership at risk. The milder kind comes first. */
   public enum Kind implements Keyed {
-    /**
-     * Members were slow or absent, but the leader did not change.
-     */
+    /** Members were slow or absent, but the leader did not change. */
     SLOW,
-    /**
-     * The leadership was lost or at risk.
-     */
+    /** The leadership was lost or at risk. */
     LEADERSHIP
   }
 
-  /**
-   * Copies the lists.
-   */
+  /** Copies the lists. */
   public Incident {
     suspects = List.copyOf(suspects);
     missing = List.copyOf(missing);
@@ -78,9 +73,7 @@ public record Incident(
     clients = List.copyOf(clients);
   }
 
-  /**
-   * Returns a copy with the clients that sent the slow requests.
-   */
+  /** Returns a copy with the clients that sent the slow requests. */
   public Incident withClients(List<ClientRequests> named) {
     return new Incident(time, kind, elections, suspects, missing, outage, course, leftOut, named);
   }
@@ -91,16 +84,15 @@ public record Incident(
   }
 
   /**
-   * Describes the effect on clients, such as failed API requests and lost leases, in one or two sentences. The text is empty if the sources show no effect.
+   * Describes the effect on clients, such as failed API requests and lost leases, in one or two
+   * sentences. The text is empty if the sources show no effect.
    */
   @JsonProperty(access = READ_ONLY)
   public String impact() {
     return IncidentImpact.of(this);
   }
 
-  /**
-   * Returns the responsible member and the cause, if there is enough evidence to identify them.
-   */
+  /** Returns the responsible member and the cause, if there is enough evidence to identify them. */
   @JsonProperty(access = READ_ONLY)
   public Optional<Culprit> culprit() {
     if (suspects.isEmpty()) {
@@ -159,7 +151,8 @@ public record Incident(
   }
 
   /**
-   * Returns the typical causes of such an incident, if no culprit was identified and there is no data from the leader that stopped responding.
+   * Returns the typical causes of such an incident, if no culprit was identified and there is no
+   * data from the leader that stopped responding.
    */
   @JsonProperty(access = READ_ONLY)
   public Optional<String> experience() {
@@ -185,9 +178,7 @@ public record Incident(
       @Nullable Cause alternative,
       List<Event> evidence) {
 
-    /**
-     * Returns advice for fixing the cause, in full sentences.
-     */
+    /** Returns advice for fixing the cause, in full sentences. */
     @JsonProperty(access = READ_ONLY)
     public String advice() {
       String first =
@@ -222,17 +213,13 @@ public record Incident(
                           || event.quote().contains("verify client")));
     }
 
-    /**
-     * Returns whether a suspect has the same member and matches the cause or its alternative.
-     */
+    /** Returns whether a suspect has the same member and matches the cause or its alternative. */
     public boolean is(Suspect suspect) {
       return suspect.member().equals(member)
           && (suspect.cause() == cause || suspect.cause() == alternative);
     }
 
-    /**
-     * Describes the cause, and the alternative cause if there is one.
-     */
+    /** Describes the cause, and the alternative cause if there is one. */
     public String why() {
       return why(cause, alternative);
     }

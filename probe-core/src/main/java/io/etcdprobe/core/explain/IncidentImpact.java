@@ -12,15 +12,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Summarizes the effect of an incident on clients. It prefers Kubernetes logs, and uses etcd's logs when those show nothing.
+ * Summarizes the effect of an incident on clients. It prefers Kubernetes logs, and uses etcd's logs
+ * when those show nothing.
  */
 final class IncidentImpact {
 
   private static final int MAX_SENTENCES = 2;
 
-  /**
-   * The minimum outage to report. A shorter time without a leader is only the election itself.
-   */
+  /** The minimum outage to report. A shorter time without a leader is only the election itself. */
   private static final double MIN_OUTAGE_NANOS = 100e6;
 
   private final Incident incident;
@@ -42,7 +41,8 @@ final class IncidentImpact {
   }
 
   /**
-   * Describes the effect of a revision that went back. It is listed first, because it persists after the cluster looks healthy again.
+   * Describes the effect of a revision that went back. It is listed first, because it persists
+   * after the cluster looks healthy again.
    */
   private Optional<String> staleClients() {
     return incident.revisionWentBack()
@@ -79,9 +79,7 @@ final class IncidentImpact {
             "The API server logged %s%s.".formatted(plural(errors, "etcd error"), reason()));
   }
 
-  /**
-   * Returns the most frequent error in parentheses, preferring errors that made a request fail.
-   */
+  /** Returns the most frequent error in parentheses, preferring errors that made a request fail. */
   private String reason() {
     return events(EventType.API_REQUEST_FAILED, EventType.API_ETCD_ERROR).stream()
         .max(

@@ -9,13 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A period without a leader, according to the members' logs. It starts when the first member loses its leader and ends when the first member has a new one.
+ * A period without a leader, according to the members' logs. It starts when the first member loses
+ * its leader and ends when the first member has a new one.
  *
- * @param time the time range; if no log shows the end, it extends to the last log line of the period
+ * @param time the time range; if no log shows the end, it extends to the last log line of the
+ *     period
  * @param ended whether a log shows the next leader
  * @param member the member that lost its leader first
  * @param leader the leader that was lost; null if the member's log does not name it
- * @param silent whether the sources have no data from that leader for this period. Only its own log can then show why it stopped responding
+ * @param silent whether the sources have no data from that leader for this period. Only its own log
+ *     can then show why it stopped responding
  * @param voters the number of members that the sources mention
  * @param out the members whose absence broke the quorum; empty if there may have been a quorum
  */
@@ -30,22 +33,20 @@ public record LeaderOutage(
     List<String> out) {
 
   /**
-   * The usual reasons why a leader stops responding, as reported by operators and etcd's maintainers (etcd FAQ, "What does the etcd warning 'failed to send out heartbeat on time' mean?").
+   * The usual reasons why a leader stops responding, as reported by operators and etcd's
+   * maintainers (etcd FAQ, "What does the etcd warning 'failed to send out heartbeat on time'
+   * mean?").
    */
   public static final String EXPERIENCE =
       "The usual causes are the leader's disk, then its CPU, then the network. The sources do not"
           + " confirm any of them.";
 
-  /**
-   * Copies the list.
-   */
+  /** Copies the list. */
   public LeaderOutage {
     out = List.copyOf(out);
   }
 
-  /**
-   * Returns whether too few members were left to elect a leader.
-   */
+  /** Returns whether too few members were left to elect a leader. */
   @JsonProperty(access = READ_ONLY)
   public boolean quorumLost() {
     return !out.isEmpty();

@@ -11,14 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param member the member's name, or {@code cluster}
  * @param cause the suspected problem
  * @param confidence low, medium or high; null if the cause is only possible
- * @param evidence the supporting events, one of each kind. Events that state the cause directly come first
+ * @param evidence the supporting events, one of each kind. Events that state the cause directly
+ *     come first
  */
 public record Suspect(
     String member, Cause cause, @Nullable Confidence confidence, List<Event> evidence) {
 
-  /**
-   * Copies the list.
-   */
+  /** Copies the list. */
   public Suspect {
     evidence = List.copyOf(evidence);
   }

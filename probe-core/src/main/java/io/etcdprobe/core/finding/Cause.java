@@ -7,22 +7,16 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The reasons why a member can endanger the control plane.
- */
+/** The reasons why a member can endanger the control plane. */
 public enum Cause implements Keyed {
-  /**
-   * Many or all of the member's fdatasync calls or commits are slow.
-   */
+  /** Many or all of the member's fdatasync calls or commits are slow. */
   DISK_SLOW(
       "disk slow",
       Felt.THROUGH_ALL,
       "On %, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5`. If nothing does,"
           + " check for throttling or exhausted burst credits, and measure the disk at a quiet"
           + " time: `sudo etcd-probe disk --no-burst`"),
-  /**
-   * Individual fdatasync calls block for about as long as an election timeout.
-   */
+  /** Individual fdatasync calls block for about as long as an election timeout. */
   DISK_STALL(
       "disk stalls",
       Felt.THROUGH_ALL,
@@ -34,9 +28,7 @@ public enum Cause implements Keyed {
       "disk full",
       "Free space on the data volume of %, but delete nothing in etcd's directory. To see the"
           + " volumes: `df -h`"),
-  /**
-   * The database is near or at its quota.
-   */
+  /** The database is near or at its quota. */
   QUOTA(
       "database running out of space",
       "Compact and defragment the database, or raise --quota-backend-bytes, then disarm the alarm."
@@ -48,73 +40,59 @@ public enum Cause implements Keyed {
       "Log in to %. See whether etcd is stopped (state T) or waits for the disk (D), and look for"
           + " steal (st) and swapping: `ps -L -o stat,wchan -C etcd | sort | uniq -c; vmstat 1 5`."
           + " If not, check its cgroup limits and whether its log output is blocked."),
-  /**
-   * The network latency between the member and its peers is high.
-   */
+  /** The network latency between the member and its peers is high. */
   NETWORK_SLOW(
       "network slow",
       Felt.THROUGH_ALL,
       "On %, see the round trip (rtt) to each peer: `ss -ti 'dport = :2380'`. Look for traffic that"
           + " fills the link, such as a backup."),
-  /**
-   * Some messages between the member and its peers are delayed or lost.
-   */
+  /** Some messages between the member and its peers are delayed or lost. */
   NETWORK_LOSS(
       "packet loss",
       Felt.THROUGH_ALL,
       "Look for dropped packets and errors on %: `ip -s link`. Then see which link retransmits: `ss"
           + " -ti 'dport = :2380'`"),
   /**
-   * Requests that need the member's peers are slow. Without disk metrics, the cause could be either a disk or the network.
+   * Requests that need the member's peers are slow. Without disk metrics, the cause could be either
+   * a disk or the network.
    */
   SLOW_REQUESTS(
       "slow requests (disk or network)",
       Felt.THROUGH_ALL,
       "To tell the disk from the network, pass --metrics-endpoints, or run on %: `sudo etcd-probe"
           + " check`"),
-  /**
-   * Large packets between the member and its peers are lost, but small ones arrive.
-   */
+  /** Large packets between the member and its peers are lost, but small ones arrive. */
   NETWORK_MTU(
       "network drops large packets",
       Felt.THROUGH_ALL,
       "Compare the MTU on % with that of its peers and the network between them: `ip link`"),
-  /**
-   * The member and its peers cannot reach each other.
-   */
+  /** The member and its peers cannot reach each other. */
   NETWORK_PARTITION(
       "cut off from its peers",
       "Check the firewalls and routes between % and its peers. To see its connections to them, run"
           + " there: `ss -tan 'dport = :2380'`"),
-  /**
-   * Two followers cannot reach each other, although both can reach the leader.
-   */
+  /** Two followers cannot reach each other, although both can reach the leader. */
   PEER_LINK_DOWN(
       "link between followers down",
       "Check the firewalls and routes between the followers' peer URLs: `etcdctl member list`. Do"
           + " not stop the leader until the link is back."),
-  /**
-   * The member is not running or does not respond to anyone.
-   */
+  /** The member is not running or does not respond to anyone. */
   MEMBER_DOWN(
       "member down",
       "Check whether etcd runs on %: `pgrep -a etcd`. If not, look in its log for the reason, such"
           + " as a full disk or an OOM kill."),
-  /**
-   * etcd-probe cannot reach the member, but the rest of the cluster can.
-   */
+  /** etcd-probe cannot reach the member, but the rest of the cluster can. */
   NOT_REACHABLE(
       "not reachable from here",
       "Pass --endpoints that reach % from here, or run on its node: `sudo etcd-probe check`"),
-  /**
-   * The member was added but never started, so it counts toward the quorum but cannot vote.
-   */
+  /** The member was added but never started, so it counts toward the quorum but cannot vote. */
   NOT_STARTED(
       "never started",
       "Start etcd on % or remove the member, because it counts toward the quorum. To see its ID:"
           + " `etcdctl member list`"),
   /**
-   * The member counts as a voter but does not serve requests yet, because it is starting or receiving its data from another member.
+   * The member counts as a voter but does not serve requests yet, because it is starting or
+   * receiving its data from another member.
    */
   NOT_SERVING(
       "not serving yet",
@@ -129,89 +107,66 @@ public enum Cause implements Keyed {
       "writes are not committing",
       "Check the disk on each member's node, and any shared storage: `iostat -x 1 5; sudo dmesg |"
           + " tail`"),
-  /**
-   * The leader changes frequently.
-   */
+  /** The leader changes frequently. */
   LEADER_FLAPPING(
       "frequent leader elections",
       "Fix the members' findings first. If there are none, check the disk and the network on each"
           + " node: `iostat -x 1 5; ip -s link`"),
-  /**
-   * The member's Raft loop is blocked.
-   */
+  /** The member's Raft loop is blocked. */
   RAFT_STUCK(
       "Raft loop stuck",
       Felt.THROUGH_ALL,
       "Check the disk on %: `iostat -x 1 5; sudo dmesg | tail`"),
-  /**
-   * The member is far behind the leader.
-   */
+  /** The member is far behind the leader. */
   FOLLOWER_LAGGING(
       "lagging behind the leader",
       "On %, check the disk and the network: `iostat -x 1 5; ip -s link`"),
-  /**
-   * The member receives more requests than it can handle.
-   */
+  /** The member receives more requests than it can handle. */
   OVERLOAD(
       "overloaded",
       "Find the clients that write or list too much. Run on %: `sudo etcd-probe top`"),
-  /**
-   * The member itself uses a lot of CPU, and even local reads are slow.
-   */
+  /** The member itself uses a lot of CPU, and even local reads are slow. */
   CLIENT_LOAD(
       "busy with client requests",
       Felt.THROUGH_ALL,
       "See which requests keep % busy: `sudo etcd-probe top`. Reduce them, or give etcd more CPU."),
-  /**
-   * Some of the member's watchers lag behind, so their clients use stale data.
-   */
+  /** Some of the member's watchers lag behind, so their clients use stale data. */
   SLOW_WATCHERS(
       "watchers fall behind",
       "Restart the client that hangs or is short of CPU. To list the clients, run on %: `ss -tn`"),
   /**
-   * The member has so many committed entries waiting to be applied that it rejects writes, or soon will.
+   * The member has so many committed entries waiting to be applied that it rejects writes, or soon
+   * will.
    */
   APPLY_BACKLOG(
       "apply backlog",
       "Check the database disk and the CPU on %, and find what writes: `sudo etcd-probe top`"),
-  /**
-   * The member is near or at its limit of open files and connections.
-   */
+  /** The member is near or at its limit of open files and connections. */
   OPEN_FILES(
       "too many open files",
       "Find the client that holds the connections on %: `sudo ss -tnp`. If all are needed, raise"
           + " etcd's open file limit and restart it."),
-  /**
-   * The member is rewriting its database and serves no reads in the meantime.
-   */
+  /** The member is rewriting its database and serves no reads in the meantime. */
   DEFRAGMENTATION(
       "defragmentation",
       Felt.THROUGH_ALL,
       "Defragment one member at a time, the leader last, and only when much of the file is"
           + " unused."),
-  /**
-   * The member is busy sending or receiving a snapshot, or compacting.
-   */
+  /** The member is busy sending or receiving a snapshot, or compacting. */
   MAINTENANCE(
       "snapshot, restore or compaction",
       "Save the snapshots of % to another disk or another machine, or limit their write rate."),
-  /**
-   * Several members stall at the same time because they share a host, storage or power.
-   */
+  /** Several members stall at the same time because they share a host, storage or power. */
   SHARED_STALL(
       "members stall together, probably on shared storage",
       "Give each member its own host and storage. If they already have that, look for a backup or"
           + " another job that runs on all of them at once."),
-  /**
-   * The member acknowledges writes that are not yet on disk ({@code --unsafe-no-fsync}).
-   */
+  /** The member acknowledges writes that are not yet on disk ({@code --unsafe-no-fsync}). */
   NOT_DURABLE(
       "writes not durable",
       "Restart % without --unsafe-no-fsync (also ETCD_UNSAFE_NO_FSYNC, or unsafe-no-fsync in its"
           + " configuration file)."),
-  /**
-   * Much of the database file is unused space.
-   */
+  /** Much of the database file is unused space. */
   FRAGMENTATION(
       "database fragmented",
       "Defragment % at a quiet time, because it serves no requests meanwhile: `etcdctl defrag`"),
@@ -240,44 +195,32 @@ public enum Cause implements Keyed {
       "Restart the clients that watch keys, or restore the snapshot again with --bump-revision"
           + " 1000000000 --mark-compacted. That discards all writes since the first restore."),
 
-  /**
-   * An etcd alarm, such as NOSPACE or CORRUPT, is active.
-   */
+  /** An etcd alarm, such as NOSPACE or CORRUPT, is active. */
   ALARM(
       "alarm blocks writes",
       "See which alarm is raised: `etcdctl alarm list`. For NOSPACE, compact, defragment and disarm"
           + " it. For CORRUPT, replace the member whose data differs."),
-  /**
-   * The member's etcd version has a known bug that matters here.
-   */
+  /** The member's etcd version has a known bug that matters here. */
   VERSION_DEFECT(
       "etcd version has a known bug",
       "Update etcd to the latest patch release of its minor version."),
-  /**
-   * The member's clock is wrong.
-   */
+  /** The member's clock is wrong. */
   // CLOCK must be the last cause that watch reports, so add new ones above it. The causes below it
   // are only for explain.
   CLOCK(
       "clock is wrong",
       "Synchronize the clocks of all members with NTP. To check it on %: `timedatectl`"),
-  /**
-   * The member's process was stopped by an external signal.
-   */
+  /** The member's process was stopped by an external signal. */
   STOPPED(
       "stopped by a signal",
       "Find out who stopped etcd on %: systemd, the kubelet after a failed liveness probe, or a"
           + " person. It was not the OOM killer, which gives no warning."),
-  /**
-   * The kernel killed the member's process because the host or the cgroup ran out of memory.
-   */
+  /** The kernel killed the member's process because the host or the cgroup ran out of memory. */
   OUT_OF_MEMORY(
       "out of memory",
       "Give etcd on % more memory, and look for large requests. To see what the kernel killed:"
           + " `sudo dmesg | grep -i oom`"),
-  /**
-   * The member's data directory is damaged or incomplete.
-   */
+  /** The member's data directory is damaged or incomplete. */
   DATA_DAMAGED(
       "data damaged",
       "If the others have a quorum, remove %: `etcdctl member remove ID`. Move its data directory"
@@ -285,7 +228,8 @@ public enum Cause implements Keyed {
           + " --peer-urls=URL`. Without a quorum, keep a copy of the data and restore a backup:"
           + " `etcdutl snapshot restore FILE`"),
   /**
-   * The member lost data that it had acknowledged, because its data directory is empty or an older copy.
+   * The member lost data that it had acknowledged, because its data directory is empty or an older
+   * copy.
    */
   DATA_LOST(
       "data lost",
@@ -294,49 +238,35 @@ public enum Cause implements Keyed {
           + " it with the printed settings: `etcdctl member add NAME --peer-urls=URL`. Without a"
           + " quorum, keep a copy of the data and restore a backup: `etcdutl snapshot restore"
           + " FILE`"),
-  /**
-   * The member has no data yet, and the cluster does not respond to it or rejects it.
-   */
+  /** The member has no data yet, and the cluster does not respond to it or rejects it. */
   JOIN_FAILED(
       "cannot join the cluster",
       "Check from % that a peer runs and is reachable, with the peer certificates if it uses TLS:"
           + " `curl PEER_URL/members`. For a new cluster, set --initial-cluster-state=new."),
-  /**
-   * The kernel reports errors on the member's disk, or has made the volume read-only.
-   */
+  /** The kernel reports errors on the member's disk, or has made the volume read-only. */
   DISK_ERROR("disk errors", "Replace the disk of %. To see the errors: `sudo dmesg --level err`"),
-  /**
-   * The member was removed from the cluster, but still runs or starts with its old data.
-   */
+  /** The member was removed from the cluster, but still runs or starts with its old data. */
   MEMBER_REMOVED(
       "removed from the cluster",
       "To bring % back, move its data directory away, add it again, and start it with the printed"
           + " settings: `etcdctl member add NAME --peer-urls=URL`. Otherwise, stop starting it."),
-  /**
-   * The member's data belongs to a different cluster than that of its peers.
-   */
+  /** The member's data belongs to a different cluster than that of its peers. */
   OTHER_CLUSTER(
       "members belong to different clusters",
       "Ask each member, to see which cluster has your data: `etcdctl endpoint status -w fields`."
           + " Move the other member's data directory away, add it to that cluster, and start it"
           + " with the printed settings: `etcdctl member add NAME --peer-urls=URL`"),
-  /**
-   * A certificate is rejected on a connection between the member and its peers.
-   */
+  /** A certificate is rejected on a connection between the member and its peers. */
   CERTIFICATE(
       "certificate rejected",
       "Check the names, addresses, dates and issuer of each certificate: `openssl x509 -noout -text"
           + " -in FILE`. Compare the clocks too."),
-  /**
-   * The member cannot start with its current configuration on this host.
-   */
+  /** The member cannot start with its current configuration on this host. */
   CONFIGURATION(
       "invalid configuration",
       "Fix the setting that the error names on %, in etcd's flags, its ETCD_ variables or its"
           + " configuration file. To list the settings: `etcd --help`"),
-  /**
-   * The member rejects data that a newer etcd wrote, or that an older one left behind.
-   */
+  /** The member rejects data that a newer etcd wrote, or that an older one left behind. */
   DATA_VERSION(
       "data from another etcd version",
       "Start the version that wrote the data of %, and upgrade one minor version at a time. Before"
@@ -346,23 +276,20 @@ public enum Cause implements Keyed {
       "TLS on one side only",
       "Use https:// in all member and client URLs, or http:// in all. To see the URLs of %:"
           + " `etcdctl member list`"),
-  /**
-   * The member's process exited with an error that does not point to a cause outside etcd.
-   */
+  /** The member's process exited with an error that does not point to a cause outside etcd. */
   CRASHED(
       "etcd crashed",
       "Start etcd on % again. If it crashes again, search etcd's issues for the error, and update"
           + " to the latest patch release."),
   /**
-   * A host name in the member's configuration does not resolve, so the member hangs or exits at startup.
+   * A host name in the member's configuration does not resolve, so the member hangs or exits at
+   * startup.
    */
   NAME_LOOKUP(
       "hostname not resolved",
       "Look up the name on %: `getent hosts NAME`. In Kubernetes, check CoreDNS and the headless"
           + " service, which needs publishNotReadyAddresses."),
-  /**
-   * The member is waiting to open its database file at startup.
-   */
+  /** The member is waiting to open its database file at startup. */
   DATABASE_LOCKED(
       "database file locked or slow to open",
       "Check whether a second etcd runs on %: `pgrep -a etcd`. If not, check whether a liveness"
@@ -373,36 +300,30 @@ public enum Cause implements Keyed {
       "Start or remove the members that never started, and promote one learner before you add the"
           + " next. To see them: `etcdctl member list`"),
   /**
-   * The member alone lost contact with the leader, and its higher term then forced that leader to step down.
+   * The member alone lost contact with the leader, and its higher term then forced that leader to
+   * step down.
    */
   HIGHER_TERM(
       "made a healthy leader step down",
       "Check the network and the load of % at that time. Set --pre-vote=true (the default since"
           + " etcd 3.5), so that one member cannot force an election."),
-  /**
-   * The member needs a snapshot from the leader to catch up, but the transfer fails.
-   */
+  /** The member needs a snapshot from the leader to catch up, but the transfer fails. */
   SNAPSHOT_FAILED(
       "snapshot transfer fails",
       "Check the link to % and its free disk space, because it has to receive the whole database.");
 
-  /**
-   * Which requests are affected when the leader has this problem.
-   */
+  /** Which requests are affected when the leader has this problem. */
   private enum Felt {
-    /**
-     * At most the requests to that member are affected.
-     */
+    /** At most the requests to that member are affected. */
     BY_ITSELF,
     /**
-     * Requests to all members are affected, because every request that needs a quorum waits for the leader.
+     * Requests to all members are affected, because every request that needs a quorum waits for the
+     * leader.
      */
     THROUGH_ALL
   }
 
-  /**
-   * The causes that {@code watch} can detect. The others appear only in logs.
-   */
+  /** The causes that {@code watch} can detect. The others appear only in logs. */
   private static final Set<Cause> WATCHED =
       Collections.unmodifiableSet(EnumSet.range(DISK_SLOW, CLOCK));
 
@@ -420,9 +341,7 @@ public enum Cause implements Keyed {
     this.advice = advice;
   }
 
-  /**
-   * Returns the causes that {@code watch} can detect. {@code explain} can detect all causes.
-   */
+  /** Returns the causes that {@code watch} can detect. {@code explain} can detect all causes. */
   public static Set<Cause> watched() {
     return WATCHED;
   }
@@ -430,12 +349,13 @@ public enum Cause implements Keyed {
   /**
    * Returns whether requests to every member are slow or fail while the leader has this problem.
    */
-  public boolean feltThroughAll() {
+  public boolean affectsAllMembers() {
     return felt == Felt.THROUGH_ALL;
   }
 
   /**
-   * Returns whether the problem lasts until an operator changes the setup, so that measuring again does not help.
+   * Returns whether the problem lasts until an operator changes the setup, so that measuring again
+   * does not help.
    */
   public boolean permanent() {
     return this == VERSION_DEFECT
@@ -444,15 +364,14 @@ public enum Cause implements Keyed {
         || this == SETTINGS_DIFFER;
   }
 
-  /**
-   * Returns the cause with the given {@linkplain #key name}, or empty if there is none.
-   */
+  /** Returns the cause with the given {@linkplain #key name}, or empty if there is none. */
   public static Optional<Cause> of(String key) {
     return Arrays.stream(values()).filter(cause -> cause.key().equals(key)).findFirst();
   }
 
   /**
-   * Returns a short phrase that reads well after a member's name, or on its own for the whole cluster.
+   * Returns a short phrase that reads well after a member's name, or on its own for the whole
+   * cluster.
    */
   public String text() {
     return text;

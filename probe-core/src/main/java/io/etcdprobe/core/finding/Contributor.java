@@ -6,7 +6,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process, cgroup or container runtime action that put load on a member's node during a stall, but not while the member was healthy. This shows a correlation in time and does not prove the cause.
+ * A process, cgroup or container runtime action that put load on a member's node during a stall,
+ * but not while the member was healthy. This shows a correlation in time and does not prove the
+ * cause.
  *
  * @param use the type of load
  * @param process the process name; null if only the cgroup is known
@@ -31,37 +33,27 @@ public record Contributor(
     @Nullable Instant since,
     @Nullable Instant until) {
 
-  /**
-   * The type of load that a contributor caused.
-   */
+  /** The type of load that a contributor caused. */
   public enum Use implements Keyed {
-    /**
-     * The contributor wrote to etcd's device.
-     */
+    /** The contributor wrote to etcd's device. */
     DISK_WRITES,
-    /**
-     * The contributor read from etcd's device.
-     */
+    /** The contributor read from etcd's device. */
     DISK_READS,
-    /**
-     * The contributor used CPU time.
-     */
+    /** The contributor used CPU time. */
     CPU,
-    /**
-     * The contributor's memory usage grew.
-     */
+    /** The contributor's memory usage grew. */
     MEMORY,
     /** The container runtime pulled or imported an image onto etcd's device. */
     IMAGE_PULL,
     /**
-     * The container runtime unmounted a container's root, which syncs the whole underlying file system. The reported pod is that of the removed container, and the rate is that of the flushed pages.
+     * The container runtime unmounted a container's root, which syncs the whole underlying file
+     * system. The reported pod is that of the removed container, and the rate is that of the
+     * flushed pages.
      */
     CONTAINER_REMOVAL
   }
 
-  /**
-   * Returns whether both describe the same process or action, ignoring their measured values.
-   */
+  /** Returns whether both describe the same process or action, ignoring their measured values. */
   public boolean isSameAs(Contributor other) {
     return use == other.use
         && Objects.equals(process, other.process)

@@ -7,9 +7,7 @@ import java.util.stream.Collectors;
 /** The TLS flags for the etcdctl commands in advice. Rules do not know the user's certificates. */
 public final class EtcdctlTls {
 
-  /**
-   * The text appended to the sentence before the first etcdctl command if the cluster uses TLS.
-   */
+  /** The text appended to the sentence before the first etcdctl command if the cluster uses TLS. */
   public static final String REMINDER = " (add your TLS flags)";
 
   private EtcdctlTls() {}
@@ -17,7 +15,8 @@ public final class EtcdctlTls {
   /**
    * Replaces the TLS reminder with a first step that sets etcdctl's environment variables.
    *
-   * @param variables the variables, such as {@code ETCDCTL_CACERT}, and their values. If empty, the advice is unchanged
+   * @param variables the variables, such as {@code ETCDCTL_CACERT}, and their values. If empty, the
+   *     advice is unchanged
    */
   public static String complete(String advice, Map<String, String> variables) {
     if (variables.isEmpty() || !advice.contains(REMINDER)) {

@@ -20,8 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param impact the effect on clients, now or if the problem continues
  * @param evidence the supporting values, keyed by names that include their units
  * @param advice the next steps, in full sentences with commands in backticks
- * @param latestStall when the disk or a lack of CPU last stalled the member; null for other causes, or if that was more than 25s ago
- * @param contributors the sources of disk, CPU or memory load during the latest stall, most important first; empty if there were none or they are unknown
+ * @param latestStall when the disk or a lack of CPU last stalled the member; null for other causes,
+ *     or if that was more than 25s ago
+ * @param contributors the sources of disk, CPU or memory load during the latest stall, most
+ *     important first; empty if there were none or they are unknown
  */
 public record Finding(
     String member,
@@ -38,14 +40,10 @@ public record Finding(
     @Nullable StallPeriod latestStall,
     List<Contributor> contributors) {
 
-  /**
-   * The member name for a finding about the whole cluster.
-   */
+  /** The member name for a finding about the whole cluster. */
   public static final String CLUSTER = "cluster";
 
-  /**
-   * Copies the lists.
-   */
+  /** Copies the lists. */
   public Finding {
     evidence = List.copyOf(evidence);
     contributors = List.copyOf(contributors);
@@ -82,25 +80,28 @@ public record Finding(
         others);
   }
 
-  /**
-   * Returns a copy with different advice.
-   */
+  /** Returns a copy with different advice. */
   public Finding withAdvice(String steps) {
     return new Finding(
         member, cause, severity, since, text, impact, evidence, steps, latestStall, contributors);
   }
 
-  /**
-   * Returns a copy with the given description of the effect on clients.
-   */
-  public Finding withImpact(String felt) {
+  /** Returns a copy with the given description of the effect on clients. */
+  public Finding withImpact(String newImpact) {
     return new Finding(
-        member, cause, severity, since, text, felt, evidence, advice, latestStall, contributors);
+        member,
+        cause,
+        severity,
+        since,
+        text,
+        newImpact,
+        evidence,
+        advice,
+        latestStall,
+        contributors);
   }
 
-  /**
-   * Returns a copy with the time of the latest stall.
-   */
+  /** Returns a copy with the time of the latest stall. */
   public Finding withLatestStall(@Nullable StallPeriod stall) {
     return new Finding(
         member, cause, severity, since, text, impact, evidence, advice, stall, contributors);

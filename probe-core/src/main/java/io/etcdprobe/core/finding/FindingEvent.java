@@ -28,9 +28,7 @@ public record FindingEvent(
     @Nullable Severity severityBefore,
     long durationNanos) {
 
-  /**
-   * The type of change.
-   */
+  /** The type of change. */
   public enum Kind implements Keyed {
     BEGAN,
     WORSE,
@@ -40,13 +38,12 @@ public record FindingEvent(
     ENDED
   }
 
-  /**
-   * The key that identifies a finding across reports.
-   */
+  /** The key that identifies a finding across reports. */
   private record Identity(String member, Cause cause) {}
 
   /**
-   * Returns the changes from one report to the next. If a report has two findings with the same member and cause, the worse one counts.
+   * Returns the changes from one report to the next. If a report has two findings with the same
+   * member and cause, the worse one counts.
    *
    * @param before the previous report, or null for the first report, in which all findings are new
    * @param cluster the cluster's name, or null if only one cluster is watched

@@ -12,9 +12,7 @@ import java.util.List;
  */
 public record FindingsSummary(Instant time, WatchStatus status, List<Finding> findings) {
 
-  /**
-   * Creates the summary of a report.
-   */
+  /** Creates the summary of a report. */
   public static FindingsSummary of(WatchReport report) {
     return new FindingsSummary(report.time(), report.status(), report.findings());
   }

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The text after the status word in the first line of a cluster report. It names the member and the reason.
+ * The text after the status word in the first line of a cluster report. It names the member and the
+ * reason.
  *
- * @param title a few words without a period, such as {@code m1: disk stalls} or {@code All 3 members are healthy}
+ * @param title a few words without a period, such as {@code m1: disk stalls} or {@code All 3
+ *     members are healthy}
  * @param finding the finding that the title names; empty if there is nothing to act on
  */
 public record Headline(String title, Optional<Finding> finding) {
@@ -31,7 +33,8 @@ public record Headline(String title, Optional<Finding> finding) {
   }
 
   /**
-   * Returns the label for a finding. A silent member is labeled "not responding", because silence alone does not prove CPU starvation.
+   * Returns the label for a finding. A silent member is labeled "not responding", because silence
+   * alone does not prove CPU starvation.
    */
   private static String label(Finding finding) {
     boolean silent =
@@ -42,7 +45,8 @@ public record Headline(String title, Optional<Finding> finding) {
   }
 
   /**
-   * Returns the finding to act on first. Among the most severe findings, one about a member comes first, because a finding about the cluster is usually its consequence.
+   * Returns the finding to act on first. Among the most severe findings, one about a member comes
+   * first, because a finding about the cluster is usually its consequence.
    */
   private static Optional<Finding> lead(List<Finding> findings) {
     return findings.stream()

@@ -19,8 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param term the Raft term
  * @param dbBytes the size of the database, in bytes
  * @param quotaBytes the database quota, in bytes
- * @param latency the latest latency of each source, in nanoseconds: put, linearizable-read, serializable-read, status and fsync-p99 (over at least 100 fsyncs, or over the slow period that a finding reports). Unknown values are omitted
- * @param troubles the sources that returned no data, each with the reason. An fsync-p99 entry means that there are no disk metrics
+ * @param latency the latest latency of each source, in nanoseconds: put, linearizable-read,
+ *     serializable-read, status and fsync-p99 (over at least 100 fsyncs, or over the slow period
+ *     that a finding reports). Unknown values are omitted
+ * @param troubles the sources that returned no data, each with the reason. An fsync-p99 entry means
+ *     that there are no disk metrics
  * @param note the most notable fact about the member
  * @param timing the timing that the member is judged by; null if it was not judged
  */
@@ -40,21 +43,18 @@ public record MemberReport(
     @Nullable MemberTiming timing) {
 
   /**
-   * The source key for the WAL fdatasync latency, which is available only from the member's metrics.
+   * The source key for the WAL fdatasync latency, which is available only from the member's
+   * metrics.
    */
   public static final String DISK = "fsync-p99";
 
-  /**
-   * Copies the maps and sorts them by key.
-   */
+  /** Copies the maps and sorts them by key. */
   public MemberReport {
     latency = Collections.unmodifiableMap(new TreeMap<>(latency));
     troubles = Collections.unmodifiableMap(new TreeMap<>(troubles));
   }
 
-  /**
-   * Returns whether the member responds but has no disk metrics.
-   */
+  /** Returns whether the member responds but has no disk metrics. */
   public boolean diskUnseen() {
     return reachable && troubles.containsKey(DISK);
   }

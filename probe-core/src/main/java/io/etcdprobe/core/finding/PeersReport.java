@@ -12,16 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record PeersReport(@MaybeUnknown String unknown, List<Peer> paths) {
 
-  /**
-   * Copies the list.
-   */
+  /** Copies the list. */
   public PeersReport {
     paths = List.copyOf(paths);
   }
 
-  /**
-   * Creates a report without statistics, with the reason why they are unavailable.
-   */
+  /** Creates a report without statistics, with the reason why they are unavailable. */
   public static PeersReport notKnown(String why) {
     return new PeersReport(why, List.of());
   }
@@ -31,14 +27,22 @@ public record PeersReport(@MaybeUnknown String unknown, List<Peer> paths) {
    *
    * @param name the peer's etcd name, or its ID
    * @param connections the number of open connections
-   * @param roundTripNanos the lowest smoothed round-trip time of the connections, in nanoseconds; null if there is none
-   * @param queuedBytes the bytes that the member has written but the peer's host has not acknowledged
+   * @param roundTripNanos the lowest smoothed round-trip time of the connections, in nanoseconds;
+   *     null if there is none
+   * @param queuedBytes the bytes that the member has written but the peer's host has not
+   *     acknowledged
    * @param sentSegments the number of data segments sent
-   * @param resentSegments the number of segments that were lost and retransmitted, excluding retransmissions that arrived as duplicates
-   * @param retransmissionTimeoutNanos the highest retransmission timeout (RTO) of the connections, in nanoseconds; null if there is none
-   * @param silentNanos the time since anything was received from the peer, in nanoseconds; null if nothing was ever received
-   * @param silencesOverTwoHeartbeats how often nothing was received for more than two heartbeat intervals, sampled every 1 to 2 seconds. It is counted only while one of the two members is the leader, because followers rarely exchange messages
-   * @param silencesOverElection how often nothing was received for more than the election timeout, counted in the same way
+   * @param resentSegments the number of segments that were lost and retransmitted, excluding
+   *     retransmissions that arrived as duplicates
+   * @param retransmissionTimeoutNanos the highest retransmission timeout (RTO) of the connections,
+   *     in nanoseconds; null if there is none
+   * @param silentNanos the time since anything was received from the peer, in nanoseconds; null if
+   *     nothing was ever received
+   * @param silencesOverTwoHeartbeats how often nothing was received for more than two heartbeat
+   *     intervals, sampled every 1 to 2 seconds. It is counted only while one of the two members is
+   *     the leader, because followers rarely exchange messages
+   * @param silencesOverElection how often nothing was received for more than the election timeout,
+   *     counted in the same way
    * @param mtuBytes the path MTU according to the kernel, in bytes; null if unknown
    * @param segmentBytes the maximum segment size (MSS), in bytes; null if unknown
    */

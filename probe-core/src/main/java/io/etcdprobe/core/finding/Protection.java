@@ -28,9 +28,7 @@ public record Protection(
     Map<String, Long> counts,
     List<ProtectionEvent> events) {
 
-  /**
-   * Whether protection acts. If it is off, reports have no protection section.
-   */
+  /** Whether protection acts. If it is off, reports have no protection section. */
   public enum Mode implements Keyed {
     OFF,
     DRY_RUN,

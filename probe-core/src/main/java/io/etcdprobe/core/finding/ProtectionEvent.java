@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param member the name of the member that has the problem
  * @param target the name of the member that should lead instead; null if none was chosen
  * @param text a description in full sentences, with commands in backticks
- * @param writeBeforeNanos the median latency of test writes through the other members before the decision, in nanoseconds; null if none was measured
- * @param writeAfterNanos the same median 10s after a move; null for other events, or if none was measured
+ * @param writeBeforeNanos the median latency of test writes through the other members before the
+ *     decision, in nanoseconds; null if none was measured
+ * @param writeAfterNanos the same median 10s after a move; null for other events, or if none was
+ *     measured
  */
 public record ProtectionEvent(
     Instant time,
@@ -28,31 +30,21 @@ public record ProtectionEvent(
     @Nullable Long writeBeforeNanos,
     @Nullable Long writeAfterNanos) {
 
-  /**
-   * The type of decision or outcome.
-   */
+  /** The type of decision or outcome. */
   public enum Kind implements Keyed {
-    /**
-     * A member has a problem, but the leadership is not moved.
-     */
+    /** A member has a problem, but the leadership is not moved. */
     NOT_MOVING,
     /** A dry run would have moved the leadership. */
     WOULD_MOVE,
-    /**
-     * The leader was asked to transfer its leadership.
-     */
+    /** The leader was asked to transfer its leadership. */
     MOVING,
     /** The leader confirmed the handover. */
     MOVED,
-    /**
-     * The transfer request failed or timed out, so protection pauses.
-     */
+    /** The transfer request failed or timed out, so protection pauses. */
     FAILED,
     /** Writes are fast enough after a move. */
     HELPED,
-    /**
-     * Writes are still slow after a move, so protection pauses.
-     */
+    /** Writes are still slow after a move, so protection pauses. */
     DID_NOT_HELP
   }
 
@@ -62,9 +54,7 @@ public record ProtectionEvent(
     DISK,
     /** The leader has a confirmed CPU problem. */
     CPU,
-    /**
-     * The member became the leader again during its recovery period.
-     */
+    /** The member became the leader again during its recovery period. */
     REELECTED,
     /** The member with the problem is not the leader. */
     FOLLOWER,
@@ -76,17 +66,13 @@ public record ProtectionEvent(
     INCOMPLETE,
     /** etcd-probe itself was late, so its readings are unreliable. */
     PROBE_LATE,
-    /**
-     * The leader is not responding, so it cannot transfer its leadership.
-     */
+    /** The leader is not responding, so it cannot transfer its leadership. */
     LEADER_HANGS,
     /** A {@code can-stop --hold} is active. */
     HOLD,
     /** The leader changed too recently. */
     TOO_SOON,
-    /**
-     * The hourly budget of leader changes is used up.
-     */
+    /** The hourly budget of leader changes is used up. */
     BUDGET,
     /** A recent move failed or did not help. */
     STANDING_DOWN,

@@ -2,22 +2,17 @@ package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.common.json.Keyed;
 
-/**
- * The severity of a finding, from lowest to highest.
- */
+/** The severity of a finding, from lowest to highest. */
 public enum Severity implements Keyed {
-  /**
-   * The finding is worth knowing, but needs no action today.
-   */
+  /** The finding is worth knowing, but needs no action today. */
   INFO,
 
-  /**
-   * The member or the cluster has a problem that should be investigated.
-   */
+  /** The member or the cluster has a problem that should be investigated. */
   WARNING,
 
   /**
-   * The control plane is affected, or will be after the next stall or failure. Action is needed now.
+   * The control plane is affected, or will be after the next stall or failure. Action is needed
+   * now.
    */
   CRITICAL;
 }

@@ -14,13 +14,17 @@ import org.jspecify.annotations.Nullable;
  * The state of a cluster at one point in time. In JSON, null means that a value is unknown.
  *
  * @param time the time of the report, in UTC
- * @param status the worst severity of the findings: ok, warning or critical. It is unknown if no member responds, or if test requests fail without any finding
+ * @param status the worst severity of the findings: ok, warning or critical. It is unknown if no
+ *     member responds, or if test requests fail without any finding
  * @param cluster the state of the cluster as a whole
  * @param members the watched members, sorted by worst finding and then by name
  * @param unwatched the members and endpoints that are not watched, and why
- * @param findings the problems, worst first. A finding with the same member and cause in the next report is the same finding
- * @param peers the local member's connections to its peers; null unless etcd-probe runs on a member's machine
- * @param availability the facts that decide whether a member can be stopped safely (see etcd-probe can-stop)
+ * @param findings the problems, worst first. A finding with the same member and cause in the next
+ *     report is the same finding
+ * @param peers the local member's connections to its peers; null unless etcd-probe runs on a
+ *     member's machine
+ * @param availability the facts that decide whether a member can be stopped safely (see etcd-probe
+ *     can-stop)
  * @param certificates the certificates that could be read
  * @param protection the state of --protect; null if it is off
  */
@@ -50,8 +54,11 @@ public record WatchReport(
    * @param quorum the number of voting members needed for a quorum
    * @param leaderChanges the number of leader changes since the watch started
    * @param leaderMoves how many of those changes were planned transfers (etcdctl move-leader)
-   * @param longestCommitStallNanos the longest time in the last minute during which requests waited and no write committed, in nanoseconds. It is sampled about once per second, so the real stall can be that much longer. Null if no member has responded to a test request
-   * @param apiServers the Kubernetes API servers; null unless the cluster is known to serve Kubernetes
+   * @param longestCommitStallNanos the longest time in the last minute during which requests waited
+   *     and no write committed, in nanoseconds. It is sampled about once per second, so the real
+   *     stall can be that much longer. Null if no member has responded to a test request
+   * @param apiServers the Kubernetes API servers; null unless the cluster is known to serve
+   *     Kubernetes
    */
   public record Cluster(
       @Nullable String name,
@@ -94,9 +101,7 @@ public record WatchReport(
     }
   }
 
-  /**
-   * Copies the lists.
-   */
+  /** Copies the lists. */
   public WatchReport {
     members = List.copyOf(members);
     unwatched = List.copyOf(unwatched);
@@ -136,23 +141,20 @@ public record WatchReport(
         protection);
   }
 
-  /**
-   * Returns a copy with the peer connections of the local member.
-   */
+  /** Returns a copy with the peer connections of the local member. */
   public WatchReport with(PeersReport connections) {
     return with(members, unwatched, findings, status, connections);
   }
 
   /**
-   * Returns a copy with the given findings, which must have the same severities as the current ones.
+   * Returns a copy with the given findings, which must have the same severities as the current
+   * ones.
    */
   public WatchReport withFindings(List<Finding> same) {
     return with(members, unwatched, same, status, peers);
   }
 
-  /**
-   * Returns a copy with different facts about whether a member can be stopped.
-   */
+  /** Returns a copy with different facts about whether a member can be stopped. */
   public WatchReport withAvailability(ClusterAvailability facts) {
     return new WatchReport(
         time,
@@ -167,9 +169,7 @@ public record WatchReport(
         protection);
   }
 
-  /**
-   * Returns a copy with the state of {@code --protect}.
-   */
+  /** Returns a copy with the state of {@code --protect}. */
   public WatchReport withProtection(Protection state) {
     return new WatchReport(
         time,
@@ -184,9 +184,7 @@ public record WatchReport(
         state);
   }
 
-  /**
-   * Creates the report for a cluster about which nothing is known.
-   */
+  /** Creates the report for a cluster about which nothing is known. */
   public static WatchReport unknown(Instant time) {
     return new WatchReport(
         time,
@@ -200,7 +198,8 @@ public record WatchReport(
   }
 
   /**
-   * Returns a copy with the cluster's name, labels and monitoring problem, for use when several clusters are watched.
+   * Returns a copy with the cluster's name, labels and monitoring problem, for use when several
+   * clusters are watched.
    */
   public WatchReport named(String name, Map<String, String> labels, String trouble) {
     return new WatchReport(
@@ -230,7 +229,8 @@ public record WatchReport(
   }
 
   /**
-   * Returns a report with only one member, its findings and the resulting status. The status is {@link WatchStatus#UNKNOWN} if the member does not respond and has no findings.
+   * Returns a report with only one member, its findings and the resulting status. The status is
+   * {@link WatchStatus#UNKNOWN} if the member does not respond and has no findings.
    *
    * @param name the member's name, as in {@link MemberReport#name}
    */
@@ -256,19 +256,15 @@ public record WatchReport(
         }
       }
     }
-    return answering() == 0 ? "no member is responding" : "no test request has succeeded";
+    return respondingCount() == 0 ? "no member is responding" : "no test request has succeeded";
   }
 
-  /**
-   * Returns the number of watched members that respond.
-   */
-  public int answering() {
+  /** Returns the number of watched members that respond. */
+  public int respondingCount() {
     return (int) members.stream().filter(MemberReport::reachable).count();
   }
 
-  /**
-   * Returns the number of known members, whether watched or not.
-   */
+  /** Returns the number of known members, whether watched or not. */
   public int known() {
     return members.size() + (int) unwatched.stream().filter(UnwatchedMember::isMember).count();
   }

@@ -4,30 +4,18 @@ import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.limit.Status;
 import java.util.List;
 
-/**
- * The overall status of a cluster.
- */
+/** The overall status of a cluster. */
 public enum WatchStatus implements Keyed {
-  /**
-   * No finding is more severe than info.
-   */
+  /** No finding is more severe than info. */
   OK,
-  /**
-   * At least one finding is a warning, and none is critical.
-   */
+  /** At least one finding is a warning, and none is critical. */
   WARNING,
-  /**
-   * At least one finding is critical.
-   */
+  /** At least one finding is critical. */
   CRITICAL,
-  /**
-   * No member responds, or no member responds over gRPC and there are no findings.
-   */
+  /** No member responds, or no member responds over gRPC and there are no findings. */
   UNKNOWN;
 
-  /**
-   * Converts the status of a check to the equivalent watch status.
-   */
+  /** Converts the status of a check to the equivalent watch status. */
   public static WatchStatus of(Status status) {
     return switch (status) {
       case OK -> OK;
@@ -37,9 +25,7 @@ public enum WatchStatus implements Keyed {
     };
   }
 
-  /**
-   * Returns the status for the worst of the findings, or {@link #OK} if none needs action.
-   */
+  /** Returns the status for the worst of the findings, or {@link #OK} if none needs action. */
   public static WatchStatus of(List<Finding> findings) {
     WatchStatus status = OK;
     for (Finding finding : findings) {

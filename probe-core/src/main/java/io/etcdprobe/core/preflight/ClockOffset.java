@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
  * The offset of the remote host's wall clock from the probing host's wall clock.
  *
  * @param offsetNanos the offset in nanoseconds; negative if the remote clock is behind
- * @param errorNanos the maximum error of the offset, in nanoseconds. It is half of the fastest round trip, and holds even if the two directions have different delays
+ * @param errorNanos the maximum error of the offset, in nanoseconds. It is half of the fastest
+ *     round trip, and holds even if the two directions have different delays
  */
 public record ClockOffset(long offsetNanos, long errorNanos) {
 
@@ -16,25 +17,23 @@ public record ClockOffset(long offsetNanos, long errorNanos) {
    * @return null if there was no response
    */
   static @Nullable ClockOffset of(UdpTrace trace) {
-    int quickest = -1;
+    int fastest = -1;
     for (int k = 0; k < trace.size(); k++) {
       long nanos = trace.roundTripNanos(k);
-      if (nanos >= 0 && (quickest < 0 || nanos < trace.roundTripNanos(quickest))) {
-        quickest = k;
+      if (nanos >= 0 && (fastest < 0 || nanos < trace.roundTripNanos(fastest))) {
+        fastest = k;
       }
     }
-    if (quickest < 0) {
+    if (fastest < 0) {
       return null;
     }
-    long up = trace.taken().at(quickest) - trace.sent().at(quickest);
-    long down = trace.answered().at(quickest) - trace.got().at(quickest);
+    long up = trace.taken().at(fastest) - trace.sent().at(fastest);
+    long down = trace.answered().at(fastest) - trace.got().at(fastest);
     return new ClockOffset(
-        trace.clockNanos() + (up + down) / 2, (trace.roundTripNanos(quickest) + 1) / 2);
+        trace.clockNanos() + (up + down) / 2, (trace.roundTripNanos(fastest) + 1) / 2);
   }
 
-  /**
-   * Returns the smallest possible difference between the clocks, in nanoseconds.
-   */
+  /** Returns the smallest possible difference between the clocks, in nanoseconds. */
   long leastNanos() {
     return Math.max(0, Math.abs(offsetNanos) - errorNanos);
   }

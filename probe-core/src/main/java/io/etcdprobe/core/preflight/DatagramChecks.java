@@ -17,14 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * Checks the UDP test stream for packet loss, outages, round-trip time and clock offset.
- */
+/** Checks the UDP test stream for packet loss, outages, round-trip time and clock offset. */
 final class DatagramChecks {
 
-  /**
-   * The fraction of round trips that may exceed a p99 limit.
-   */
+  /** The fraction of round trips that may exceed a p99 limit. */
   private static final double OVER = 0.01;
 
   private static final double ERROR = 0.05;
@@ -43,8 +39,8 @@ final class DatagramChecks {
     }
     Status status = OK;
     List<String> reasons = new ArrayList<>();
-    for (PathDirection way : PathDirection.of(path)) {
-      OneWay loss = way.loss();
+    for (PathDirection direction : PathDirection.of(path)) {
+      OneWay loss = direction.loss();
       Interval share = Objects.requireNonNull(loss.lossCi95());
       Status one;
       if (loss.lost() == 0) {
@@ -53,7 +49,7 @@ final class DatagramChecks {
         double limit = limits.loss().soft() > 0 ? limits.loss().soft() : limits.loss().hard();
         one = share.high() < limit ? OK : UNKNOWN;
         reasons.add(
-            way.name()
+            direction.name()
                 + ": 0 of "
                 + loss.sent()
                 + " lost, at most "
@@ -64,7 +60,7 @@ final class DatagramChecks {
         one =
             hard ? CRITICAL : soft ? WARNING : share.high() >= limits.loss().soft() ? UNKNOWN : OK;
         reasons.add(
-            way.name()
+            direction.name()
                 + ": "
                 + loss.lost()
                 + " of "
@@ -135,7 +131,7 @@ final class DatagramChecks {
     }
     Status status =
         beyond(trips, limit.hard()) ? CRITICAL : beyond(trips, limit.soft()) ? WARNING : UNKNOWN;
-    if (path.roundTripIsOurs() && trips.quantileNanos(0.99) >= limit.soft()) {
+    if (path.hostMayInflateRoundTrip() && trips.quantileNanos(0.99) >= limit.soft()) {
       // A busy host may have inflated the p99, so judge the link by the median only.
       double median = trips.quantileNanos(0.5);
       if (median < limit.soft()) {
@@ -168,16 +164,12 @@ final class DatagramChecks {
             : "Raise etcd's heartbeat interval if the latency grows any further.");
   }
 
-  /**
-   * Returns whether the p99 is below the limit with 95% confidence.
-   */
+  /** Returns whether the p99 is below the limit with 95% confidence. */
   private static boolean within(LatencyProfile trips, double limit) {
     return Binomial.cumulative(trips.countAtLeast((long) limit), trips.count(), OVER) <= ERROR;
   }
 
-  /**
-   * Returns whether the p99 is at or above the limit with 95% confidence.
-   */
+  /** Returns whether the p99 is at or above the limit with 95% confidence. */
   private static boolean beyond(LatencyProfile trips, double limit) {
     long over = trips.countAtLeast((long) limit);
     return over > 0 && 1 - Binomial.cumulative(over - 1, trips.count(), OVER) <= ERROR;

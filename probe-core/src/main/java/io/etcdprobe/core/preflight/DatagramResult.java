@@ -9,7 +9,8 @@ import io.etcdprobe.core.common.latency.LatencyProfile;
  * @param received number of responses received
  * @param lostUp number of datagrams that did not arrive
  * @param lostDown number of responses that did not arrive
- * @param longestBurstNanos longest period in which all packets in one direction were lost, in nanoseconds
+ * @param longestBurstNanos longest period in which all packets in one direction were lost, in
+ *     nanoseconds
  * @param up statistics of the datagrams
  * @param down statistics of the responses
  * @param rtt round-trip times, excluding the remote host's processing time
@@ -38,9 +39,7 @@ public record DatagramResult(
         path.udp().roundTrip());
   }
 
-  /**
-   * Returns the loss ratio of the worse direction, 0 to 1.
-   */
+  /** Returns the loss ratio of the worse direction, 0 to 1. */
   public double lossShare() {
     return Math.max(up.lossShare(), down.lossShare());
   }

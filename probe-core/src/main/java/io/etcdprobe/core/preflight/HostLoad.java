@@ -8,8 +8,10 @@ import io.etcdprobe.core.common.json.MaybeUnknown;
  * <p>In Java, -1 means unknown, because probe records are sent between hosts without nulls.
  *
  * @param stealShare fraction of CPU time that the hypervisor gave to other guests, 0 to 1
- * @param cpuPressureShare fraction of time in which a task waited for a CPU (/proc/pressure/cpu), 0 to 1
- * @param softnetDropped packets that the kernel dropped before they reached a socket because its queue was full (/proc/net/softnet_stat)
+ * @param cpuPressureShare fraction of time in which a task waited for a CPU (/proc/pressure/cpu), 0
+ *     to 1
+ * @param softnetDropped packets that the kernel dropped before they reached a socket because its
+ *     queue was full (/proc/net/softnet_stat)
  * @param softnetSqueezed number of times that the kernel deferred packet processing
  * @param conntrackUsed number of entries in the conntrack table
  * @param conntrackMost capacity of the conntrack table
@@ -30,31 +32,24 @@ public record HostLoad(
     long standstillNanos,
     long lateP99Nanos) {
 
-  /**
-   * The CPU steal ratio at which kube-prometheus warns.
-   */
+  /** The CPU steal ratio at which kube-prometheus warns. */
   private static final double STEAL = 0.1;
 
   /**
-   * Our own threshold for CPU pressure. At this level, etcd's threads would wait for a CPU half of the time.
+   * Our own threshold for CPU pressure. At this level, etcd's threads would wait for a CPU half of
+   * the time.
    */
   private static final double PRESSURE = 0.5;
 
-  /**
-   * The load of a host for which no values are known.
-   */
+  /** The load of a host for which no values are known. */
   public static final HostLoad UNKNOWN = new HostLoad(-1, -1, -1, -1, -1, -1, -1, -1, 0, 0);
 
-  /**
-   * Returns whether CPU steal is 10% or more.
-   */
+  /** Returns whether CPU steal is 10% or more. */
   public boolean highSteal() {
     return stealShare >= STEAL;
   }
 
-  /**
-   * Returns whether CPU pressure is 50% or more.
-   */
+  /** Returns whether CPU pressure is 50% or more. */
   public boolean highPressure() {
     return cpuPressureShare >= PRESSURE;
   }

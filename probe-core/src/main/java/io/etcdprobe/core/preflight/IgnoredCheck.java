@@ -15,9 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record IgnoredCheck(PathCheck.Name name, @Nullable String from, @Nullable String to) {
 
-  /**
-   * All checks except PROBE can be ignored, because a missing measurement must not pass.
-   */
+  /** All checks except PROBE can be ignored, because a missing measurement must not pass. */
   private static final Set<PathCheck.Name> WAIVABLE =
       EnumSet.complementOf(EnumSet.of(PathCheck.Name.PROBE));
 
@@ -66,9 +64,7 @@ public record IgnoredCheck(PathCheck.Name name, @Nullable String from, @Nullable
     return new IgnoredCheck(name, from, to);
   }
 
-  /**
-   * Marks the check as waived if its name and link match. Otherwise returns it unchanged.
-   */
+  /** Marks the check as waived if its name and link match. Otherwise returns it unchanged. */
   PathCheck apply(PathCheck check, PathMeasurement path) {
     boolean meant =
         check.name() == name

@@ -1,7 +1,8 @@
 package io.etcdprobe.core.preflight;
 
 /**
- * The DNS lookups for one member. etcd resolves a peer's name to connect to it, and does a reverse lookup of its address to check its certificate (client/pkg/transport/listener_tls.go).
+ * The DNS lookups for one member. etcd resolves a peer's name to connect to it, and does a reverse
+ * lookup of its address to check its certificate (client/pkg/transport/listener_tls.go).
  *
  * @param name the host name; empty if the member was specified by address
  * @param forwardNanos duration of the forward lookup; -1 if there was none

@@ -5,16 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Groups members that probed each other into meshes. One run may have several meshes.
- */
+/** Groups members that probed each other into meshes. One run may have several meshes. */
 public final class MeshGroups {
 
   private final List<String> members;
 
-  /**
-   * Maps each member to the first member of its mesh.
-   */
+  /** Maps each member to the first member of its mesh. */
   private final Map<String, String> first = new HashMap<>();
 
   /**
@@ -27,18 +23,14 @@ public final class MeshGroups {
     members.forEach(member -> first.put(member, member));
   }
 
-  /**
-   * Records that {@code from} probed {@code to}, which merges their meshes.
-   */
+  /** Records that {@code from} probed {@code to}, which merges their meshes. */
   public void pair(String from, String to) {
     String mesh = first.getOrDefault(from, from);
     String other = first.getOrDefault(to, to);
     first.replaceAll((member, its) -> its.equals(other) ? mesh : its);
   }
 
-  /**
-   * Returns the meshes, in the order of their first members.
-   */
+  /** Returns the meshes, in the order of their first members. */
   public List<List<String>> all() {
     List<List<String>> all = new ArrayList<>();
     Map<String, List<String>> meshes = new HashMap<>();

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param sent number of datagrams sent
  * @param received number of datagrams that arrived, not counting duplicates
  * @param lossCi95 95% confidence interval of the loss ratio, 0 to 1; null if no datagram was sent
- * @param longestBurstNanos longest period in which all datagrams were lost, in nanoseconds. It is the longest run of lost datagrams times the planned interval
+ * @param longestBurstNanos longest period in which all datagrams were lost, in nanoseconds. It is
+ *     the longest run of lost datagrams times the planned interval
  * @param duplicates number of extra copies that arrived
  * @param reordered number of datagrams that arrived after one that was sent later
  * @param corrupted number of datagrams whose content changed in transit
- * @param jitterMeanNanos mean change in delay between consecutive datagrams, in nanoseconds (RFC 3393)
+ * @param jitterMeanNanos mean change in delay between consecutive datagrams, in nanoseconds (RFC
+ *     3393)
  * @param jitterP99Nanos p99 of the change in delay between consecutive datagrams, in nanoseconds
  */
 @JsonPropertyOrder("lost")
@@ -37,23 +39,22 @@ public record OneWay(
 
   private static final double TAIL = 0.025;
 
-  /**
-   * Returns the number of datagrams that did not arrive.
-   */
+  /** Returns the number of datagrams that did not arrive. */
   @JsonProperty(access = READ_ONLY)
   public long lost() {
     return sent - received;
   }
 
-  /**
-   * Returns the fraction of datagrams that were lost, 0 to 1.
-   */
+  /** Returns the fraction of datagrams that were lost, 0 to 1. */
   public double lossShare() {
     return sent == 0 ? 0 : (double) lost() / sent;
   }
 
   /**
-   * Returns the two-sided 95% confidence interval of the loss ratio. A run of consecutive losses counts as one event, so the result is the interval for the ratio of runs (Clopper and Pearson, 1934) times the mean run length. Without any loss, the upper end is the one-sided 95% bound. For example, 0 lost of 3,000 gives at most 0.1% (the rule of three).
+   * Returns the two-sided 95% confidence interval of the loss ratio. A run of consecutive losses
+   * counts as one event, so the result is the interval for the ratio of runs (Clopper and Pearson,
+   * 1934) times the mean run length. Without any loss, the upper end is the one-sided 95% bound.
+   * For example, 0 lost of 3,000 gives at most 0.1% (the rule of three).
    */
   private static @Nullable Interval loss(long sent, long lost, long runs) {
     if (sent == 0) {
@@ -71,9 +72,7 @@ public record OneWay(
     return new Interval(perRun * low, Math.min(1, high));
   }
 
-  /**
-   * Computes the statistics for datagrams from the probing host to the remote host.
-   */
+  /** Computes the statistics for datagrams from the probing host to the remote host. */
   static OneWay up(UdpTrace trace) {
     return of(
         trace,
@@ -84,9 +83,7 @@ public record OneWay(
         trace.spoiledUp());
   }
 
-  /**
-   * Computes the statistics for responses from the remote host to the probing host.
-   */
+  /** Computes the statistics for responses from the remote host to the probing host. */
   static OneWay down(UdpTrace trace) {
     return of(
         trace,
@@ -100,7 +97,7 @@ public record OneWay(
   private static OneWay of(
       UdpTrace trace, Ticks from, Ticks to, long duplicates, long reordered, long corrupted) {
     long sent = from.all().count();
-    IntPredicate arrived = k -> from.came(k) && to.came(k);
+    IntPredicate arrived = k -> from.isPresent(k) && to.isPresent(k);
     long received = 0;
     long run = 0;
     long runs = 0;
@@ -122,8 +119,8 @@ public record OneWay(
       } else {
         follows = false;
         // A datagram that was never sent neither ends nor extends a run of losses.
-        run += from.came(k) ? 1 : 0;
-        runs += run == 1 && from.came(k) ? 1 : 0;
+        run += from.isPresent(k) ? 1 : 0;
+        runs += run == 1 && from.isPresent(k) ? 1 : 0;
         longest = Math.max(longest, run);
       }
     }

@@ -10,13 +10,15 @@ import org.jspecify.annotations.Nullable;
  * @param path the measurement of the link
  * @param index the position of the address among the member's addresses, starting at 0
  * @param checks the results of the checks
- * @param overFirst the round-trip time compared with the member's first address; null for the first address, or if unknown
+ * @param overFirst the round-trip time compared with the member's first address; null for the first
+ *     address, or if unknown
  */
 public record PairReport(
     PathMeasurement path, int index, List<PathCheck> checks, @Nullable PairedDifference overFirst) {
 
   /**
-   * Returns the worst status of the checks that are not waived. A link that was not measured is UNKNOWN, unless a check is CRITICAL.
+   * Returns the worst status of the checks that are not waived. A link that was not measured is
+   * UNKNOWN, unless a check is CRITICAL.
    */
   public Status status() {
     Status worst = checks.stream().map(PathCheck::counted).reduce(Status.OK, Status::worse);

@@ -5,19 +5,23 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The difference in round-trip time between two addresses of a member. It compares pairs of datagrams that were sent together on one schedule, so changes that affect both links cancel out.
+ * The difference in round-trip time between two addresses of a member. It compares pairs of
+ * datagrams that were sent together on one schedule, so changes that affect both links cancel out.
  *
  * @param pairs number of pairs in which both datagrams got a response
- * @param medianNanos median of the second round trip minus the first, in nanoseconds; negative if the second address is faster
- * @param lowNanos lower end of the median's 95% confidence interval from order statistics, in nanoseconds; may be negative
+ * @param medianNanos median of the second round trip minus the first, in nanoseconds; negative if
+ *     the second address is faster
+ * @param lowNanos lower end of the median's 95% confidence interval from order statistics, in
+ *     nanoseconds; may be negative
  * @param highNanos upper end of that interval, in nanoseconds; may be negative
  */
 public record PairedDifference(long pairs, long medianNanos, long lowNanos, long highNanos) {
 
   /**
-   * The minimum number of pairs for a confidence interval of the median. With 6 pairs, the chance that all fall on a given side of the median is 1 in 64.
+   * The minimum number of pairs for a confidence interval of the median. With 6 pairs, the chance
+   * that all fall on a given side of the median is 1 in 64.
    */
-  private static final int FEWEST = 6;
+  private static final int MIN_PAIRS = 6;
 
   private static final double TAIL = 0.025;
 
@@ -35,7 +39,7 @@ public record PairedDifference(long pairs, long medianNanos, long lowNanos, long
         differences[pairs++] = second.roundTripNanos(k) - first.roundTripNanos(k);
       }
     }
-    if (pairs < FEWEST) {
+    if (pairs < MIN_PAIRS) {
       return null;
     }
     long[] sorted = Arrays.copyOf(differences, pairs);

@@ -11,76 +11,47 @@ import org.jspecify.annotations.Nullable;
  * @param name the property that was checked
  * @param status the outcome
  * @param reason the reason for the status, as a sentence without a final period
- * @param advice the recommended action, in sentences with commands in backticks; null if there is nothing to do
+ * @param advice the recommended action, in sentences with commands in backticks; null if there is
+ *     nothing to do
  * @param waived whether the user chose to ignore this check
  */
 public record PathCheck(
     Name name, Status status, String reason, @Nullable String advice, boolean waived) {
 
-  /**
-   * Converts empty advice to null.
-   */
+  /** Converts empty advice to null. */
   public PathCheck {
     advice = advice == null || advice.isEmpty() ? null : advice;
   }
 
-  /**
-   * The checked properties, in output order.
-   */
+  /** The checked properties, in output order. */
   public enum Name implements Keyed {
-    /**
-     * Whether the host name resolves, and how long the DNS lookup took.
-     */
+    /** Whether the host name resolves, and how long the DNS lookup took. */
     NAMES,
-    /**
-     * Whether the listener can be reached on each port.
-     */
+    /** Whether the listener can be reached on each port. */
     PORTS,
-    /**
-     * Whether large packets get through.
-     */
+    /** Whether large packets get through. */
     MTU,
-    /**
-     * The UDP packet loss.
-     */
+    /** The UDP packet loss. */
     LOSS,
-    /**
-     * The longest period in which all datagrams were lost.
-     */
+    /** The longest period in which all datagrams were lost. */
     BURST,
-    /**
-     * The round-trip time.
-     */
+    /** The round-trip time. */
     RTT,
-    /**
-     * The longest time without a response on a TCP connection.
-     */
+    /** The longest time without a response on a TCP connection. */
     STREAM,
-    /**
-     * The bandwidth, which determines how fast a snapshot would be sent.
-     */
+    /** The bandwidth, which determines how fast a snapshot would be sent. */
     BANDWIDTH,
-    /**
-     * Whether the clocks of the two hosts agree.
-     */
+    /** Whether the clocks of the two hosts agree. */
     CLOCK,
-    /**
-     * Whether data arrives without corruption.
-     */
+    /** Whether data arrives without corruption. */
     INTEGRITY,
-    /**
-     * Whether either host was overloaded.
-     */
+    /** Whether either host was overloaded. */
     HOST,
-    /**
-     * Whether the link could be measured at all. This check cannot be waived.
-     */
+    /** Whether the link could be measured at all. This check cannot be waived. */
     PROBE
   }
 
-  /**
-   * The advice to give when a busy host delayed the probe.
-   */
+  /** The advice to give when a busy host delayed the probe. */
   static final String FREE_CPU = "Find what keeps that host's CPUs busy, then run again: `top`";
 
   static final String RUN_LONGER = "Run again with a longer --duration.";
@@ -96,23 +67,17 @@ public record PathCheck(
     return of(name, Status.OK, reason, "");
   }
 
-  /**
-   * Formats a fraction from 0 to 1 as a percentage.
-   */
+  /** Formats a fraction from 0 to 1 as a percentage. */
   static String percent(double share) {
     return LatencyText.significant(share * 100) + "%";
   }
 
-  /**
-   * Returns a copy that is marked as ignored by the user.
-   */
+  /** Returns a copy that is marked as ignored by the user. */
   PathCheck waive() {
     return new PathCheck(name, status, reason, advice, true);
   }
 
-  /**
-   * Returns the effective status, which is OK for a waived check.
-   */
+  /** Returns the effective status, which is OK for a waived check. */
   public Status counted() {
     return waived ? Status.OK : status;
   }

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Runs all checks on one network link. A check is UNKNOWN if the measurement is inconclusive. Delays caused by a host are not blamed on the link.
+ * Runs all checks on one network link. A check is UNKNOWN if the measurement is inconclusive.
+ * Delays caused by a host are not blamed on the link.
  */
 public final class PathJudge {
 
@@ -37,9 +38,7 @@ public final class PathJudge {
     transfers = new TransferChecks(limits);
   }
 
-  /**
-   * Returns one check for each measured property, in output order.
-   */
+  /** Returns one check for each measured property, in output order. */
   public List<PathCheck> judge(PathMeasurement path) {
     List<PathCheck> checks = new ArrayList<>();
     checks.add(names(path.reachability().lookup()));

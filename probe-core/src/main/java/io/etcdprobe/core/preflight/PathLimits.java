@@ -4,10 +4,12 @@ import io.etcdprobe.core.common.limit.Limits;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 
 /**
- * The limits for a network link. Reaching a soft limit is a warning, and reaching a hard limit is a failure.
+ * The limits for a network link. Reaching a soft limit is a warning, and reaching a hard limit is a
+ * failure.
  *
  * @param roundTripP99 99th percentile of the round-trip time, in nanoseconds
- * @param loss fraction of datagrams lost in one direction, 0 to 1. A soft limit of 0 means that any loss is a warning
+ * @param loss fraction of datagrams lost in one direction, 0 to 1. A soft limit of 0 means that any
+ *     loss is a warning
  * @param burst longest period in which all datagrams were lost, in nanoseconds
  * @param silence longest time without a response on a TCP connection, in nanoseconds
  * @param bandwidth bytes per second over one TCP connection; lower is worse
@@ -31,13 +33,21 @@ public record PathLimits(
    * Returns the default soft and hard limits for a cluster with the given timing.
    *
    * <ul>
-   * <li>Round trip: one third and two thirds of the heartbeat interval. With a heartbeat interval of 100ms, OpenShift recommends less than 33ms and allows 66ms (etcd performance, "network").
-   * <li>Loss: any loss, and 1%. This is our own limit. At 3% random loss, one heartbeat in 40 is late.
-   * <li>Burst: 200ms, which is TCP's minimum retransmission timeout (tcp_rto_min), and 600ms, at which a second attempt is also lost and the silence lasts 1.4s.
-   * <li>Silence: two heartbeat intervals, at which etcd considers a heartbeat late, and the election timeout minus one heartbeat interval, at which followers may campaign.
-   * <li>Bandwidth: the throughput of a 1 Gbit/s link (etcd's hardware page) minus a margin, and 100 Mbit/s.
-   * <li>Clock: 1s, at which etcd warns (rafthttp/probing_status.go), and 4m (OpenShift's assisted installer).
-   * <li>DNS: 1s, which is the part of etcd's dial timeout that does not depend on the election timeout (embed/config.go), and 5s.
+   *   <li>Round trip: one third and two thirds of the heartbeat interval. With a heartbeat interval
+   *       of 100ms, OpenShift recommends less than 33ms and allows 66ms (etcd performance,
+   *       "network").
+   *   <li>Loss: any loss, and 1%. This is our own limit. At 3% random loss, one heartbeat in 40 is
+   *       late.
+   *   <li>Burst: 200ms, which is TCP's minimum retransmission timeout (tcp_rto_min), and 600ms, at
+   *       which a second attempt is also lost and the silence lasts 1.4s.
+   *   <li>Silence: two heartbeat intervals, at which etcd considers a heartbeat late, and the
+   *       election timeout minus one heartbeat interval, at which followers may campaign.
+   *   <li>Bandwidth: the throughput of a 1 Gbit/s link (etcd's hardware page) minus a margin, and
+   *       100 Mbit/s.
+   *   <li>Clock: 1s, at which etcd warns (rafthttp/probing_status.go), and 4m (OpenShift's assisted
+   *       installer).
+   *   <li>DNS: 1s, which is the part of etcd's dial timeout that does not depend on the election
+   *       timeout (embed/config.go), and 5s.
    * </ul>
    */
   public static PathLimits defaults(ElectionTiming timing) {

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param clock the offset of the remote clock; null if unknown
  * @param near the load of the probing host
  * @param far the load of the remote host
- * @param notesLost the reason why the remote host's records are missing; empty if they arrived. Without them, there are no UDP results
+ * @param notesLost the reason why the remote host's records are missing; empty if they arrived.
+ *     Without them, there are no UDP results
  */
 public record PathMeasurement(
     String from,
@@ -55,7 +56,8 @@ public record PathMeasurement(
    *
    * @param heartbeats small messages, one per heartbeat interval
    * @param appends messages of 1 byte to 16 KiB
-   * @param roundTrip the time from when a small message was due until its response. Messages without a response are excluded
+   * @param roundTrip the time from when a small message was due until its response. Messages
+   *     without a response are excluded
    */
   public record TcpFigures(
       StreamResult heartbeats, StreamResult appends, LatencyProfile roundTrip) {}
@@ -103,44 +105,35 @@ public record PathMeasurement(
         path.notesLost());
   }
 
-  /**
-   * Returns whether the link could be measured.
-   */
+  /** Returns whether the link could be measured. */
   public boolean measured() {
     return reachability.failure().isEmpty();
   }
 
-  /**
-   * Returns whether at least one datagram got a response.
-   */
+  /** Returns whether at least one datagram got a response. */
   public boolean datagramsPass() {
     return udp.roundTrip().count() > 0;
   }
 
   /**
-   * Returns the UDP round-trip times, or those of the small TCP messages if there are no UDP results.
+   * Returns the UDP round-trip times, or those of the small TCP messages if there are no UDP
+   * results.
    */
   public LatencyProfile roundTrips() {
     return datagramsPass() ? udp.roundTrip() : tcp.roundTrip();
   }
 
-  /**
-   * Returns etcd-probe's longest wake-up delay on either host, in nanoseconds.
-   */
+  /** Returns etcd-probe's longest wake-up delay on either host, in nanoseconds. */
   public long standstillNanos() {
     return Math.max(near.standstillNanos(), far.standstillNanos());
   }
 
-  /**
-   * Returns whether either host had high CPU pressure or steal time.
-   */
+  /** Returns whether either host had high CPU pressure or steal time. */
   boolean hostsWereBusy() {
     return near.highPressure() || far.highPressure() || near.highSteal() || far.highSteal();
   }
 
-  /**
-   * Returns whether all datagrams got a response and the large requests got through.
-   */
+  /** Returns whether all datagrams got a response and the large requests got through. */
   boolean nothingWasLost() {
     return datagramsPass()
         && udp.up().lost() == 0
@@ -150,17 +143,18 @@ public record PathMeasurement(
   }
 
   /**
-   * Returns whether etcd-probe's own delays may explain the slowest round trips. This is the case if a host was busy, or if the p99 of the wake-up delay is at least half the p99 of the round trip. On a busy host, the threads that send and respond wait longer for a CPU than the thread that measures the wake-up delay.
+   * Returns whether etcd-probe's own delays may explain the slowest round trips. This is the case
+   * if a host was busy, or if the p99 of the wake-up delay is at least half the p99 of the round
+   * trip. On a busy host, the threads that send and respond wait longer for a CPU than the thread
+   * that measures the wake-up delay.
    */
-  public boolean roundTripIsOurs() {
+  public boolean hostMayInflateRoundTrip() {
     return hostsWereBusy()
         || 2 * Math.max(near.lateP99Nanos(), far.lateP99Nanos())
             >= roundTrips().quantileNanos(0.99);
   }
 
-  /**
-   * Describes etcd-probe's own wake-up delay for a message.
-   */
+  /** Describes etcd-probe's own wake-up delay for a message. */
   String ownDelay() {
     return "etcd-probe itself woke up to "
         + LatencyText.of(standstillNanos())

@@ -17,7 +17,8 @@ import java.util.List;
  * @param capacity the MTU, large requests and bandwidth in each direction
  * @param near the load of the probing host
  * @param far the load of the remote host
- * @param notesLost the reason why the remote host's records are missing; empty if they arrived. Without them, there are no UDP results
+ * @param notesLost the reason why the remote host's records are missing; empty if they arrived.
+ *     Without them, there are no UDP results
  */
 public record PathRecord(
     String address,
@@ -52,9 +53,7 @@ public record PathRecord(
       Transfer bulkUp,
       Transfer bulkDown) {}
 
-  /**
-   * Returns the record of a failed measurement.
-   */
+  /** Returns the record of a failed measurement. */
   public static PathRecord failed(
       String address, long startEpochMillis, String failure, Lookup lookup, List<PortCheck> ports) {
     return new PathRecord(

@@ -7,7 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result for the link from one member to one address of another member. "Up" is the direction away from the probing member, and "down" is the return direction.
+ * The result for the link from one member to one address of another member. "Up" is the direction
+ * away from the probing member, and "down" is the return direction.
  *
  * @param ends the two ends of the link
  * @param status the worst status of the checks that are not waived
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param mtu the largest packets that get through
  * @param bandwidthBytesPerSecond the bandwidth, which determines how fast a snapshot would be sent
  * @param clock the offset of the remote clock; null if unknown
- * @param overFirstAddress the round-trip time minus that of the member's first address; null for the first address, or if unknown
+ * @param overFirstAddress the round-trip time minus that of the member's first address; null for
+ *     the first address, or if unknown
  * @param hosts the load of the two hosts
  * @param checks the results of the checks
  */
@@ -71,7 +73,8 @@ public record PathResult(
    *
    * @param name the host name; null if the member was specified by address
    * @param forwardNanos duration of the forward lookup, in nanoseconds; null if there was none
-   * @param reverseNanos duration of the reverse lookup, in nanoseconds; null if there was none or it timed out
+   * @param reverseNanos duration of the reverse lookup, in nanoseconds; null if there was none or
+   *     it timed out
    */
   public record Names(
       @Nullable String name, @Nullable Long forwardNanos, @Nullable Long reverseNanos) {}
@@ -93,7 +96,8 @@ public record PathResult(
    * @param bytes number of bytes that arrived
    * @param elapsedNanos duration of the transfer, in nanoseconds; null if it did not complete
    * @param complete whether all bytes arrived in time
-   * @param intact whether the data arrived without corruption; null if the transfer did not complete
+   * @param intact whether the data arrived without corruption; null if the transfer did not
+   *     complete
    */
   public record Request(
       long bytes, @Nullable Long elapsedNanos, boolean complete, @Nullable Boolean intact) {
@@ -175,34 +179,29 @@ public record PathResult(
     return text.isEmpty() ? null : text;
   }
 
-  private static @Nullable Long known(long figure) {
-    return figure < 0 ? null : (Long) figure;
+  private static @Nullable Long known(long value) {
+    return value < 0 ? null : (Long) value;
   }
 
-  /**
-   * Returns whether the link could be measured.
-   */
+  /** Returns whether the link could be measured. */
   public boolean measured() {
     return attempt.failure() == null;
   }
 
   /**
-   * Returns the probed member's name, followed by the address unless it is the member's first address.
+   * Returns the probed member's name, followed by the address unless it is the member's first
+   * address.
    */
   public String target() {
     return ends.index() > 0 ? ends.to() + " (" + ends.address() + ")" : ends.to();
   }
 
-  /**
-   * Returns the p99 round-trip time in nanoseconds, or null if no datagram got a response.
-   */
+  /** Returns the p99 round-trip time in nanoseconds, or null if no datagram got a response. */
   public @Nullable Long p99Nanos() {
     return udp.rtt().isEmpty() ? null : (Long) udp.rtt().quantileNanos(0.99);
   }
 
-  /**
-   * Returns the checks that did not pass.
-   */
+  /** Returns the checks that did not pass. */
   public List<PathCheck> open() {
     return checks.stream().filter(check -> check.status() != Status.OK).toList();
   }

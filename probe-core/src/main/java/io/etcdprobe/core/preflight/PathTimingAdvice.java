@@ -8,11 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heartbeat interval and election timeout that a cluster needs with the measured links and disks.
+ * The heartbeat interval and election timeout that a cluster needs with the measured links and
+ * disks.
  *
  * @param timing the recommended timing; null if no timing that etcd accepts is sufficient
  * @param changes whether the recommendation differs from the current timing
- * @param reason a sentence without a final period that names the link or disk that requires this timing
+ * @param reason a sentence without a final period that names the link or disk that requires this
+ *     timing
  */
 public record PathTimingAdvice(@Nullable ElectionTiming timing, boolean changes, String reason) {
 
@@ -29,7 +31,8 @@ public record PathTimingAdvice(@Nullable ElectionTiming timing, boolean changes,
   public record DiskNeed(String name, @Nullable ElectionTiming timing) {
 
     /**
-     * Derives the required timing from a disk's forecast. If the forecast recommends no change, the cluster's timing is kept, provided that it tolerates twice the disk's longest stall.
+     * Derives the required timing from a disk's forecast. If the forecast recommends no change, the
+     * cluster's timing is kept, provided that it tolerates twice the disk's longest stall.
      *
      * @param present the cluster's intended timing
      */
@@ -41,7 +44,10 @@ public record PathTimingAdvice(@Nullable ElectionTiming timing, boolean changes,
   }
 
   /**
-   * Recommends a timing. The heartbeat interval is raised, if needed, to 1.5 times the largest p99 round trip, rounded up to 10ms. The median replaces the p99 if the hosts were busy or only TCP gets through. The election timeout is ten heartbeat intervals (etcd's tuning page recommends 0.5 to 1.5 round trips, and ten times that). If a disk needs larger values, those are used.
+   * Recommends a timing. The heartbeat interval is raised, if needed, to 1.5 times the largest p99
+   * round trip, rounded up to 10ms. The median replaces the p99 if the hosts were busy or only TCP
+   * gets through. The election timeout is ten heartbeat intervals (etcd's tuning page recommends
+   * 0.5 to 1.5 round trips, and ten times that). If a disk needs larger values, those are used.
    */
   static PathTimingAdvice of(
       List<PathMeasurement> paths, List<DiskNeed> disks, ElectionTiming present) {
@@ -55,7 +61,7 @@ public record PathTimingAdvice(@Nullable ElectionTiming timing, boolean changes,
                 .map(names -> " and for the disks of " + names)
                 .orElse("");
     for (PathMeasurement path : paths) {
-      boolean tail = path.datagramsPass() && !path.roundTripIsOurs();
+      boolean tail = path.datagramsPass() && !path.hostMayInflateRoundTrip();
       double trip = path.roundTrips().quantileNanos(tail ? 0.99 : 0.5);
       long needed = (long) Math.ceil(trip * ROUND_TRIPS / (STEP_MILLIS * 1e6)) * STEP_MILLIS;
       if (needed > heartbeat) {

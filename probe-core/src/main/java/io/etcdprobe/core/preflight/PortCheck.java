@@ -10,15 +10,14 @@ import io.etcdprobe.core.common.json.MaybeUnknown;
  * The result of connecting to the listener on one port.
  *
  * @param port the port number
- * @param connectNanos time from the first packet until the listener was authenticated, in nanoseconds; null if the attempt failed
+ * @param connectNanos time from the first packet until the listener was authenticated, in
+ *     nanoseconds; null if the attempt failed
  * @param failure the reason why the attempt failed; null on success
  */
 @JsonPropertyOrder("reached")
 public record PortCheck(int port, @MaybeUnknown long connectNanos, @MaybeUnknown String failure) {
 
-  /**
-   * Returns whether the listener responded.
-   */
+  /** Returns whether the listener responded. */
   @JsonProperty(access = READ_ONLY)
   public boolean reached() {
     return failure.isEmpty();

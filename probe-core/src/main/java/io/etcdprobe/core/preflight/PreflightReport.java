@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
  *
  * @param tool the program that produced the result
  * @param start the start time, in UTC
- * @param status the worst status of the links to each member's first address, which is the one that etcd will use. If one of these links was not measured, the status is unknown or critical
+ * @param status the worst status of the links to each member's first address, which is the one that
+ *     etcd will use. If one of these links was not measured, the status is unknown or critical
  * @param complete whether all pairs were probed
  * @param timing the heartbeat interval and election timeout that the limits are based on
  * @param members the member names, in the order in which the user gave them
@@ -35,9 +36,7 @@ public record PreflightReport(
     pairs = List.copyOf(pairs);
   }
 
-  /**
-   * Returns the links to each member's first address, which determine the overall status.
-   */
+  /** Returns the links to each member's first address, which determine the overall status. */
   public List<PathResult> deciding() {
     return pairs.stream().filter(pair -> pair.ends().index() == 0).toList();
   }
@@ -49,9 +48,7 @@ public record PreflightReport(
     return all || worst == Status.CRITICAL ? worst : Status.UNKNOWN;
   }
 
-  /**
-   * Returns the probed ports, separated by commas, or an empty string if nothing was probed.
-   */
+  /** Returns the probed ports, separated by commas, or an empty string if nothing was probed. */
   public String ports() {
     return pairs.isEmpty()
         ? ""
@@ -61,7 +58,8 @@ public record PreflightReport(
   }
 
   /**
-   * Returns a member's probed addresses, separated by slashes, or an empty string if it was not probed.
+   * Returns a member's probed addresses, separated by slashes, or an empty string if it was not
+   * probed.
    */
   public String addresses(String member) {
     String prober =
@@ -78,7 +76,8 @@ public record PreflightReport(
   }
 
   /**
-   * Returns the groups of members that probed each other. If the run was stopped early, all members form one group.
+   * Returns the groups of members that probed each other. If the run was stopped early, all members
+   * form one group.
    */
   public List<List<String>> meshes() {
     MeshGroups meshes = new MeshGroups(members);

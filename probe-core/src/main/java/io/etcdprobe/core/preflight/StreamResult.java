@@ -11,13 +11,15 @@ import org.HdrHistogram.Histogram;
  *
  * @param sent number of messages that were due before the stream ended
  * @param answered number of messages that got a response
- * @param lateHeartbeat number of messages that had no response within one heartbeat interval after they were due
+ * @param lateHeartbeat number of messages that had no response within one heartbeat interval after
+ *     they were due
  * @param lateTwoHeartbeats number of messages that had no response within two heartbeat intervals
  * @param lateElection number of messages whose delay was long enough to trigger an election
  * @param longestSilenceNanos longest time without a response while one was due, in nanoseconds
  * @param corrupted number of messages whose content changed in transit
  * @param failure the reason why the stream ended early; null if it did not
- * @param response the time from when a message was due until its response. For a message without a response, the time until the end of the stream is used
+ * @param response the time from when a message was due until its response. For a message without a
+ *     response, the time until the end of the stream is used
  */
 public record StreamResult(
     long sent,
@@ -30,9 +32,7 @@ public record StreamResult(
     @MaybeUnknown String failure,
     LatencyProfile response) {
 
-  /**
-   * Computes the results from a raw trace.
-   */
+  /** Computes the results from a raw trace. */
   public static StreamResult of(StreamTrace trace, ElectionTiming timing) {
     Histogram response = LatencyRecorder.emptyHistogram();
     long[] late = new long[3];
@@ -41,7 +41,7 @@ public record StreamResult(
     };
     long answered = 0;
     for (int k = 0; k < trace.due().size(); k++) {
-      boolean came = trace.answered().came(k);
+      boolean came = trace.answered().isPresent(k);
       answered += came ? 1 : 0;
       long nanos = (came ? trace.answered().at(k) : trace.endNanos()) - trace.due().at(k);
       response.recordValue(Math.clamp(nanos, 1, LatencyRecorder.MAX_NANOS));
@@ -62,12 +62,13 @@ public record StreamResult(
   }
 
   /**
-   * Returns the times from when a message was due until its response. Messages without a response are excluded.
+   * Returns the times from when a message was due until its response. Messages without a response
+   * are excluded.
    */
   static LatencyProfile roundTrip(StreamTrace trace) {
     Histogram roundTrip = LatencyRecorder.emptyHistogram();
     for (int k = 0; k < trace.due().size(); k++) {
-      if (trace.answered().came(k)) {
+      if (trace.answered().isPresent(k)) {
         long nanos = trace.answered().at(k) - trace.due().at(k);
         roundTrip.recordValue(Math.clamp(nanos, 1, LatencyRecorder.MAX_NANOS));
       }
@@ -76,7 +77,8 @@ public record StreamResult(
   }
 
   /**
-   * Returns the longest gap between responses. The gaps before the first and after the last response also count if a response was due then.
+   * Returns the longest gap between responses. The gaps before the first and after the last
+   * response also count if a response was due then.
    */
   private static long longestSilence(StreamTrace trace) {
     long[] came = trace.answered().all().sorted().toArray();

@@ -1,7 +1,8 @@
 package io.etcdprobe.core.preflight;
 
 /**
- * The timestamps of messages and their responses on one TCP connection, in nanoseconds since the stream started.
+ * The timestamps of messages and their responses on one TCP connection, in nanoseconds since the
+ * stream started.
  *
  * @param due the scheduled send time of each message, in ascending order
  * @param answered the arrival time of each response
@@ -12,9 +13,7 @@ package io.etcdprobe.core.preflight;
 public record StreamTrace(
     Ticks due, Ticks answered, long endNanos, long corrupted, String failure) {
 
-  /**
-   * A trace without messages.
-   */
+  /** A trace without messages. */
   public static final StreamTrace NONE = new StreamTrace(Ticks.NONE, Ticks.NONE, 0, 0, "");
 
   /**

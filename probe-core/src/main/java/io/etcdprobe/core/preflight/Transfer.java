@@ -10,19 +10,13 @@ package io.etcdprobe.core.preflight;
  */
 public record Transfer(long bytes, long nanos, boolean complete, boolean intact) {
 
-  /**
-   * A transfer in which nothing was sent.
-   */
+  /** A transfer in which nothing was sent. */
   public static final Transfer NONE = new Transfer(0, 0, false, true);
 
-  /**
-   * A transfer that the user chose to skip.
-   */
+  /** A transfer that the user chose to skip. */
   public static final Transfer SKIPPED = new Transfer(0, 0, true, true);
 
-  /**
-   * Returns the throughput in bytes per second, or 0 if nothing arrived.
-   */
+  /** Returns the throughput in bytes per second, or 0 if nothing arrived. */
   public double bytesPerSecond() {
     return nanos == 0 ? 0 : bytes * 1e9 / nanos;
   }

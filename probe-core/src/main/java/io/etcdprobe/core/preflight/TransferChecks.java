@@ -17,9 +17,7 @@ import java.util.List;
  */
 final class TransferChecks {
 
-  /**
-   * One GiB in bytes, the unit of the example snapshot sizes.
-   */
+  /** One GiB in bytes, the unit of the example snapshot sizes. */
   private static final double GIBIBYTE = 1 << 30;
 
   private final PathLimits limits;
@@ -31,12 +29,12 @@ final class TransferChecks {
   static PathCheck mtu(PathMeasurement path) {
     List<String> reasons = new ArrayList<>();
     int advised = 0;
-    boolean hole = false;
+    boolean blackHole = false;
     boolean narrow = false;
     boolean reported = false;
-    for (PathDirection way : PathDirection.of(path)) {
-      PathMtu mtu = way.mtu();
-      boolean stuck = !way.request().complete();
+    for (PathDirection direction : PathDirection.of(path)) {
+      PathMtu mtu = direction.mtu();
+      boolean stuck = !direction.request().complete();
       switch (mtu.kind()) {
         case WHOLE -> {
           // Packets of all sizes get through. The bandwidth check reports a stuck request.
@@ -44,10 +42,10 @@ final class TransferChecks {
         case REPORTED -> {
           narrow = true;
           reported = true;
-          hole |= stuck;
+          blackHole |= stuck;
           advised = smaller(advised, mtu.pathBytes());
           reasons.add(
-              way.name()
+              direction.name()
                   + ": the interface MTU is "
                   + mtu.interfaceBytes()
                   + ", the path MTU "
@@ -56,11 +54,11 @@ final class TransferChecks {
                   + (stuck ? "; a request of 1.5 MB over TCP did not get through" : ""));
         }
         case SILENT -> {
-          hole |= stuck;
+          blackHole |= stuck;
           narrow = true;
           advised = smaller(advised, mtu.pathBytes());
           reasons.add(
-              way.name()
+              direction.name()
                   + ": packets over "
                   + mtu.pathBytes()
                   + " bytes are dropped (interface MTU "
@@ -72,7 +70,7 @@ final class TransferChecks {
         }
         case UNKNOWN ->
             reasons.add(
-                way.name()
+                direction.name()
                     + ": UDP is blocked, so the path MTU is unknown"
                     + (stuck ? "" : "; TCP gets through"));
       }
@@ -85,7 +83,7 @@ final class TransferChecks {
     boolean unknown =
         path.capacity().mtuUp().kind() == PathMtu.Kind.UNKNOWN
             || path.capacity().mtuDown().kind() == PathMtu.Kind.UNKNOWN;
-    Status status = hole ? CRITICAL : narrow ? WARNING : unknown ? UNKNOWN : OK;
+    Status status = blackHole ? CRITICAL : narrow ? WARNING : unknown ? UNKNOWN : OK;
     return PathCheck.of(
         Name.MTU,
         status,
@@ -108,14 +106,16 @@ final class TransferChecks {
   PathCheck bandwidth(PathMeasurement path) {
     Transfer up = path.capacity().bulkUp();
     Transfer down = path.capacity().bulkDown();
-    for (PathDirection way : PathDirection.of(path)) {
-      if (!way.request().complete() && way.mtu().kind() != PathMtu.Kind.SILENT) {
+    for (PathDirection direction : PathDirection.of(path)) {
+      if (!direction.request().complete() && direction.mtu().kind() != PathMtu.Kind.SILENT) {
         return PathCheck.of(
             Name.BANDWIDTH,
             CRITICAL,
-            way.name() + ": a request of 1.5 MB did not get through within 5s",
+            direction.name() + ": a request of 1.5 MB did not get through within 5s",
             "Check this link for low bandwidth, packet loss, or a NIC that drops large segments."
-                + (way.mtu().kind() == PathMtu.Kind.UNKNOWN ? " Also try a smaller MTU." : ""));
+                + (direction.mtu().kind() == PathMtu.Kind.UNKNOWN
+                    ? " Also try a smaller MTU."
+                    : ""));
       }
     }
     if (up.equals(Transfer.SKIPPED) && down.equals(Transfer.SKIPPED)) {
@@ -162,12 +162,13 @@ final class TransferChecks {
     if (corrupted > 0) {
       reasons.add(corrupted + " TCP messages or their responses were corrupted");
     }
-    for (PathDirection way : PathDirection.of(path)) {
-      if (way.loss().corrupted() > 0) {
-        reasons.add(way.name() + ": " + way.loss().corrupted() + " UDP packets were corrupted");
+    for (PathDirection direction : PathDirection.of(path)) {
+      if (direction.loss().corrupted() > 0) {
+        reasons.add(
+            direction.name() + ": " + direction.loss().corrupted() + " UDP packets were corrupted");
       }
-      if (!way.request().intact() || !way.bulk().intact()) {
-        reasons.add(way.name() + ": a TCP transfer was corrupted");
+      if (!direction.request().intact() || !direction.bulk().intact()) {
+        reasons.add(direction.name() + ": a TCP transfer was corrupted");
       }
     }
     return reasons.isEmpty()

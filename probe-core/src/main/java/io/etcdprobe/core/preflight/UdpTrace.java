@@ -1,7 +1,9 @@
 package io.etcdprobe.core.preflight;
 
 /**
- * The timestamps of datagrams sent at a constant rate, and of their responses. Index {@code k} is the datagram with sequence number {@code k}. Each host uses its own clock with an arbitrary origin.
+ * The timestamps of datagrams sent at a constant rate, and of their responses. Index {@code k} is
+ * the datagram with sequence number {@code k}. Each host uses its own clock with an arbitrary
+ * origin.
  *
  * @param intervalNanos the planned time between datagrams
  * @param sent when the probing host sent each datagram
@@ -14,7 +16,8 @@ package io.etcdprobe.core.preflight;
  * @param swappedDown number of responses that arrived after one with a higher sequence number
  * @param spoiledUp number of datagrams whose content changed in transit
  * @param spoiledDown number of responses whose content changed in transit
- * @param clockNanos the remote wall-clock time at its timestamp 0 minus the local wall-clock time at the local timestamp 0, in nanoseconds; negative if the remote time was earlier
+ * @param clockNanos the remote wall-clock time at its timestamp 0 minus the local wall-clock time
+ *     at the local timestamp 0, in nanoseconds; negative if the remote time was earlier
  */
 public record UdpTrace(
     long intervalNanos,
@@ -30,9 +33,7 @@ public record UdpTrace(
     long spoiledDown,
     long clockNanos) {
 
-  /**
-   * A trace without datagrams.
-   */
+  /** A trace without datagrams. */
   public static final UdpTrace NONE =
       new UdpTrace(1, Ticks.NONE, Ticks.NONE, Ticks.NONE, Ticks.NONE, 0, 0, 0, 0, 0, 0, 0);
 
@@ -48,18 +49,17 @@ public record UdpTrace(
     }
   }
 
-  /**
-   * Returns the number of planned datagrams.
-   */
+  /** Returns the number of planned datagrams. */
   public int size() {
     return sent.size();
   }
 
   /**
-   * Returns the round-trip time of datagram {@code k} in nanoseconds, excluding the remote host's processing time. Returns -1 if there was no response.
+   * Returns the round-trip time of datagram {@code k} in nanoseconds, excluding the remote host's
+   * processing time. Returns -1 if there was no response.
    */
   public long roundTripNanos(int k) {
-    if (!sent.came(k) || !taken.came(k) || !answered.came(k) || !got.came(k)) {
+    if (!sent.isPresent(k) || !taken.isPresent(k) || !answered.isPresent(k) || !got.isPresent(k)) {
       return -1;
     }
     return Math.max(0, got.at(k) - sent.at(k) - (answered.at(k) - taken.at(k)));

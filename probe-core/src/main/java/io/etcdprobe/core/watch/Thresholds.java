@@ -1,9 +1,12 @@
 package io.etcdprobe.core.watch;
 
 /**
- * The tuned thresholds of the live rules. A number that comes from etcd, the kernel or a derivation is instead declared where it is used, together with its source. The same applies to a simple half or double of another value.
+ * The tuned thresholds of the live rules. A number that comes from etcd, the kernel or a derivation
+ * is instead declared where it is used, together with its source. The same applies to a simple half
+ * or double of another value.
  *
- * <p>{@code docs/development/thresholds.md} lists the trace that changes when each threshold is halved or doubled. Prefer an existing threshold to adding a new one.
+ * <p>{@code docs/development/thresholds.md} lists the trace that changes when each threshold is
+ * halved or doubled. Prefer an existing threshold to adding a new one.
  */
 public final class Thresholds {
 
@@ -12,39 +15,25 @@ public final class Thresholds {
 
   // How far the rules look back.
 
-  /**
-   * The maximum age at which a reading still counts as current.
-   */
+  /** The maximum age at which a reading still counts as current. */
   public static final long FRESH_NANOS = 5 * SECOND;
 
-  /**
-   * The short window, which detects a lasting slowdown early if it has enough samples.
-   */
+  /** The short window, which detects a lasting slowdown early if it has enough samples. */
   public static final long SHORT_WINDOW_NANOS = 6 * SECOND;
 
-  /**
-   * The default window for medians and means.
-   */
+  /** The default window for medians and means. */
   public static final long WINDOW_NANOS = 12 * SECOND;
 
-  /**
-   * The window for counting individual very late responses.
-   */
+  /** The window for counting individual very late responses. */
   public static final long VERY_LATE_WINDOW_NANOS = 8 * SECOND;
 
-  /**
-   * The window for pauses and lost packets, which only the probe's own requests reveal.
-   */
+  /** The window for pauses and lost packets, which only the probe's own requests reveal. */
   public static final long RESPONSE_WINDOW_NANOS = 15 * SECOND;
 
-  /**
-   * The window for events that etcd counts, such as stalls, late heartbeats and failures.
-   */
+  /** The window for events that etcd counts, such as stalls, late heartbeats and failures. */
   public static final long EVENT_WINDOW_NANOS = 20 * SECOND;
 
-  /**
-   * The window for rare events and for baselines, such as a p99.
-   */
+  /** The window for rare events and for baselines, such as a p99. */
   public static final long LONG_WINDOW_NANOS = 60 * SECOND;
 
   /** A finding stays open for this long after its last evidence. */
@@ -52,24 +41,16 @@ public final class Thresholds {
 
   // How long a condition must last before it is reported.
 
-  /**
-   * An inferred problem is reported after it has been seen twice, at least this far apart.
-   */
+  /** An inferred problem is reported after it has been seen twice, at least this far apart. */
   public static final long CONFIRM_NANOS = 1 * SECOND;
 
-  /**
-   * A member or leader counts as missing after this time. A normal election is shorter.
-   */
+  /** A member or leader counts as missing after this time. A normal election is shorter. */
   public static final long OUTAGE_NANOS = 1500 * MILLI;
 
-  /**
-   * A state that is normal if it is brief, such as a restart, is reported after this time.
-   */
+  /** A state that is normal if it is brief, such as a restart, is reported after this time. */
   public static final long LASTING_NANOS = 2 * SECOND;
 
-  /**
-   * A problem that is not urgent is reported after this time.
-   */
+  /** A problem that is not urgent is reported after this time. */
   public static final long SUSTAINED_NANOS = 5 * SECOND;
 
   /** Requests are slow and peers reconnect for this long after an election or an outage. */
@@ -78,103 +59,83 @@ public final class Thresholds {
   /** A member responds late for this long after it has started. */
   public static final long STARTING_NANOS = 10 * SECOND;
 
-  /**
-   * A running member writes an entry within this time, even with a slow disk.
-   */
+  /** A running member writes an entry within this time, even with a slow disk. */
   public static final long WRITES_WITHIN_NANOS = 4 * SECOND;
 
   // Thresholds for statistical significance.
 
-  /**
-   * The minimum number of samples for a median of reads or for a clock offset.
-   */
+  /** The minimum number of samples for a median of reads or for a clock offset. */
   public static final int ENOUGH_SAMPLES = 5;
 
-  /**
-   * The number of events in one window that is too high to be a coincidence.
-   */
+  /** The number of events in one window that is too high to be a coincidence. */
   public static final int MANY_EVENTS = 4;
 
   /**
-   * The number of initial responses of each kind that are ignored. They are slow because the connection and the JVM are cold.
+   * The number of initial responses of each kind that are ignored. They are slow because the
+   * connection and the JVM are cold.
    */
   public static final int WARM_UP_RESPONSES = 2;
 
-  /**
-   * A duration is clearly longer than another if it is at least this many times as long.
-   */
+  /** A duration is clearly longer than another if it is at least this many times as long. */
   public static final int OUTLIER_FACTOR = 3;
 
-  /**
-   * A duration is negligible compared with another that is at least this many times as long.
-   */
+  /** A duration is negligible compared with another that is at least this many times as long. */
   public static final int NEGLIGIBLE_FACTOR = 8;
 
-  /**
-   * The relative error when the duration of a long stall is estimated from a histogram.
-   */
+  /** The relative error when the duration of a long stall is estimated from a histogram. */
   public static final double LENGTH_ERROR = 0.02;
 
   /**
-   * The relative error of the estimated duration of a stall that lasts about one heartbeat interval.
+   * The relative error of the estimated duration of a stall that lasts about one heartbeat
+   * interval.
    */
   public static final double SHORT_LENGTH_ERROR = 0.05;
 
   /**
-   * Simultaneous stalls are assumed to have a common cause if the probability of a coincidence is at most this value.
+   * Simultaneous stalls are assumed to have a common cause if the probability of a coincidence is
+   * at most this value.
    */
   public static final double BY_CHANCE = 0.01;
 
   // CPU.
 
-  /**
-   * The minimum number of {@code /debug/vars} responses for a median.
-   */
+  /** The minimum number of {@code /debug/vars} responses for a median. */
   public static final int ENOUGH_RESPONSES = 8;
 
-  /**
-   * A process is considered to be waiting for a CPU if its median response is this late.
-   */
+  /** A process is considered to be waiting for a CPU if its median response is this late. */
   public static final long LATE_NANOS = 20 * MILLI;
 
   /**
-   * If a single response is this late, the fdatasync latencies measured at that time are unreliable.
+   * If a single response is this late, the fdatasync latencies measured at that time are
+   * unreliable.
    */
   public static final long DOUBTFUL_NANOS = 25 * MILLI;
 
-  /**
-   * A single response that is this late must have been blocked by something.
-   */
+  /** A single response that is this late must have been blocked by something. */
   public static final long VERY_LATE_NANOS = 50 * MILLI;
 
-  /**
-   * Responses or stalls that end within this time of each other count as simultaneous.
-   */
+  /** Responses or stalls that end within this time of each other count as simultaneous. */
   public static final long TOGETHER_NANOS = 50 * MILLI;
 
   /**
-   * The maximum fraction that is added to a pause's duration for the time before the first request noticed it.
+   * The maximum fraction that is added to a pause's duration for the time before the first request
+   * noticed it.
    */
   public static final double UNSEEN_PAUSE_SHARE = 0.25;
 
-  /**
-   * etcd counts as busy if it uses this many CPUs. The value is below typical container limits.
-   */
+  /** etcd counts as busy if it uses this many CPUs. The value is below typical container limits. */
   public static final double BUSY_CPUS = 0.2;
 
   /**
-   * etcd also counts as busy if it sends this many bytes per second to clients, regardless of its CPU usage.
+   * etcd also counts as busy if it sends this many bytes per second to clients, regardless of its
+   * CPU usage.
    */
   public static final double BUSY_SENT_BYTES = 10_000_000;
 
-  /**
-   * The threshold for CPU steal, as a fraction of CPU time.
-   */
+  /** The threshold for CPU steal, as a fraction of CPU time. */
   public static final double STEAL_RATIO = 0.10;
 
-  /**
-   * The threshold for CPU pressure, as the fraction of time in which a task waits for a CPU.
-   */
+  /** The threshold for CPU pressure, as the fraction of time in which a task waits for a CPU. */
   public static final double CPU_PRESSURE_RATIO = 0.60;
 
   /**
@@ -184,76 +145,63 @@ public final class Thresholds {
 
   // Disk.
 
-  /**
-   * A disk is slow if its mean fdatasync latency reaches this value.
-   */
+  /** A disk is slow if its mean fdatasync latency reaches this value. */
   public static final double SLOW_FSYNC_MEAN_SECONDS = 0.020;
 
-  /**
-   * A disk is slow if its mean backend commit latency reaches this value.
-   */
+  /** A disk is slow if its mean backend commit latency reaches this value. */
   public static final double SLOW_COMMIT_MEAN_SECONDS = 0.100;
 
-  /**
-   * A disk is slow if this fraction of its fdatasync calls or commits exceeds etcd's limit.
-   */
+  /** A disk is slow if this fraction of its fdatasync calls or commits exceeds etcd's limit. */
   public static final double SLOW_SHARE = 0.3;
 
   /**
-   * The lower threshold for the fraction of slow fdatasync calls, used if they occur in most readings.
+   * The lower threshold for the fraction of slow fdatasync calls, used if they occur in most
+   * readings.
    */
   public static final double RECURRING_SLOW_SHARE = 0.1;
 
-  /**
-   * The fraction of readings or requests that counts as "most".
-   */
+  /** The fraction of readings or requests that counts as "most". */
   public static final double MOST = 0.75;
 
   /**
-   * If the mean time between stalls is at most this long, the disk may stall again before a short watch ends.
+   * If the mean time between stalls is at most this long, the disk may stall again before a short
+   * watch ends.
    */
   public static final double FREQUENT_STALL_SECONDS = 600;
 
-  /**
-   * A volume with this much free space never counts as nearly full, regardless of its size.
-   */
+  /** A volume with this much free space never counts as nearly full, regardless of its size. */
   public static final long PLENTY_BYTES = 10_000_000_000L;
 
-  /**
-   * A volume counts as full if it has fewer free inodes than this.
-   */
+  /** A volume counts as full if it has fewer free inodes than this. */
   public static final long FEW_INODES = 100;
 
   // Network.
 
   /**
-   * The maximum number of sequential fdatasync calls, on the leader and followers, that a read waits for.
+   * The maximum number of sequential fdatasync calls, on the leader and followers, that a read
+   * waits for.
    */
   public static final double FSYNCS_PER_READ = 3;
 
-  /**
-   * A linearizable read waits for a CPU this many times as often as a serializable read.
-   */
+  /** A linearizable read waits for a CPU this many times as often as a serializable read. */
   public static final double WAKEUPS_PER_READ = 8;
 
-  /**
-   * Requests must be late at this many separate times to indicate packet loss.
-   */
+  /** Requests must be late at this many separate times to indicate packet loss. */
   public static final int LOSS_MOMENTS = 3;
 
   /**
-   * If the fraction of retransmitted segments is below this value, TCP recovers before a heartbeat is late.
+   * If the fraction of retransmitted segments is below this value, TCP recovers before a heartbeat
+   * is late.
    */
   public static final double RETRANSMITTED_SHARE = 0.005;
 
   /**
-   * With a round trip this long or longer, a stall may also come from the network between the probe and the member.
+   * With a round trip this long or longer, a stall may also come from the network between the probe
+   * and the member.
    */
   public static final long REMOTE_NANOS = 10 * MILLI;
 
-  /**
-   * Two link heartbeats may arrive this much closer together than they were sent.
-   */
+  /** Two link heartbeats may arrive this much closer together than they were sent. */
   public static final long LINK_JITTER_NANOS = 250 * MILLI;
 
   /** A follower that lacks this many entries is lagging. */
@@ -261,61 +209,45 @@ public final class Thresholds {
 
   // Load and clock.
 
-  /**
-   * The number of pending proposals that may indicate overload.
-   */
+  /** The number of pending proposals that may indicate overload. */
   public static final double PENDING_PROPOSALS = 500;
 
-  /**
-   * Pending proposals indicate overload if they wait this long.
-   */
+  /** Pending proposals indicate overload if they wait this long. */
   public static final double PENDING_SECONDS = 0.5;
 
   /**
-   * The minimum number of failed client requests in one window for a finding, regardless of the failure ratio.
+   * The minimum number of failed client requests in one window for a finding, regardless of the
+   * failure ratio.
    */
   public static final double FAILED_REQUESTS = 20;
 
-  /**
-   * A clock offset of at least this size causes a warning.
-   */
+  /** A clock offset of at least this size causes a warning. */
   public static final double CLOCK_OFFSET_SECONDS = 30;
 
   // Growth of the database and its volume.
 
-  /**
-   * Using this fraction of the quota causes a warning.
-   */
+  /** Using this fraction of the quota causes a warning. */
   public static final double QUOTA_RATIO = 0.80;
 
-  /**
-   * A forecast that the quota is reached within this time causes a warning.
-   */
+  /** A forecast that the quota is reached within this time causes a warning. */
   public static final double FULL_SOON_SECONDS = 3600;
 
-  /**
-   * The window during which a volume must keep filling up to count as a trend.
-   */
+  /** The window during which a volume must keep filling up to count as a trend. */
   public static final long TREND_NANOS = 180 * SECOND;
 
   /**
-   * Growth counts as steady if each third of the window has at least this fraction of the mean rate.
+   * Growth counts as steady if each third of the window has at least this fraction of the mean
+   * rate.
    */
   public static final double STEADY_SHARE = 0.4;
 
-  /**
-   * Growth is extrapolated only after it has used this fraction of the free space.
-   */
+  /** Growth is extrapolated only after it has used this fraction of the free space. */
   public static final double GROWTH_SHARE = 0.05;
 
-  /**
-   * A compaction counts as effective if it frees this fraction of the preceding growth.
-   */
+  /** A compaction counts as effective if it frees this fraction of the preceding growth. */
   public static final double COMPACTED_SHARE = 0.1;
 
-  /**
-   * The normal variation of the space in use as pages are freed and reused.
-   */
+  /** The normal variation of the space in use as pages are freed and reused. */
   public static final double FREE_PAGES_BYTES = 1_048_576;
 
   /**

@@ -20,11 +20,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ApiServerCheckTest {
 
-  private static final Instant QUESTION = Instant.EPOCH;
-  private static final Instant NOW = QUESTION.plusSeconds(10);
+  private static final Instant REQUEST_TIME = Instant.EPOCH;
+  private static final Instant NOW = REQUEST_TIME.plusSeconds(10);
 
   /**
-   * Creates an API server on the node of the member with the given number, or on a node without a member for 0.
+   * Creates an API server on the node of the member with the given number, or on a node without a
+   * member for 0.
    */
   private static ApiServer server(int node, long writes, Instant renewed) {
     return new ApiServer(
@@ -41,7 +42,8 @@ class ApiServerCheckTest {
   }
 
   /**
-   * Returns a three-member cluster in which m3 has been up for {@code uptime} seconds and the others for a day.
+   * Returns a three-member cluster in which m3 has been up for {@code uptime} seconds and the
+   * others for a day.
    */
   private static ClusterAvailability cluster(long uptime, ApiServer... servers) {
     Instant yesterday = NOW.minusSeconds(86_400);
@@ -60,7 +62,8 @@ class ApiServerCheckTest {
   }
 
   private static String check(ClusterAvailability cluster, String member) {
-    return ApiServerCheck.check(NOW, cluster, cluster.find(member).getFirst(), QUESTION).stream()
+    return ApiServerCheck.check(NOW, cluster, cluster.find(member).getFirst(), REQUEST_TIME)
+        .stream()
         .map(reason -> reason.verdict().key() + ": " + reason.text())
         .collect(Collectors.joining("; "));
   }
@@ -82,7 +85,7 @@ class ApiServerCheckTest {
 
   @Test
   void requiresAnotherApiServerToRenewItsLeaseAfterTheRequest() {
-    ApiServer perhapsDead = server(2, 100, QUESTION.minusSeconds(1));
+    ApiServer perhapsDead = server(2, 100, REQUEST_TIME.minusSeconds(1));
 
     assertThat(check(cluster(live(1), perhapsDead), "m1"))
         .startsWith("unknown: ")
@@ -123,7 +126,7 @@ class ApiServerCheckTest {
 
   @Test
   void ignoresApiServersOnOtherNodes() {
-    assertThat(check(cluster(1, server(0, 1, QUESTION.minusSeconds(9))), "m1")).isEmpty();
+    assertThat(check(cluster(1, server(0, 1, REQUEST_TIME.minusSeconds(9))), "m1")).isEmpty();
     assertThat(check(cluster(1), "m1")).isEmpty();
     assertThat(check(healthy(3), "m1")).isEmpty();
   }
@@ -146,7 +149,7 @@ class ApiServerCheckTest {
   @Test
   void reportsUnknownWhenApiServerKeysAreStale() {
     KubernetesState stale =
-        new KubernetesState(QUESTION.minusSeconds(1), "timed out", List.of(live(0)), Map.of());
+        new KubernetesState(REQUEST_TIME.minusSeconds(1), "timed out", List.of(live(0)), Map.of());
 
     assertThat(check(with(healthy(3), "kubernetes", stale), "m1"))
         .isEqualTo("unknown: the keys of Kubernetes API servers could not be read: timed out");

@@ -11,7 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds test clusters whose members m1, m2, ... are in the given states. The first serving member is the leader.
+ * Builds test clusters whose members m1, m2, ... are in the given states. The first serving member
+ * is the leader.
  */
 final class Clusters {
 
@@ -32,9 +33,7 @@ final class Clusters {
     return of(Collections.nCopies(size, ServingState.SERVING).toArray(ServingState[]::new));
   }
 
-  /**
-   * Returns a cluster in which all links between members are up.
-   */
+  /** Returns a cluster in which all links between members are up. */
   static ClusterAvailability cluster(List<MemberAvailability> members, Alarm... alarms) {
     Links all = new Links(members.size() - 1, members.size() - 1, List.of(), Instant.EPOCH);
     return RecordBuilder.of(ClusterAvailability.class)
@@ -59,15 +58,14 @@ final class Clusters {
         .build();
   }
 
-  /**
-   * Returns a copy of the record with one component replaced.
-   */
+  /** Returns a copy of the record with one component replaced. */
   static <T extends Record> T with(T record, String component, @Nullable Object value) {
     return RecordBuilder.from(record).with(component, value).build();
   }
 
   /**
-   * Returns a copy of the cluster with one component replaced in the named members. The names are separated by spaces.
+   * Returns a copy of the cluster with one component replaced in the named members. The names are
+   * separated by spaces.
    */
   static ClusterAvailability change(
       ClusterAvailability cluster, String names, String component, @Nullable Object value) {

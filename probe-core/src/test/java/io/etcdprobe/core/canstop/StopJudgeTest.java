@@ -35,9 +35,7 @@ class StopJudgeTest {
 
   private static final String YES = "yes; 2 of 3 voters remain (quorum is 2)";
 
-  /**
-   * Returns the verdict and each reason with its advice, as one string.
-   */
+  /** Returns the verdict and each reason with its advice, as one string. */
   private static String judge(ClusterAvailability cluster, String member, String purpose) {
     return text(
         StopJudge.judge(
@@ -56,7 +54,8 @@ class StopJudgeTest {
   }
 
   /**
-   * Returns whether Raft can accept writes. Both an election and a commit need more than half of the voters.
+   * Returns whether Raft can accept writes. Both an election and a commit need more than half of
+   * the voters.
    */
   private static boolean writes(List<ServingState> voters, boolean unknownServe) {
     int votes = 0;
@@ -211,7 +210,8 @@ class StopJudgeTest {
   }
 
   /**
-   * Each bit of {@code cuts} cuts the link between two followers. A member only knows the number of its connected peers.
+   * Each bit of {@code cuts} cuts the link between two followers. A member only knows the number of
+   * its connected peers.
    */
   @Property(tries = 2000)
   void neverStopsTheLeaderIfNoFollowerCouldWinAnElection(
@@ -444,7 +444,8 @@ class StopJudgeTest {
   }
 
   /**
-   * The columns are the cluster version, the version of m1 and m2, the version of m3, m2's target version, and the expected answer.
+   * The columns are the cluster version, the version of m1 and m2, the version of m3, m2's target
+   * version, and the expected answer.
    */
   @ParameterizedTest
   @CsvSource(

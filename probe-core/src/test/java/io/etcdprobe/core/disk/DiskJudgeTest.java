@@ -92,9 +92,7 @@ class DiskJudgeTest {
         .endsWith(meaning);
   }
 
-  /**
-   * In a container with a CPU limit, any disk can look slow.
-   */
+  /** In a container with a CPU limit, any disk can look slow. */
   @Test
   void doesNotBlameTheDiskWhenTheProbeWasCpuThrottled() {
     Evidence slow = new Evidence().fsync(600, 80 * MILLI);
@@ -112,7 +110,8 @@ class DiskJudgeTest {
   }
 
   /**
-   * Models a spinning disk in a container with a CPU limit. Throttling for 2% of the time cannot raise the latency from 50ms to 80ms.
+   * Models a spinning disk in a container with a CPU limit. Throttling for 2% of the time cannot
+   * raise the latency from 50ms to 80ms.
    */
   @Test
   void blamesTheDiskWhenThrottlingCannotExplainItsLatency() {
@@ -286,7 +285,8 @@ class DiskJudgeTest {
   }
 
   /**
-   * The latencies at 150 writes per second look like those of a disk that can do 2,000, so they do not prove the maximum rate.
+   * The latencies at 150 writes per second look like those of a disk that can do 2,000, so they do
+   * not prove the maximum rate.
    */
   @Test
   void doesNotPassWhenTheWriteRateWasNotMeasured() {
@@ -395,9 +395,7 @@ class DiskJudgeTest {
     return DiskJudge.judge(evidence.build(), BOUNDS, TIMING, 3);
   }
 
-  /**
-   * Returns the rate of 10s of back-to-back writes with the given latency.
-   */
+  /** Returns the rate of 10s of back-to-back writes with the given latency. */
   private static SequentialIops backToBack(long nanos) {
     WriteCounter writes = new WriteCounter();
     for (long at = nanos; at < 10_000 * MILLI; at += nanos) {
@@ -413,9 +411,7 @@ class DiskJudgeTest {
         .orElseThrow();
   }
 
-  /**
-   * Builds evidence that describes a healthy disk by default. Tests override individual values.
-   */
+  /** Builds evidence that describes a healthy disk by default. Tests override individual values. */
   private static final class Evidence {
     private final long measured = 60_000 * MILLI;
     private LatencyProfile fsync = profile(9000, MILLI / 2);

@@ -14,7 +14,8 @@ import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the burst before the measurement, and the early pass from a small number of commits that the burst allows.
+ * Tests the burst before the measurement, and the early pass from a small number of commits that
+ * the burst allows.
  */
 class EarlyBurstTest {
 
@@ -31,20 +32,19 @@ class EarlyBurstTest {
     }
   }
 
-  /**
-   * Simulates 6s of back-to-back writes and returns whether they are well within their limits.
-   */
+  /** Simulates 6s of back-to-back writes and returns whether they are well within their limits. */
   private boolean burstWrites(long nanos) {
     for (long at = nanos; at < 6 * SECOND; at += nanos) {
       burst.end().durable(nanos);
       burst.writes().add(at, nanos);
     }
     assertThat(burst.due(6 * SECOND)).isTrue();
-    return burst.writesAreQuick(6 * SECOND);
+    return burst.writesAreFast(6 * SECOND);
   }
 
   /**
-   * Simulates etcd's normal rate and returns the number of commits until the disk passes, or 400 if it does not pass.
+   * Simulates etcd's normal rate and returns the number of commits until the disk passes, or 400 if
+   * it does not pass.
    */
   private int commitsToPass(long commitNanos, long fsyncNanos) {
     for (int commits = 1; commits < 400; commits++) {
@@ -63,7 +63,7 @@ class EarlyBurstTest {
   @Test
   void passesAVeryFastDiskAfterFewCommits() {
     burstCommits(MILLI);
-    assertThat(burst.commitsAreQuick()).isTrue();
+    assertThat(burst.commitsAreFast()).isTrue();
     assertThat(burstWrites(MILLI / 2)).isTrue();
     end.allowFewCommits(burst);
 
@@ -80,7 +80,7 @@ class EarlyBurstTest {
 
   @Test
   void needsTheFullSampleWithoutABurstOrNearTheLimit() {
-    assertThat(commitsToPass(MILLI, MILLI)).isEqualTo(EarlyEnd.FEWEST);
+    assertThat(commitsToPass(MILLI, MILLI)).isEqualTo(EarlyEnd.MIN_SAMPLES);
 
     EarlyEnd near = new EarlyEnd(BOUNDS, true);
     burstCommits(MILLI);
@@ -94,7 +94,8 @@ class EarlyBurstTest {
   }
 
   /**
-   * Models an ext4 disk on which 1 in 500 back-to-back commits took 4ms, and commits at etcd's normal rate took twice as long as back-to-back ones.
+   * Models an ext4 disk on which 1 in 500 back-to-back commits took 4ms, and commits at etcd's
+   * normal rate took twice as long as back-to-back ones.
    */
   @Test
   void passesEarlyWhenFewCommitsReachAnEighthOfTheLimit() {
@@ -106,9 +107,7 @@ class EarlyBurstTest {
     assertThat(commitsToPass(2 * MILLI / 3, MILLI)).isBetween(55, 70);
   }
 
-  /**
-   * Each of the two fdatasync calls of a commit may take as long as the WAL's p99.
-   */
+  /** Each of the two fdatasync calls of a commit may take as long as the WAL's p99. */
   @Test
   void doesNotPassEarlyWhenSlowWalSyncsCouldDelayCommits() {
     for (int i = 0; burst.wantsCommits(); i++) {
@@ -129,22 +128,21 @@ class EarlyBurstTest {
   }
 
   /**
-   * Back-to-back commits can be much faster than commits at etcd's normal rate, especially at the p99.
+   * Back-to-back commits can be much faster than commits at etcd's normal rate, especially at the
+   * p99.
    */
   @Test
   void doesNotPassEarlyWhenCommitsAreMuchSlowerThanInTheBurst() {
     for (int i = 0; burst.wantsCommits(); i++) {
       burst.commit(i % 50 == 0 ? 5 * MILLI : MILLI / 4);
     }
-    assertThat(burst.commitsAreQuick()).isTrue();
+    assertThat(burst.commitsAreFast()).isTrue();
     end.allowFewCommits(burst);
 
-    assertThat(commitsToPass(2 * MILLI, MILLI)).isGreaterThan(EarlyEnd.FEWEST);
+    assertThat(commitsToPass(2 * MILLI, MILLI)).isGreaterThan(EarlyEnd.MIN_SAMPLES);
   }
 
-  /**
-   * A WAL that blocks for 60ms every 3s delays 1 in 50 commits by the same amount.
-   */
+  /** A WAL that blocks for 60ms every 3s delays 1 in 50 commits by the same amount. */
   @Test
   void doesNotPassEarlyWhenTheDiskBlocksBriefly() {
     burstCommits(MILLI);
@@ -165,11 +163,12 @@ class EarlyBurstTest {
     assertThat(burst.wantsCommits()).isTrue();
     burst.commit(7 * MILLI);
     assertThat(burst.wantsCommits()).isFalse();
-    assertThat(burst.commitsAreQuick()).isFalse();
+    assertThat(burst.commitsAreFast()).isFalse();
   }
 
   /**
-   * After a hung commit, the measurement runs for its full length, so it has a chance to see another one.
+   * After a hung commit, the measurement runs for its full length, so it has a chance to see
+   * another one.
    */
   @Test
   void findsNoHeadroomAfterOneHungCommit() {
@@ -181,7 +180,7 @@ class EarlyBurstTest {
       late.commit(MILLI);
     }
     late.commit(5 * SECOND);
-    assertThat(late.commitsAreQuick()).isFalse();
+    assertThat(late.commitsAreFast()).isFalse();
   }
 
   @Test
@@ -193,7 +192,7 @@ class EarlyBurstTest {
       stalled.end().durable(MILLI);
       stalled.writes().add(at, at == 3 * SECOND ? 30 * MILLI : MILLI);
     }
-    assertThat(stalled.writesAreQuick(6 * SECOND)).isFalse();
+    assertThat(stalled.writesAreFast(6 * SECOND)).isFalse();
   }
 
   @Test
@@ -208,7 +207,8 @@ class EarlyBurstTest {
   }
 
   /**
-   * The rate from the early burst is used, because the disk may earn new burst credits before the run ends.
+   * The rate from the early burst is used, because the disk may earn new burst credits before the
+   * run ends.
    */
   @Test
   void findsTheSustainedRateWhenBurstCreditsRunOut() {
@@ -220,7 +220,7 @@ class EarlyBurstTest {
       burst.end().durable(4 * MILLI);
       burst.writes().add(at, 4 * MILLI);
     }
-    assertThat(burst.writesAreQuick(10 * SECOND)).isFalse();
+    assertThat(burst.writesAreFast(10 * SECOND)).isFalse();
     assertThat(burst.restNanos(10 * SECOND)).isEqualTo(5 * SECOND);
     assertThat(burst.rate(10 * SECOND)).isNotNull();
     assertThat(burst.rate(10 * SECOND).perSecond()).isBetween(240.0, 260.0);
@@ -242,7 +242,7 @@ class EarlyBurstTest {
     end.allowFewCommits(burst);
     end.commit(26 * MILLI);
 
-    assertThat(commitsToPass(MILLI / 2, MILLI)).isGreaterThan(EarlyEnd.FEWEST);
+    assertThat(commitsToPass(MILLI / 2, MILLI)).isGreaterThan(EarlyEnd.MIN_SAMPLES);
   }
 
   /**
@@ -263,9 +263,7 @@ class EarlyBurstTest {
         });
   }
 
-  /**
-   * A commit may complete between the last evaluation and the end of the run.
-   */
+  /** A commit may complete between the last evaluation and the end of the run. */
   @Test
   void doesNotPassWhenTheLastCommitRaisesTheP99AboveTheLimit() {
     Histogram commits = LatencyRecorder.emptyHistogram();
@@ -279,9 +277,7 @@ class EarlyBurstTest {
         .satisfies(reason -> assertThat(reason.text()).contains("too few samples (63)"));
   }
 
-  /**
-   * Judges a run with fast fdatasync calls that passed early on a small number of commits.
-   */
+  /** Judges a run with fast fdatasync calls that passed early on a small number of commits. */
   private static List<Reason> judgedByFew(Histogram commits) {
     Histogram fsync = LatencyRecorder.emptyHistogram();
     fsync.recordValueWithCount(MILLI, 1_000);

@@ -54,7 +54,7 @@ class EarlyEndTest {
     assertThat(EarlyEnd.samplesNanos(2, true)).isEqualTo(191_000 * MILLI);
     assertThat(EarlyEnd.samplesNanos(0, false)).isZero();
     durable(2_000, MILLI);
-    commits(EarlyEnd.FEWEST - 1, MILLI);
+    commits(EarlyEnd.MIN_SAMPLES - 1, MILLI);
     assertThat(end.due(0, MINUTE)).isFalse();
     commits(1, MILLI);
     assertThat(end.due(0, MINUTE)).isTrue();
@@ -69,9 +69,7 @@ class EarlyEndTest {
     assertThat(without.due(0, MINUTE)).isTrue();
   }
 
-  /**
-   * With 2 slow commits out of 495, it is still unclear whether the p99 is within the limit.
-   */
+  /** With 2 slow commits out of 495, it is still unclear whether the p99 is within the limit. */
   @Test
   void reportsThatMoreSamplesMayLetTheDiskPass() {
     durable(2_000, MILLI);
@@ -96,7 +94,8 @@ class EarlyEndTest {
   }
 
   /**
-   * A latency of 20ms is above the 10ms soft limit, but it takes many samples to show that the p99 is below the 50ms hard limit.
+   * A latency of 20ms is above the 10ms soft limit, but it takes many samples to show that the p99
+   * is below the 50ms hard limit.
    */
   @Test
   void stopsWithAWarningOnceAFailureIsRuledOut() {
@@ -129,21 +128,19 @@ class EarlyEndTest {
     assertThat(together.fsyncAlike()).isGreaterThan(20);
   }
 
-  /**
-   * Slow writes come in clusters, so a short period says little about the next one.
-   */
+  /** Slow writes come in clusters, so a short period says little about the next one. */
   @Test
   void neitherFailsNorPassesBeforeTheMinimumDuration() {
     durable(100, 200 * MILLI);
-    assertThat(end.due(0, EarlyEnd.LEAST_TO_FAIL_NANOS - 1)).isFalse();
-    assertThat(end.due(0, EarlyEnd.LEAST_TO_FAIL_NANOS)).isTrue();
+    assertThat(end.due(0, EarlyEnd.MIN_NANOS_TO_FAIL - 1)).isFalse();
+    assertThat(end.due(0, EarlyEnd.MIN_NANOS_TO_FAIL)).isTrue();
 
     EarlyEnd quick = new EarlyEnd(BOUNDS, false);
     for (int i = 0; i < 10_000; i++) {
       quick.durable(MILLI);
     }
-    assertThat(quick.due(0, EarlyEnd.LEAST_TO_PASS_NANOS - 1)).isFalse();
-    assertThat(quick.due(0, EarlyEnd.LEAST_TO_PASS_NANOS)).isTrue();
+    assertThat(quick.due(0, EarlyEnd.MIN_NANOS_TO_PASS - 1)).isFalse();
+    assertThat(quick.due(0, EarlyEnd.MIN_NANOS_TO_PASS)).isTrue();
   }
 
   @Test
@@ -151,19 +148,20 @@ class EarlyEndTest {
     durable(3_000, MILLI);
     assertThat(end.due(0, MINUTE)).isFalse();
     durable(1_000, 30 * MILLI);
-    commits(EarlyEnd.FEWEST, 3 * MILLI);
+    commits(EarlyEnd.MIN_SAMPLES, 3 * MILLI);
 
     end.due(0, MINUTE);
     assertThat(end.certain()).doesNotContainEntry(Bound.WAL_FSYNC_P99, Status.OK);
   }
 
   /**
-   * The statistical tests are valid across all evaluations, so samples that arrive while the run is stopping do not change the result.
+   * The statistical tests are valid across all evaluations, so samples that arrive while the run is
+   * stopping do not change the result.
    */
   @Test
   void keepsADecisionWhenALateSampleArrives() {
     durable(2_000, MILLI);
-    commits(EarlyEnd.FEWEST, 3 * MILLI);
+    commits(EarlyEnd.MIN_SAMPLES, 3 * MILLI);
     assertThat(end.due(0, MINUTE)).isTrue();
     commits(1, 30 * MILLI);
 
@@ -172,13 +170,11 @@ class EarlyEndTest {
         .containsEntry(Bound.WAL_FSYNC_P99, Status.OK);
   }
 
-  /**
-   * At 150 writes per second, a disk below its IOPS cap is as fast as a disk without a cap.
-   */
+  /** At 150 writes per second, a disk below its IOPS cap is as fast as a disk without a cap. */
   @Test
   void leavesTheWriteRateUndecidedForRateLimitedWrites() {
     durable(2_000, MILLI / 2);
-    commits(EarlyEnd.FEWEST, 3 * MILLI);
+    commits(EarlyEnd.MIN_SAMPLES, 3 * MILLI);
 
     assertThat(end.due(0, MINUTE)).isTrue();
     assertThat(end.certain()).doesNotContainKey(Bound.SEQUENTIAL_IOPS);

@@ -17,9 +17,7 @@ class WriteCounterTest {
 
   private final WriteCounter writes = new WriteCounter();
 
-  /**
-   * Records back-to-back writes between two times, each with the given latency in nanoseconds.
-   */
+  /** Records back-to-back writes between two times, each with the given latency in nanoseconds. */
   private void write(long from, long to, long nanos) {
     for (long at = from + nanos; at < to; at += nanos) {
       writes.add(at, nanos);
@@ -52,7 +50,8 @@ class WriteCounterTest {
   }
 
   /**
-   * Simulates a cap that allows 300 writes at full speed at the start of each second and then blocks.
+   * Simulates a cap that allows 300 writes at full speed at the start of each second and then
+   * blocks.
    */
   @Test
   void detectsACapThatResetsEverySecond() {
@@ -109,8 +108,8 @@ class WriteCounterTest {
 
   @Test
   void keepsTheBurstShortAfterAShortRun() {
-    assertThat(Burst.mostNanos(0)).isEqualTo(10 * SECOND);
-    assertThat(Burst.mostNanos(50 * SECOND)).isEqualTo(10 * SECOND);
-    assertThat(Burst.mostNanos(5 * SECOND)).isEqualTo(SECOND);
+    assertThat(Burst.maxNanos(0)).isEqualTo(10 * SECOND);
+    assertThat(Burst.maxNanos(50 * SECOND)).isEqualTo(10 * SECOND);
+    assertThat(Burst.maxNanos(5 * SECOND)).isEqualTo(SECOND);
   }
 }

@@ -5,9 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/**
- * Builds test traces like those that a real probe records.
- */
+/** Builds test traces like those that a real probe records. */
 final class Traces {
 
   static final long INTERVAL = 10_000_000;
@@ -18,7 +16,8 @@ final class Traces {
   private Traces() {}
 
   /**
-   * Returns a UDP trace with a 100µs round trip, in which the selected datagrams or responses are lost.
+   * Returns a UDP trace with a 100µs round trip, in which the selected datagrams or responses are
+   * lost.
    */
   static UdpTrace udp(int size, IntPredicate lostUp, IntPredicate lostDown) {
     long[] sent = new long[size];
@@ -49,9 +48,7 @@ final class Traces {
         -1_000_000_000);
   }
 
-  /**
-   * Returns a UDP trace in which the selected responses are delayed by {@code nanos}.
-   */
+  /** Returns a UDP trace in which the selected responses are delayed by {@code nanos}. */
   static UdpTrace late(int size, IntPredicate which, long nanos) {
     UdpTrace whole = whole(size);
     long[] got = new long[size];
@@ -76,7 +73,8 @@ final class Traces {
   }
 
   /**
-   * Returns a stream with one message every 100ms and the given response delays. A delay of 0 means no response.
+   * Returns a stream with one message every 100ms and the given response delays. A delay of 0 means
+   * no response.
    */
   static StreamTrace stream(long end, long... after) {
     long[] due = new long[after.length];
@@ -86,25 +84,19 @@ final class Traces {
     return new StreamTrace(Ticks.of(due), Ticks.of(answered), end, 0, "");
   }
 
-  /**
-   * Returns a stream of 300 messages that each get a response after 0.1ms.
-   */
+  /** Returns a stream of 300 messages that each get a response after 0.1ms. */
   static StreamTrace quick() {
     long[] after = new long[300];
     Arrays.fill(after, 100_000);
     return stream(30_100_000_000L, after);
   }
 
-  /**
-   * Returns a builder for a healthy link.
-   */
+  /** Returns a builder for a healthy link. */
   static Builder path() {
     return new Builder();
   }
 
-  /**
-   * Builds the record of a link. The link is healthy unless a test changes a field.
-   */
+  /** Builds the record of a link. The link is healthy unless a test changes a field. */
   static final class Builder {
     String failure = "";
     Lookup lookup = new Lookup("", -1, 1_000_000, "");

@@ -6,7 +6,8 @@ import java.security.cert.CertificateNotYetValidException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signals that the settings for connecting to a cluster are unusable. The message gives the reason in one line.
+ * Signals that the settings for connecting to a cluster are unusable. The message gives the reason
+ * in one line.
  */
 public final class AccessException extends Exception {
 
@@ -21,9 +22,11 @@ public final class AccessException extends Exception {
   }
 
   /**
-   * Returns whether the error may go away without a change to the settings. This is the case if a file does not exist yet, the clock is not set yet, or an expired certificate is about to be renewed.
+   * Returns whether the error may go away without a change to the settings. This is the case if a
+   * file does not exist yet, the clock is not set yet, or an expired certificate is about to be
+   * renewed.
    */
-  boolean passes() {
+  boolean isTransient() {
     return getCause() instanceof NoSuchFileException
         || getCause() instanceof CertificateNotYetValidException
         || getCause() instanceof CertificateExpiredException;

@@ -2,9 +2,7 @@ package io.etcdprobe.watch.client.access;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Holds the contents of the files of an {@link Access}, except the password file.
- */
+/** Holds the contents of the files of an {@link Access}, except the password file. */
 record AccessFiles(
     @Nullable SecretFile trustedCa, @Nullable SecretFile certificate, @Nullable SecretFile key) {
 
@@ -16,11 +14,11 @@ record AccessFiles(
   }
 
   /** Reads the files again. */
-  AccessFiles again() throws AccessException {
-    return new AccessFiles(again(trustedCa), again(certificate), again(key));
+  AccessFiles reread() throws AccessException {
+    return new AccessFiles(reread(trustedCa), reread(certificate), reread(key));
   }
 
-  private static @Nullable SecretFile again(@Nullable SecretFile file) throws AccessException {
-    return file == null ? null : file.again();
+  private static @Nullable SecretFile reread(@Nullable SecretFile file) throws AccessException {
+    return file == null ? null : file.reread();
   }
 }

@@ -23,7 +23,8 @@ final class CertificatePaths {
   private CertificatePaths() {}
 
   /**
-   * Returns a certificate and its CAs, up to the first trusted CA. If a CA was renewed with the same key, the copy that expires last is used.
+   * Returns a certificate and its CAs, up to the first trusted CA. If a CA was renewed with the
+   * same key, the copy that expires last is used.
    *
    * @param presented the certificate and the CAs that came with it; must not be empty
    */

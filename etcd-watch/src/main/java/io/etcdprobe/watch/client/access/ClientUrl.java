@@ -9,7 +9,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Represents the URL at which a member serves clients: a scheme, a host and an optional port. {@link URI} is not used for parsing because it does not recognize host names with an underscore, which Docker Compose generates ({@code http://etcd_2:2379}).
+ * Represents the URL at which a member serves clients: a scheme, a host and an optional port.
+ * {@link URI} is not used for parsing because it does not recognize host names with an underscore,
+ * which Docker Compose generates ({@code http://etcd_2:2379}).
  *
  * @param secure whether the connection is encrypted
  * @param host a host name, or an IPv4 or IPv6 address without brackets
@@ -53,7 +55,8 @@ public record ClientUrl(boolean secure, String host, int port) {
   /**
    * Parses an endpoint that the user specified or that passed the {@link #unusable} check.
    *
-   * @throws IllegalArgumentException if the endpoint is not a client URL. The message contains the reason and the endpoint, without any password.
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message contains the
+   *     reason and the endpoint, without any password.
    */
   public static ClientUrl of(URI endpoint) {
     return of(endpoint.toString());
@@ -62,7 +65,8 @@ public record ClientUrl(boolean secure, String host, int port) {
   /**
    * Parses a client URL.
    *
-   * @throws IllegalArgumentException if the text is not a client URL. The message contains the reason and the URL, without any password.
+   * @throws IllegalArgumentException if the text is not a client URL. The message contains the
+   *     reason and the URL, without any password.
    */
   public static ClientUrl of(String url) {
     try {
@@ -157,30 +161,22 @@ public record ClientUrl(boolean secure, String host, int port) {
     }
   }
 
-  /**
-   * Returns whether the host is an IP address rather than a name.
-   */
+  /** Returns whether the host is an IP address rather than a name. */
   public boolean numeric() {
     return host.indexOf(':') >= 0 || IPV4.matcher(host).matches();
   }
 
-  /**
-   * Returns whether the host is the wildcard address, 0.0.0.0 or [::].
-   */
+  /** Returns whether the host is the wildcard address, 0.0.0.0 or [::]. */
   private boolean unspecified() {
     return numeric() && InetAddress.ofLiteral(host).isAnyLocalAddress();
   }
 
-  /**
-   * Returns the host and port, such as {@code 10.0.0.1:2379} or {@code [::1]:2379}.
-   */
+  /** Returns the host and port, such as {@code 10.0.0.1:2379} or {@code [::1]:2379}. */
   public String authority() {
     return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
   }
 
-  /**
-   * Returns the full URL, such as {@code https://[::1]:2379}.
-   */
+  /** Returns the full URL, such as {@code https://[::1]:2379}. */
   @Override
   public String toString() {
     return (secure ? "https://" : "http://") + authority();

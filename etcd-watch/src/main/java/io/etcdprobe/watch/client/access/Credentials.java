@@ -12,25 +12,29 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the files of an {@link Access} and reloads them when they change. Call {@link #refresh} before each request. It rereads the files every few seconds. All members of a cluster share one instance.
+ * Loads the files of an {@link Access} and reloads them when they change. Call {@link #refresh}
+ * before each request. It rereads the files every few seconds. All members of a cluster share one
+ * instance.
  *
- * <p>A file is ignored if it is invalid, for example half written, missing, or the key of another certificate. The previous content then stays in use, and {@link #notices} reports the reason until the files are valid again. If the files have never been valid, no request is possible and {@link #lacking} returns the reason.
+ * <p>A file is ignored if it is invalid, for example half written, missing, or the key of another
+ * certificate. The previous content then stays in use, and {@link #notices} reports the reason
+ * until the files are valid again. If the files have never been valid, no request is possible and
+ * {@link #loadError} returns the reason.
  */
 public final class Credentials {
 
-  /**
-   * The minimum time between two checks of the files.
-   */
+  /** The minimum time between two checks of the files. */
   static final long CHECK_NANOS = Duration.ofSeconds(3).toNanos();
 
   /**
-   * The number of consecutive failed checks before a problem is reported. A single mismatch is normal during rotation, because the certificate and the key are written one after the other.
+   * The number of consecutive failed checks before a problem is reported. A single mismatch is
+   * normal during rotation, because the certificate and the key are written one after the other.
    */
   private static final int CHECKS_UNTIL_REPORTED = 2;
 
   private final Access access;
   private final NanoClock clock;
-  private final InstantSource dayTime;
+  private final InstantSource wallClock;
   private final ReentrantLock checking = new ReentrantLock();
 
   private volatile long checkedAt;
@@ -38,22 +42,20 @@ public final class Credentials {
   private volatile @Nullable String password;
   private volatile List<String> faults = List.of();
 
-  /**
-   * The reason why the files have not been loaded yet, or null once they are loaded.
-   */
-  private volatile @Nullable ReadError lacking;
+  /** The reason why the files have not been loaded yet, or null once they are loaded. */
+  private volatile @Nullable ReadError loadError;
 
   // These fields are guarded by the lock.
   private @Nullable AccessFiles files;
   private @Nullable SecretFile passwordFile;
   private int failedChecks;
 
-  private Credentials(Access access, boolean patient, NanoClock clock, InstantSource dayTime)
+  private Credentials(Access access, boolean waitForFiles, NanoClock clock, InstantSource wallClock)
       throws AccessException {
     access.requirePairs();
     this.access = access;
     this.clock = clock;
-    this.dayTime = dayTime;
+    this.wallClock = wallClock;
     this.checkedAt = clock.nanoTime();
     this.identity = Identity.NONE;
     this.password = access.password();
@@ -61,11 +63,11 @@ public final class Credentials {
       readFiles();
       readPassword();
     } catch (AccessException unusable) {
-      if (!patient || !unusable.passes()) {
+      if (!waitForFiles || !unusable.isTransient()) {
         throw unusable;
       }
       this.faults = List.of(unusable.getMessage() + "; waiting for it");
-      this.lacking = new ReadError(ReadError.Kind.TLS, String.valueOf(unusable.getMessage()));
+      this.loadError = new ReadError(ReadError.Kind.TLS, String.valueOf(unusable.getMessage()));
     }
   }
 
@@ -79,7 +81,9 @@ public final class Credentials {
   }
 
   /**
-   * Loads the credential files for a long-running process. A missing file or a certificate outside its validity period does not cause an exception. Instead, {@link #lacking} returns the reason until the files become valid.
+   * Loads the credential files for a long-running process. A missing file or a certificate outside
+   * its validity period does not cause an exception. Instead, {@link #loadError} returns the reason
+   * until the files become valid.
    *
    * @throws AccessException if the settings are wrong
    */
@@ -87,65 +91,65 @@ public final class Credentials {
     return awaited(access, System::nanoTime, InstantSource.system());
   }
 
-  /**
-   * Loads the credential files for a long-running process, using the given clocks.
-   */
-  static Credentials awaited(Access access, NanoClock clock, InstantSource dayTime)
+  /** Loads the credential files for a long-running process, using the given clocks. */
+  static Credentials awaited(Access access, NanoClock clock, InstantSource wallClock)
       throws AccessException {
-    return new Credentials(access, true, clock, dayTime);
+    return new Credentials(access, true, clock, wallClock);
   }
 
   /**
    * Loads the credential files, using the given clocks.
    *
    * @param clock measures the time between two checks of the files
-   * @param dayTime the wall clock, used to check certificate expiry
+   * @param wallClock the wall clock, used to check certificate expiry
    * @throws AccessException if the files cannot be used
    */
-  public static Credentials of(Access access, NanoClock clock, InstantSource dayTime)
+  public static Credentials of(Access access, NanoClock clock, InstantSource wallClock)
       throws AccessException {
-    return new Credentials(access, false, clock, dayTime);
+    return new Credentials(access, false, clock, wallClock);
   }
 
   /**
-   * Returns the TLS context for HTTP. A new instance is returned after the certificate, the key or the CA has changed.
+   * Returns the TLS context for HTTP. A new instance is returned after the certificate, the key or
+   * the CA has changed.
    */
   public SSLContext sslContext() {
     return identity.http();
   }
 
   /**
-   * Returns the current problems with the files, one line each. A problem is an invalid file or an expired client certificate.
+   * Returns the current problems with the files, one line each. A problem is an invalid file or an
+   * expired client certificate.
    */
   public List<String> notices() {
     refresh();
     List<String> notices = new ArrayList<>(faults);
-    Instant end = identity.end();
-    if (end != null && end.isBefore(dayTime.instant())) {
+    Instant end = identity.expiry();
+    if (end != null && end.isBefore(wallClock.instant())) {
       notices.add("the client certificate " + access.certificate() + " expired at " + end);
     }
     return notices;
   }
 
   /**
-   * Returns the error that blocks all requests because the files have never been valid, or null if requests are possible. Rereads the files if a check is due.
+   * Returns the error that blocks all requests because the files have never been valid, or null if
+   * requests are possible. Rereads the files if a check is due.
    */
-  public @Nullable ReadError lacking() {
-    if (lacking != null) {
+  public @Nullable ReadError loadError() {
+    if (loadError != null) {
       refresh();
     }
-    return lacking;
+    return loadError;
+  }
+
+  /** Returns the expiry time of the client certificate, or null if there is no certificate. */
+  public @Nullable Instant certificateExpiry() {
+    return identity.expiry();
   }
 
   /**
-   * Returns the expiry time of the client certificate, or null if there is no certificate.
-   */
-  public @Nullable Instant certificateEnd() {
-    return identity.end();
-  }
-
-  /**
-   * Appends any problems with the credential files to a TLS or authentication error, because they may have caused it.
+   * Appends any problems with the credential files to a TLS or authentication error, because they
+   * may have caused it.
    */
   public ReadError explained(ReadError error) {
     boolean concerned =
@@ -180,17 +184,16 @@ public final class Credentials {
     return identity;
   }
 
-  /**
-   * Returns the user's password, or null if no user is configured.
-   */
+  /** Returns the user's password, or null if no user is configured. */
   public @Nullable String password() {
     return password;
   }
 
   /**
-   * Rereads the files immediately and returns the password. Call this after the cached password was rejected.
+   * Rereads the files immediately and returns the password. Call this after the cached password was
+   * rejected.
    */
-  public @Nullable String passwordNow() {
+  public @Nullable String reloadPassword() {
     checking.lock();
     try {
       check();
@@ -201,7 +204,8 @@ public final class Credentials {
   }
 
   /**
-   * Rereads the files if a check is due. If several threads call this at once, one reads the files and the others continue with the previous content.
+   * Rereads the files if a check is due. If several threads call this at once, one reads the files
+   * and the others continue with the previous content.
    */
   public void refresh() {
     if (clock.nanoTime() - checkedAt < CHECK_NANOS || !checking.tryLock()) {
@@ -229,17 +233,17 @@ public final class Credentials {
       found.add(kept(unusable));
     }
     if (found.isEmpty()) {
-      lacking = null;
+      loadError = null;
     }
     failedChecks = found.isEmpty() ? 0 : failedChecks + 1;
     faults =
-        lacking == null && failedChecks < CHECKS_UNTIL_REPORTED ? List.of() : List.copyOf(found);
+        loadError == null && failedChecks < CHECKS_UNTIL_REPORTED ? List.of() : List.copyOf(found);
     checkedAt = clock.nanoTime();
   }
 
   private void readFiles() throws AccessException {
     AccessFiles before = files;
-    AccessFiles now = before == null ? AccessFiles.read(access) : before.again();
+    AccessFiles now = before == null ? AccessFiles.read(access) : before.reread();
     if (!now.equals(before)) {
       identity = Identity.of(now, access);
       files = now;
@@ -251,7 +255,7 @@ public final class Credentials {
     SecretFile now =
         before == null
             ? SecretFile.readIfGiven("the password file", access.passwordFile(), FileOpener.PLAIN)
-            : before.again();
+            : before.reread();
     if (now != null && !now.equals(before)) {
       password = firstLine(now);
       passwordFile = now;
@@ -260,7 +264,7 @@ public final class Credentials {
 
   private String kept(AccessException unusable) {
     return unusable.getMessage()
-        + (lacking == null ? " (still using the previous version)" : "; waiting for it");
+        + (loadError == null ? " (still using the previous version)" : "; waiting for it");
   }
 
   private static String firstLine(SecretFile file) throws AccessException {

@@ -14,7 +14,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the host of one member for gRPC. gRPC's built-in resolver rejects names with an underscore and IPv6 addresses in URL notation.
+ * Resolves the host of one member for gRPC. gRPC's built-in resolver rejects names with an
+ * underscore and IPv6 addresses in URL notation.
  */
 public final class GrpcNameResolver extends NameResolver.Factory {
 
@@ -34,9 +35,7 @@ public final class GrpcNameResolver extends NameResolver.Factory {
     this.blocking = blocking;
   }
 
-  /**
-   * Returns the number of addresses that the last lookup found, which is at least one.
-   */
+  /** Returns the number of addresses that the last lookup found, which is at least one. */
   public int count() {
     return count;
   }
@@ -70,7 +69,8 @@ public final class GrpcNameResolver extends NameResolver.Factory {
   }
 
   /**
-   * Resolves the host for one channel. All methods except {@link #resolve} run in the channel's synchronization context.
+   * Resolves the host for one channel. All methods except {@link #resolve} run in the channel's
+   * synchronization context.
    */
   private final class Resolver extends NameResolver {
 

@@ -11,14 +11,15 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the host of a member. A lookup cannot be canceled, so lookups run on a separate thread, one at a time.
+ * Resolves the host of a member. A lookup cannot be canceled, so lookups run on a separate thread,
+ * one at a time.
  */
 public final class HostResolver {
 
   private final ClientUrl url;
   private final NameService names;
   private volatile @Nullable InetAddress answered;
-  private @Nullable CompletableFuture<List<InetAddress>> underWay;
+  private @Nullable CompletableFuture<List<InetAddress>> pendingLookup;
 
   public HostResolver(ClientUrl url, NameService names) {
     this.url = url;
@@ -26,7 +27,8 @@ public final class HostResolver {
   }
 
   /**
-   * Returns the host's addresses, at least one. The address that most recently {@linkplain #answered accepted a connection} comes first. The others keep the order of the name service.
+   * Returns the host's addresses, at least one. The address that most recently {@linkplain
+   * #answered accepted a connection} comes first. The others keep the order of the name service.
    *
    * @throws UnknownHostException if the host has no address
    * @throws TimeoutException if the lookup takes too long
@@ -47,9 +49,7 @@ public final class HostResolver {
     return ordered;
   }
 
-  /**
-   * Records that this address accepted a connection, so that it is tried first next time.
-   */
+  /** Records that this address accepted a connection, so that it is tried first next time. */
   public void answered(InetAddress address) {
     answered = address;
   }
@@ -67,13 +67,13 @@ public final class HostResolver {
   }
 
   private synchronized CompletableFuture<List<InetAddress>> lookUp() {
-    CompletableFuture<List<InetAddress>> lookUp = underWay;
+    CompletableFuture<List<InetAddress>> lookUp = pendingLookup;
     if (lookUp == null || lookUp.isDone()) {
       lookUp = new CompletableFuture<>();
       CompletableFuture<List<InetAddress>> lookup = lookUp;
       // Use a platform thread, because the system resolver would block all virtual threads.
       Thread.ofPlatform().daemon().name("etcd-probe-name").start(() -> resolve(lookup));
-      underWay = lookUp; // Set last, because starting the thread may fail.
+      pendingLookup = lookUp; // Set last, because starting the thread may fail.
     }
     return lookUp;
   }

@@ -27,13 +27,12 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the parsed files of an {@link Access}: the client certificate, its key and the trusted CAs. An identity is immutable, so a new one is created when the files change.
+ * Holds the parsed files of an {@link Access}: the client certificate, its key and the trusted CAs.
+ * An identity is immutable, so a new one is created when the files change.
  */
 public final class Identity {
 
-  /**
-   * A placeholder with no certificate and no trusted CAs, so every TLS connection fails.
-   */
+  /** A placeholder with no certificate and no trusted CAs, so every TLS connection fails. */
   static final Identity NONE = new Identity();
 
   private static final String CERTIFICATE = "CERTIFICATE";
@@ -41,7 +40,7 @@ public final class Identity {
   private final @Nullable String serverName;
   private final boolean verifiesServer;
   private final @Nullable KeyManager own;
-  private final @Nullable Instant end;
+  private final @Nullable Instant expiry;
   private final List<X509Certificate> authorities;
   private final List<Certificate> ownPath;
 
@@ -54,7 +53,7 @@ public final class Identity {
     this.serverName = null;
     this.verifiesServer = true;
     this.own = null;
-    this.end = null;
+    this.expiry = null;
     this.authorities = List.of();
     this.ownPath = List.of();
   }
@@ -70,11 +69,11 @@ public final class Identity {
     if (files.certificate() != null && files.key() != null) {
       X509Certificate[] chain = chain(new PemFile(files.certificate()));
       own = new ClientKeyManager(new PemFile(files.key()).key(chain[0]), chain);
-      end = chain[0].getNotAfter().toInstant();
+      expiry = chain[0].getNotAfter().toInstant();
       ownPath = CertificatePaths.of(List.of(chain), authorities);
     } else {
       own = null;
-      end = null;
+      expiry = null;
       ownPath = List.of();
     }
   }
@@ -89,11 +88,9 @@ public final class Identity {
     return new Identity(files, access);
   }
 
-  /**
-   * Returns the expiry time of the client certificate, or null if there is no certificate.
-   */
-  @Nullable Instant end() {
-    return end;
+  /** Returns the expiry time of the client certificate, or null if there is no certificate. */
+  @Nullable Instant expiry() {
+    return expiry;
   }
 
   /** Returns the client certificate followed by its CAs; empty if there is none. */
@@ -106,9 +103,7 @@ public final class Identity {
     return CertificatePaths.of(presented, authorities);
   }
 
-  /**
-   * Returns the TLS context for HTTP.
-   */
+  /** Returns the TLS context for HTTP. */
   synchronized SSLContext http() {
     if (http == null) {
       http = makeHttp();
@@ -116,9 +111,7 @@ public final class Identity {
     return http;
   }
 
-  /**
-   * Returns the TLS context for gRPC, which negotiates HTTP/2 in the handshake.
-   */
+  /** Returns the TLS context for gRPC, which negotiates HTTP/2 in the handshake. */
   public synchronized SslContext grpc() {
     if (grpc == null) {
       grpc = makeGrpc();

@@ -4,9 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 
-/**
- * Resolves host names. A lookup may be slow and cannot be canceled.
- */
+/** Resolves host names. A lookup may be slow and cannot be canceled. */
 @FunctionalInterface
 public interface NameService {
 

@@ -14,7 +14,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a trust manager and verifies the host name in two cases that the JDK does not support: a configured server name that overrides the endpoint's host, and a host name with an underscore. Like Go, it matches names only against subjectAltName.
+ * Wraps a trust manager and verifies the host name in two cases that the JDK does not support: a
+ * configured server name that overrides the endpoint's host, and a host name with an underscore.
+ * Like Go, it matches names only against subjectAltName.
  */
 final class NamedTrustManager extends X509ExtendedTrustManager {
 
@@ -35,9 +37,7 @@ final class NamedTrustManager extends X509ExtendedTrustManager {
     this.serverName = serverName;
   }
 
-  /**
-   * Returns the host name that this class must verify, or null if the JDK verifies it.
-   */
+  /** Returns the host name that this class must verify, or null if the JDK verifies it. */
   private @Nullable String name(@Nullable SSLSession handshake) {
     if (serverName != null) {
       return serverName;
@@ -64,7 +64,8 @@ final class NamedTrustManager extends X509ExtendedTrustManager {
   }
 
   /**
-   * Returns whether a name matches a certificate's DNS pattern. A wildcard matches the whole first label (RFC 6125).
+   * Returns whether a name matches a certificate's DNS pattern. A wildcard matches the whole first
+   * label (RFC 6125).
    */
   private static boolean dnsMatches(String pattern, String name) {
     int dot = name.indexOf('.');

@@ -7,14 +7,10 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/**
- * Parses a PEM file and includes its path in error messages.
- */
+/** Parses a PEM file and includes its path in error messages. */
 record PemFile(SecretFile file) {
 
-  /**
-   * Returns the PEM blocks in file order. There is at least one.
-   */
+  /** Returns the PEM blocks in file order. There is at least one. */
   List<PemText.Block> blocks() throws AccessException {
     try {
       return PemText.blocks(file.text());
@@ -23,9 +19,7 @@ record PemFile(SecretFile file) {
     }
   }
 
-  /**
-   * Returns the decoded bytes of a PEM block.
-   */
+  /** Returns the decoded bytes of a PEM block. */
   byte[] decode(PemText.Block block) throws AccessException {
     try {
       return block.decode();
@@ -34,9 +28,7 @@ record PemFile(SecretFile file) {
     }
   }
 
-  /**
-   * Returns the private key that matches the given certificate.
-   */
+  /** Returns the private key that matches the given certificate. */
   PrivateKey key(X509Certificate certificate) throws AccessException {
     try {
       return PemKey.read(file.text(), certificate.getPublicKey());

@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a credential file and its content at the time it was read. Equality compares the content, so a change is detected no matter how the file was replaced.
+ * Holds a credential file and its content at the time it was read. Equality compares the content,
+ * so a change is detected no matter how the file was replaced.
  *
  * @param what the purpose of the file, used in messages, such as "the CA file"
  * @param path the path, which may contain symbolic links that Kubernetes changes to rotate a secret
@@ -19,9 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SecretFile(String what, Path path, String text, FileOpener opener) {
 
-  /**
-   * The file size limit. A bundle of all system CAs is about 200 KB.
-   */
+  /** The file size limit. A bundle of all system CAs is about 200 KB. */
   private static final int MAX_BYTES = 4 << 20;
 
   static @Nullable SecretFile readIfGiven(String what, @Nullable Path path, FileOpener opener)
@@ -33,10 +32,8 @@ record SecretFile(String what, Path path, String text, FileOpener opener) {
     return new SecretFile(what, path, textOf(what, path, opener), opener);
   }
 
-  /**
-   * Rereads the file. A pipe is not reread, because it delivers its content only once.
-   */
-  SecretFile again() throws AccessException {
+  /** Rereads the file. A pipe is not reread, because it delivers its content only once. */
+  SecretFile reread() throws AccessException {
     return Files.exists(path) && !Files.isRegularFile(path) ? this : read(what, path, opener);
   }
 
@@ -56,16 +53,12 @@ record SecretFile(String what, Path path, String text, FileOpener opener) {
     }
   }
 
-  /**
-   * Returns the content decoded as UTF-8.
-   */
+  /** Returns the content decoded as UTF-8. */
   String utf8() {
     return new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }
 
-  /**
-   * Creates an exception that names this file and the problem.
-   */
+  /** Creates an exception that names this file and the problem. */
   AccessException fault(String problem, @Nullable Throwable cause) {
     return fault(what, path, problem, cause);
   }
@@ -75,9 +68,7 @@ record SecretFile(String what, Path path, String text, FileOpener opener) {
     return new AccessException(what + " " + path + " " + problem, cause);
   }
 
-  /**
-   * Returns the purpose and path of the file, but never its content.
-   */
+  /** Returns the purpose and path of the file, but never its content. */
   @Override
   public String toString() {
     return what + " " + path;

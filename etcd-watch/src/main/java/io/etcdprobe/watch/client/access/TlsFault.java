@@ -10,7 +10,9 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * Explains a failed TLS handshake to the user. JSSE has exception types for some causes. Other causes are recognized by their message text (sun.security.ssl), and unknown messages are passed through.
+ * Explains a failed TLS handshake to the user. JSSE has exception types for some causes. Other
+ * causes are recognized by their message text (sun.security.ssl), and unknown messages are passed
+ * through.
  */
 public final class TlsFault {
 

@@ -19,7 +19,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the probe's authentication token for one member. The token is requested only when a call needs it. Many calls need no token, and authentication requires a quorum and a lot of CPU time to hash the password.
+ * Manages the probe's authentication token for one member. The token is requested only when a call
+ * needs it. Many calls need no token, and authentication requires a quorum and a lot of CPU time to
+ * hash the password.
  */
 final class AuthToken {
 
@@ -28,7 +30,8 @@ final class AuthToken {
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
   /**
-   * The delay before a rejected password is tried again, because the member must hash it on every attempt. A new password in the file is tried immediately.
+   * The delay before a rejected password is tried again, because the member must hash it on every
+   * attempt. A new password in the file is tried immediately.
    */
   private static final long REFUSAL_HOLDS_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -46,28 +49,25 @@ final class AuthToken {
     this.credentials = credentials;
   }
 
-  /**
-   * Returns the current token, or an empty string if the probe has not authenticated.
-   */
+  /** Returns the current token, or an empty string if the probe has not authenticated. */
   String token() {
     return token;
   }
 
-  /**
-   * Returns whether a call that failed with this status could succeed with a new token.
-   */
-  boolean helps(Status answer, String used) {
+  /** Returns whether a call that failed with this status could succeed with a new token. */
+  boolean needsRenewal(Status status, String used) {
     return credentials.access().user() != null
-        && switch (answer.getCode()) {
+        && switch (status.getCode()) {
           case UNAUTHENTICATED -> true;
-          case INVALID_ARGUMENT -> EtcdError.requiresUser(answer) || EtcdError.outdatedUser(answer);
+          case INVALID_ARGUMENT -> EtcdError.requiresUser(status) || EtcdError.outdatedUser(status);
           case PERMISSION_DENIED -> used.isEmpty();
           default -> false;
         };
   }
 
   /**
-   * Returns a new token to replace the rejected one. If several threads call this at once, only one of them authenticates.
+   * Returns a new token to replace the rejected one. If several threads call this at once, only one
+   * of them authenticates.
    *
    * @throws StatusRuntimeException if the member does not return a token
    */
@@ -102,7 +102,7 @@ final class AuthToken {
         && Objects.equals(credentials.password(), refusedPassword)) {
       throw refusal.asRuntimeException();
     }
-    String password = Objects.requireNonNullElse(credentials.passwordNow(), "");
+    String password = Objects.requireNonNullElse(credentials.reloadPassword(), "");
     String user = Objects.requireNonNullElse(credentials.access().user(), "");
     try {
       String given =
@@ -124,10 +124,8 @@ final class AuthToken {
     }
   }
 
-  /**
-   * Returns a channel that adds the token to every call.
-   */
-  static Channel bearing(Channel channel, String token) {
+  /** Returns a channel that adds the token to every call. */
+  static Channel withToken(Channel channel, String token) {
     if (token.isEmpty()) {
       return channel;
     }

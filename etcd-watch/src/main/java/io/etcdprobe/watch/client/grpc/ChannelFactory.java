@@ -15,10 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** Opens channels to one member. */
 final class ChannelFactory {
 
-  /**
-   * The response size limit, which is enough for a list of 1,000 members.
-   */
-  private static final int MAX_ANSWER_BYTES = 1 << 20;
+  /** The response size limit, which is enough for a list of 1,000 members. */
+  private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
   private final ClientUrl url;
   private final Credentials credentials;
@@ -39,23 +37,17 @@ final class ChannelFactory {
     this.addresses = new GrpcNameResolver(url, names, threads.resolvers());
   }
 
-  /**
-   * Rereads the credential files if a check is due, so that {@link #identity} is up to date.
-   */
+  /** Rereads the credential files if a check is due, so that {@link #identity} is up to date. */
   void refresh() {
     credentials.refresh();
   }
 
-  /**
-   * Returns the current TLS identity, or null if the endpoint does not use TLS.
-   */
+  /** Returns the current TLS identity, or null if the endpoint does not use TLS. */
   @Nullable Identity identity() {
     return url.secure() ? credentials.identity() : null;
   }
 
-  /**
-   * Creates a channel that connects on its first call and does not retry calls.
-   */
+  /** Creates a channel that connects on its first call and does not retry calls. */
   @SuppressWarnings("deprecation") // The alternative is a process-wide registry.
   ManagedChannel open(@Nullable Identity identity) {
     NettyChannelBuilder builder =
@@ -68,10 +60,10 @@ final class ChannelFactory {
             .disableRetry()
             .disableServiceConfigLookUp()
             .proxyDetector(address -> null)
-            .maxInboundMessageSize(MAX_ANSWER_BYTES)
+            .maxInboundMessageSize(MAX_RESPONSE_BYTES)
             // Without a fixed window size, gRPC sends a ping after every response to tune the
             // window.
-            .flowControlWindow(MAX_ANSWER_BYTES)
+            .flowControlWindow(MAX_RESPONSE_BYTES)
             .userAgent("etcd-probe");
     if (identity == null) {
       return builder.usePlaintext().build();
@@ -93,7 +85,8 @@ final class ChannelFactory {
   }
 
   /**
-   * Creates a socket channel. The timeout is divided among the host's addresses, so that all of them can be tried.
+   * Creates a socket channel. The timeout is divided among the host's addresses, so that all of
+   * them can be tried.
    */
   private Channel connection() {
     NioSocketChannel channel = new NioSocketChannel();

@@ -4,7 +4,8 @@ import io.grpc.Status;
 import java.util.Objects;
 
 /**
- * Identifies etcd errors by their text, because several share a gRPC status code (api/v3rpc/rpctypes/error.go).
+ * Identifies etcd errors by their text, because several share a gRPC status code
+ * (api/v3rpc/rpctypes/error.go).
  */
 final class EtcdError {
 
@@ -17,16 +18,12 @@ final class EtcdError {
     return text(status).startsWith("etcdserver: ");
   }
 
-  /**
-   * Returns whether the call failed because authentication is enabled and no token was sent.
-   */
+  /** Returns whether the call failed because authentication is enabled and no token was sent. */
   static boolean requiresUser(Status status) {
     return has(status, "user name is empty");
   }
 
-  /**
-   * Returns whether the call failed because users or roles changed after the token was issued.
-   */
+  /** Returns whether the call failed because users or roles changed after the token was issued. */
   static boolean outdatedUser(Status status) {
     return has(status, "revision of auth store is old");
   }
@@ -47,9 +44,7 @@ final class EtcdError {
     return has(status, "corrupt cluster");
   }
 
-  /**
-   * Returns whether the member accepted the request but did not finish it in time.
-   */
+  /** Returns whether the member accepted the request but did not finish it in time. */
   static boolean timedOut(Status status) {
     return has(status, "request timed out");
   }

@@ -27,14 +27,10 @@ import org.jspecify.annotations.Nullable;
 /** Explains a failed call to the user. */
 final class GrpcFault {
 
-  /**
-   * The maximum number of causes to follow, because an exception chain may be circular.
-   */
+  /** The maximum number of causes to follow, because an exception chain may be circular. */
   private static final int MAX_CAUSES = 16;
 
-  /**
-   * The text in gRPC's HTTP/2 error message when the server responds with a TLS alert.
-   */
+  /** The text in gRPC's HTTP/2 error message when the server responds with a TLS alert. */
   private static final String TLS_ALERT = "first 5 bytes: 1503";
 
   private final ClientUrl endpoint;
@@ -132,7 +128,7 @@ final class GrpcFault {
   /** Explains a failure of the connection, or a server that is not etcd. */
   private ReadError ofTransport(Status status, List<Throwable> causes, KeptChannel.Line line) {
     if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-      return late(line.connected());
+      return timeoutError(line.connected());
     }
     if (has(causes, UnknownHostException.class) || has(causes, UnresolvedAddressException.class)) {
       return new ReadError(
@@ -143,7 +139,7 @@ final class GrpcFault {
           Kind.NO_ROUTE, "network is unreachable. Check this machine's network connection");
     }
     if (has(causes, ConnectTimeoutException.class)) {
-      return new ReadError(Kind.REFUSED, late(false).text());
+      return new ReadError(Kind.REFUSED, timeoutError(false).text());
     }
     if (has(causes, NotSslRecordException.class)) {
       return new ReadError(Kind.TLS, "this port does not use TLS. Use http:// instead of https://");
@@ -167,7 +163,7 @@ final class GrpcFault {
     return byCode(status, causes, line);
   }
 
-  private ReadError late(boolean connected) {
+  private ReadError timeoutError(boolean connected) {
     return new ReadError(
         connected ? Kind.TIMEOUT : Kind.NO_CONNECTION,
         connected
@@ -196,14 +192,14 @@ final class GrpcFault {
           new ReadError(Kind.NOT_ETCD, "this server is not etcd (" + reason(status, causes) + ")");
       case RESOURCE_EXHAUSTED ->
           new ReadError(Kind.TOO_LARGE, "the response is too large: " + reason(status, causes));
-      case UNAVAILABLE -> brokenOff(status, causes, line);
+      case UNAVAILABLE -> connectionLost(status, causes, line);
       default -> new ReadError(Kind.OTHER, "the request failed (" + reason(status, causes) + ")");
     };
   }
 
-  private ReadError brokenOff(Status status, List<Throwable> causes, KeptChannel.Line line) {
+  private ReadError connectionLost(Status status, List<Throwable> causes, KeptChannel.Line line) {
     boolean closed = has(causes, SocketException.class) || mentions(status, " closed ");
-    if (!closed || line.proven()) {
+    if (!closed || line.everResponded()) {
       return new ReadError(Kind.OTHER, "the connection was lost (" + reason(status, causes) + ")");
     }
     // A proxy with no backend also closes the connection, so this is not necessarily a TLS error.
@@ -233,9 +229,7 @@ final class GrpcFault {
     return reason(status, List.of());
   }
 
-  /**
-   * Returns the message of the innermost cause, which is usually the most precise.
-   */
+  /** Returns the message of the innermost cause, which is usually the most precise. */
   private static String reason(Status status, List<Throwable> causes) {
     for (Throwable cause : causes.reversed()) {
       String message = cause.getMessage();

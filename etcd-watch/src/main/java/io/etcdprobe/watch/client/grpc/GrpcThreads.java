@@ -10,14 +10,22 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Owns the threads that the connections to all members share. One thread handles network I/O. The others resolve names, which may block. There is at most one resolver thread per member, and it exits when idle. All are daemon threads whose names start with {@code etcd-probe-grpc}. Close this object after closing the member clients.
+ * Owns the threads that the connections to all members share. One thread handles network I/O. The
+ * others resolve names, which may block. There is at most one resolver thread per member, and it
+ * exits when idle. All are daemon threads whose names start with {@code etcd-probe-grpc}. Close
+ * this object after closing the member clients.
  *
- * <p>gRPC and Netty log every failure, but here failures are normal and part of the result. The main program must therefore silence their loggers before it uses this package. If there is no SLF4J provider, set {@code -Dslf4j.internal.verbosity=ERROR}. In {@code java.util.logging}, set the loggers {@code io.grpc} and {@code io.netty} to {@code OFF}. Keep references to both, because an unreferenced logger loses its level.
+ * <p>gRPC and Netty log every failure, but here failures are normal and part of the result. The
+ * main program must therefore silence their loggers before it uses this package. If there is no
+ * SLF4J provider, set {@code -Dslf4j.internal.verbosity=ERROR}. In {@code java.util.logging}, set
+ * the loggers {@code io.grpc} and {@code io.netty} to {@code OFF}. Keep references to both, because
+ * an unreferenced logger loses its level.
  */
 public final class GrpcThreads implements AutoCloseable {
 
   /**
-   * The number of event loop threads. One is enough for about ten small responses per second per member.
+   * The number of event loop threads. One is enough for about ten small responses per second per
+   * member.
    */
   private static final int LOOPS = 1;
 
@@ -45,9 +53,7 @@ public final class GrpcThreads implements AutoCloseable {
     return resolvers;
   }
 
-  /**
-   * Stops the threads and waits up to 1s for them to exit.
-   */
+  /** Stops the threads and waits up to 1s for them to exit. */
   @Override
   public void close() {
     loops

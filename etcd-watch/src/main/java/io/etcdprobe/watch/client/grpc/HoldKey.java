@@ -22,14 +22,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Reads and writes the key that implements {@code can-stop --hold}. The key has a lease, so etcd deletes it when the hold expires. Revoking the lease releases the hold early.
+ * Reads and writes the key that implements {@code can-stop --hold}. The key has a lease, so etcd
+ * deletes it when the hold expires. Revoking the lease releases the hold early.
  *
  * <p>The value has four lines: the member's ID, the expiry time, the holder and the member's name.
  */
 public final class HoldKey implements AutoCloseable {
 
   /**
-   * The name of the key. It has the same prefix as the key for test writes, so that one role covers both.
+   * The name of the key. It has the same prefix as the key for test writes, so that one role covers
+   * both.
    */
   public static final String KEY = "etcd-probe/hold";
 
@@ -55,9 +57,7 @@ public final class HoldKey implements AutoCloseable {
     this.member = member;
   }
 
-  /**
-   * Reads the key with a linearizable read.
-   */
+  /** Reads the key with a linearizable read. */
   public ReadResult<Optional<Entry>> read() {
     return explained(
         "read",
@@ -67,9 +67,7 @@ public final class HoldKey implements AutoCloseable {
             answer -> answer.getKvsList().stream().findFirst().map(HoldKey::entry)));
   }
 
-  /**
-   * Creates a lease with the given TTL, rounded down to seconds, and returns its ID.
-   */
+  /** Creates a lease with the given TTL, rounded down to seconds, and returns its ID. */
   public ReadResult<Long> grant(Duration time) {
     return explained(
         "written",
@@ -141,7 +139,8 @@ public final class HoldKey implements AutoCloseable {
   }
 
   /**
-   * Parses the stored key. A value in an unknown format is treated as a hold that names no member and never expires.
+   * Parses the stored key. A value in an unknown format is treated as a hold that names no member
+   * and never expires.
    */
   private static Entry entry(KeyValue stored) {
     String[] lines = stored.getValue().toStringUtf8().split("\n", LINES);

@@ -9,19 +9,23 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one channel to a member open. It replaces the channel in three cases in which gRPC would take too long to recover:
+ * Keeps one channel to a member open. It replaces the channel in three cases in which gRPC would
+ * take too long to recover:
  *
  * <ul>
- * <li>A connection attempt failed. gRPC waits up to two minutes before the next attempt, and fails all calls with the old error until then.
- * <li>No response arrived for twice the timeout. The connection may be dead, and the kernel may not retransmit for a long time.
- * <li>The credential files were rotated. The old channel stays in use until the new one has connected, failed or timed out, so that no call has to wait for the new connection.
+ *   <li>A connection attempt failed. gRPC waits up to two minutes before the next attempt, and
+ *       fails all calls with the old error until then.
+ *   <li>No response arrived for twice the timeout. The connection may be dead, and the kernel may
+ *       not retransmit for a long time.
+ *   <li>The credential files were rotated. The old channel stays in use until the new one has
+ *       connected, failed or timed out, so that no call has to wait for the new connection.
  * </ul>
  *
  * <p>Calls in flight on the old channel can run until their deadline.
  */
 final class KeptChannel implements AutoCloseable {
 
-  private final ChannelFactory opening;
+  private final ChannelFactory factory;
   private final ScheduledExecutorService timer;
   private final Duration timeout;
 
@@ -29,15 +33,13 @@ final class KeptChannel implements AutoCloseable {
   private @Nullable Line next;
   private boolean closed;
 
-  /**
-   * Wraps a channel and tracks whether its calls get responses or time out.
-   */
+  /** Wraps a channel and tracks whether its calls get responses or time out. */
   static final class Line {
 
     private final ManagedChannel channel;
     private final @Nullable Identity identity;
     private final long openedAt = System.nanoTime();
-    private boolean proven;
+    private boolean everResponded;
     private boolean silent;
     private long silentSince;
 
@@ -54,24 +56,18 @@ final class KeptChannel implements AutoCloseable {
       return channel.getState(false) == ConnectivityState.READY;
     }
 
-    /**
-     * Returns whether this channel has ever received a response.
-     */
-    synchronized boolean proven() {
-      return proven;
+    /** Returns whether this channel has ever received a response. */
+    synchronized boolean everResponded() {
+      return everResponded;
     }
 
-    /**
-     * Records a response from the member. An error response counts too.
-     */
+    /** Records a response from the member. An error response counts too. */
     synchronized void answered() {
-      proven = true;
+      everResponded = true;
       silent = false;
     }
 
-    /**
-     * Records that a call timed out.
-     */
+    /** Records that a call timed out. */
     synchronized void timedOut() {
       if (!silent) {
         silent = true;
@@ -88,23 +84,21 @@ final class KeptChannel implements AutoCloseable {
     }
   }
 
-  KeptChannel(ChannelFactory opening, ScheduledExecutorService timer, Duration timeout) {
-    this.opening = opening;
+  KeptChannel(ChannelFactory factory, ScheduledExecutorService timer, Duration timeout) {
+    this.factory = factory;
     this.timer = timer;
     this.timeout = timeout;
-    this.line = open(opening.identity());
+    this.line = open(factory.identity());
   }
 
   private Line open(@Nullable Identity identity) {
-    return new Line(opening.open(identity), identity);
+    return new Line(factory.open(identity), identity);
   }
 
-  /**
-   * Returns the channel to use for the next call.
-   */
+  /** Returns the channel to use for the next call. */
   Line line() {
     // This reads files, so it runs outside the lock to avoid blocking other calls.
-    opening.refresh();
+    factory.refresh();
     return newest();
   }
 
@@ -112,7 +106,7 @@ final class KeptChannel implements AutoCloseable {
     if (closed) {
       return line;
     }
-    Identity identity = opening.identity();
+    Identity identity = factory.identity();
     if (line.dead(2 * timeout.toNanos())) {
       replaceBy(open(identity));
     } else if (line.identity != identity) {
@@ -154,9 +148,7 @@ final class KeptChannel implements AutoCloseable {
     }
   }
 
-  /**
-   * Closes the channel and cancels the calls in flight.
-   */
+  /** Closes the channel and cancels the calls in flight. */
   @Override
   public synchronized void close() {
     closed = true;

@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Represents a watch response without its values. The parser skips the values, so they are never stored in any object. It passes the events to a {@link Sink} one by one, because a response can contain hundreds of thousands.
+ * Represents a watch response without its values. The parser skips the values, so they are never
+ * stored in any object. It passes the events to a {@link Sink} one by one, because a response can
+ * contain hundreds of thousands.
  *
  * @param created whether this response confirms that the watch was created
  * @param cancelled whether the member canceled the watch
@@ -19,16 +21,12 @@ import java.io.InputStream;
  */
 record KeyChanges(boolean created, boolean cancelled, String reason) {
 
-  /**
-   * Receives each put and delete event while a watch response is parsed.
-   */
+  /** Receives each put and delete event while a watch response is parsed. */
   interface Sink {
     void changed(byte[] key, int valueBytes, boolean deleted);
   }
 
-  /**
-   * Parses watch responses and passes their events to the sink.
-   */
+  /** Parses watch responses and passes their events to the sink. */
   record Marshaller(Sink sink) implements MethodDescriptor.Marshaller<KeyChanges> {
 
     @Override

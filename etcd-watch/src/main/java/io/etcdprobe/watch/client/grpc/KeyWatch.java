@@ -30,9 +30,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the keys of one member for a short time and counts the writes to them. The member sends each new value with its key, so the watch stops early if the traffic exceeds a burst of 16 MB plus 4 MB per second. The watch uses its own connection, so it delays no other request. It requires read permission on the keys.
+ * Watches the keys of one member for a short time and counts the writes to them. The member sends
+ * each new value with its key, so the watch stops early if the traffic exceeds a burst of 16 MB
+ * plus 4 MB per second. The watch uses its own connection, so it delays no other request. It
+ * requires read permission on the keys.
  *
- * <p>The watch does not set the {@code fragment} option, because splitting messages would cost the member more CPU time than {@code etcdctl watch} does.
+ * <p>The watch does not set the {@code fragment} option, because splitting messages would cost the
+ * member more CPU time than {@code etcdctl watch} does.
  */
 public final class KeyWatch {
 
@@ -56,7 +60,9 @@ public final class KeyWatch {
     }
 
     /**
-     * Returns the request for findings. It omits Secret names, because anyone who can reach the listener can read findings. Its message limit is low, because a message is buffered whole and a sidecar has only 16 MiB for the buffers of all its connections.
+     * Returns the request for findings. It omits Secret names, because anyone who can reach the
+     * listener can read findings. Its message limit is low, because a message is buffered whole and
+     * a sidecar has only 16 MiB for the buffers of all its connections.
      */
     public static Request forFindings() {
       return new Request("", false, false, 4 << 20);
@@ -92,7 +98,8 @@ public final class KeyWatch {
    *
    * @param endpoint one of the member's client URLs
    * @param timeout the maximum time to wait for the watch to start
-   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for
+   *     the user.
    */
   public KeyWatch(URI endpoint, Credentials credentials, Duration timeout, GrpcThreads threads) {
     this(endpoint, credentials, timeout, threads, BYTES);
@@ -109,9 +116,10 @@ public final class KeyWatch {
   }
 
   /**
-   * Returns the minimum time between the starts of two watches, in nanoseconds, that keeps the average traffic within the per-second limits.
+   * Returns the minimum time between the starts of two watches, in nanoseconds, that keeps the
+   * average traffic within the per-second limits.
    */
-  public static long leastPeriodNanos(KeyActivity counted) {
+  public static long minPeriodNanos(KeyActivity counted) {
     double changes = counted.putsPerSecond() + counted.deletesPerSecond();
     long period =
         Math.round(
@@ -146,7 +154,7 @@ public final class KeyWatch {
       Deadline deadline = Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS);
       Stream stream = new Stream(wanted);
       Status failure = stream.run(line, "", request, deadline, nanos);
-      if (failure != null && login.helps(failure, "")) {
+      if (failure != null && login.needsRenewal(failure, "")) {
         String token = login.renew(line.channel(), "", deadline);
         stream = new Stream(wanted);
         failure = stream.run(line, token, request, deadline, nanos);
@@ -179,7 +187,8 @@ public final class KeyWatch {
   }
 
   /**
-   * Builds the request that {@code etcdctl watch --prefix} sends, plus an optional filter that omits delete events.
+   * Builds the request that {@code etcdctl watch --prefix} sends, plus an optional filter that
+   * omits delete events.
    */
   static WatchRequest request(Request wanted) {
     String prefix = wanted.prefix();
@@ -187,7 +196,7 @@ public final class KeyWatch {
     WatchCreateRequest.Builder create =
         WatchCreateRequest.newBuilder()
             .setKey(ByteString.copyFrom(from))
-            .setRangeEnd(ByteString.copyFrom(prefix.isEmpty() ? from : after(from)));
+            .setRangeEnd(ByteString.copyFrom(prefix.isEmpty() ? from : prefixEnd(from)));
     if (!wanted.deletions()) {
       create.addFilters(WatchCreateRequest.FilterType.NODELETE);
     }
@@ -195,17 +204,16 @@ public final class KeyWatch {
   }
 
   /**
-   * Returns the range end for a prefix. The last byte cannot overflow, because UTF-8 never contains 0xff.
+   * Returns the range end for a prefix. The last byte cannot overflow, because UTF-8 never contains
+   * 0xff.
    */
-  private static byte[] after(byte[] prefix) {
-    byte[] after = Arrays.copyOf(prefix, prefix.length);
-    after[after.length - 1]++;
-    return after;
+  private static byte[] prefixEnd(byte[] prefix) {
+    byte[] prefixEnd = Arrays.copyOf(prefix, prefix.length);
+    prefixEnd[prefixEnd.length - 1]++;
+    return prefixEnd;
   }
 
-  /**
-   * Converts the text with which a member rejects a watch to a gRPC status (rpctypes/error.go).
-   */
+  /** Converts the text with which a member rejects a watch to a gRPC status (rpctypes/error.go). */
   private static Status refusal(String reason) {
     String lower = reason.toLowerCase(Locale.ROOT);
     Status code =
@@ -221,9 +229,7 @@ public final class KeyWatch {
         text >= 0 ? reason.substring(text) : "etcdserver: the watch was cancelled " + reason);
   }
 
-  /**
-   * Handles one watch call. All methods except {@link #run} run on the event loop thread.
-   */
+  /** Handles one watch call. All methods except {@link #run} run on the event loop thread. */
   private final class Stream extends ClientCall.Listener<KeyChanges> implements KeyChanges.Sink {
 
     private final int maxMessageBytes;
@@ -241,14 +247,12 @@ public final class KeyWatch {
       counter = wanted.secretNames() ? KeyCounter.showingSecrets() : new KeyCounter();
     }
 
-    /**
-     * Runs the watch and returns the failure status, or null on success.
-     */
+    /** Runs the watch and returns the failure status, or null on success. */
     @Nullable Status run(
         KeptChannel.Line line, String token, WatchRequest request, Deadline deadline, long nanos)
         throws InterruptedException {
       ClientCall<WatchRequest, KeyChanges> open =
-          AuthToken.bearing(line.channel(), token)
+          AuthToken.withToken(line.channel(), token)
               .newCall(
                   METHOD.toBuilder(METHOD.getRequestMarshaller(), new KeyChanges.Marshaller(this))
                       .build(),

@@ -14,19 +14,20 @@ import java.util.List;
 public final class KubernetesKeys {
 
   /**
-   * The known values of the API server's {@code --etcd-prefix}: the default, which k3s also uses, and OpenShift's.
+   * The known values of the API server's {@code --etcd-prefix}: the default, which k3s also uses,
+   * and OpenShift's.
    */
   private static final List<String> PREFIXES = List.of("/registry", "/kubernetes.io");
 
-  /**
-   * Limits the response size in case another application writes keys under the same prefix.
-   */
-  private static final int MOST_KEYS = 64;
+  /** Limits the response size in case another application writes keys under the same prefix. */
+  private static final int MAX_KEYS = 64;
 
   private KubernetesKeys() {}
 
   /**
-   * Returns the API server keys under the first prefix that has any. If there are none, the key of the kube-system namespace shows whether the cluster holds Kubernetes data. Permission denied is an error only if no prefix is readable.
+   * Returns the API server keys under the first prefix that has any. If there are none, the key of
+   * the kube-system namespace shows whether the cluster holds Kubernetes data. Permission denied is
+   * an error only if no prefix is readable.
    */
   public static ReadResult<ApiServerKeys> read(MemberGrpc member) {
     List<ReadResult<ApiServerKeys>> results = new ArrayList<>();
@@ -73,9 +74,9 @@ public final class KubernetesKeys {
             .setRangeEnd(MemberGrpc.bytes(end))
             .setSerializable(true)
             .setKeysOnly(true)
-            .setLimit(MOST_KEYS)
+            .setLimit(MAX_KEYS)
             .build(),
-        answer -> answer.getKvsList());
+        response -> response.getKvsList());
   }
 
   private static boolean forbidden(ReadResult<?> result) {

@@ -48,19 +48,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Sends gRPC requests to one member over a single connection. A call is not retried and finishes within the timeout, which includes the time to connect and authenticate. Errors are returned in the result. After a failure, the next call reconnects if necessary.
+ * Sends gRPC requests to one member over a single connection. A call is not retried and finishes
+ * within the timeout, which includes the time to connect and authenticate. Errors are returned in
+ * the result. After a failure, the next call reconnects if necessary.
  *
  * <p>This class is thread-safe, and a call that hangs does not delay other calls.
  */
 public final class MemberGrpc implements AutoCloseable {
 
   /**
-   * The minimum timeout for a hash request. Hashing reads the whole database, and etcd continues even if the client gives up.
+   * The minimum timeout for a hash request. Hashing reads the whole database, and etcd continues
+   * even if the client gives up.
    */
   private static final long HASH_TIMEOUT_NANOS = 60_000_000_000L;
 
   /**
-   * The timeout for a leadership transfer. A transfer takes about three fdatasyncs on the leader, so the normal timeout is too short.
+   * The timeout for a leadership transfer. A transfer takes about three fdatasyncs on the leader,
+   * so the normal timeout is too short.
    */
   private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -77,7 +81,8 @@ public final class MemberGrpc implements AutoCloseable {
    * @param credentials the credentials, shared by all members
    * @param timeout the total timeout of each call
    * @param threads the gRPC threads, shared by all members
-   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for
+   *     the user.
    */
   public MemberGrpc(URI endpoint, Credentials credentials, Duration timeout, GrpcThreads threads) {
     this(endpoint, credentials, timeout, threads, NameService.SYSTEM);
@@ -105,16 +110,15 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   /**
-   * Requests the member's status (Maintenance.Status). The member responds without contacting its peers.
+   * Requests the member's status (Maintenance.Status). The member responds without contacting its
+   * peers.
    */
   public ReadResult<StatusReading> status() {
     return call(
         MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), MemberGrpc::status);
   }
 
-  /**
-   * Requests the active alarms. This requires a quorum.
-   */
+  /** Requests the active alarms. This requires a quorum. */
   public ReadResult<List<Alarm>> alarms() {
     return call(
         MaintenanceGrpc.getAlarmMethod(),
@@ -122,9 +126,7 @@ public final class MemberGrpc implements AutoCloseable {
         MemberGrpc::alarms);
   }
 
-  /**
-   * Requests the member list. The member responds without contacting its peers.
-   */
+  /** Requests the member list. The member responds without contacting its peers. */
   public ReadResult<List<MemberInfo>> members() {
     return call(
         ClusterGrpc.getMemberListMethod(),
@@ -158,7 +160,9 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   /**
-   * Returns the minimum lease TTL that the member grants, in seconds. The lease created for this is revoked immediately, and expires on its own if the revocation fails. It has no keys, so it creates no revision.
+   * Returns the minimum lease TTL that the member grants, in seconds. The lease created for this is
+   * revoked immediately, and expires on its own if the revocation fails. It has no keys, so it
+   * creates no revision.
    */
   public ReadResult<Long> shortestLeaseSeconds() {
     ReadResult<LeaseGrantResponse> granted =
@@ -177,7 +181,8 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   /**
-   * Requests the hash of all keys and values up to a revision. This makes the member read its whole database. It requires the root role if authentication is enabled.
+   * Requests the hash of all keys and values up to a revision. This makes the member read its whole
+   * database. It requires the root role if authentication is enabled.
    */
   public ReadResult<DataHash> hash(long revision) {
     return call(
@@ -188,7 +193,8 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   /**
-   * Transfers the leadership from this member to another, and waits up to 10s for the transfer. Fails if this member is not the leader. Requires the root role if authentication is enabled.
+   * Transfers the leadership from this member to another, and waits up to 10s for the transfer.
+   * Fails if this member is not the leader. Requires the root role if authentication is enabled.
    *
    * @param targetId the ID of the new leader, in lowercase hexadecimal
    * @return the target's ID
@@ -219,14 +225,16 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   /**
-   * Reads a key, which does not have to exist, and returns the store's revision. This requires a quorum.
+   * Reads a key, which does not have to exist, and returns the store's revision. This requires a
+   * quorum.
    */
   public ReadResult<Long> linearizableRead(String key) {
     return read(key, false);
   }
 
   /**
-   * Reads a key, which does not have to exist, and returns the store's revision. The member responds without contacting its peers.
+   * Reads a key, which does not have to exist, and returns the store's revision. The member
+   * responds without contacting its peers.
    */
   public ReadResult<Long> serializableRead(String key) {
     return read(key, true);
@@ -243,9 +251,7 @@ public final class MemberGrpc implements AutoCloseable {
     return ByteString.copyFrom(text, StandardCharsets.UTF_8);
   }
 
-  /**
-   * Closes the connection, which fails any calls in flight.
-   */
+  /** Closes the connection, which fails any calls in flight. */
   @Override
   public void close() {
     kept.close();
@@ -263,7 +269,8 @@ public final class MemberGrpc implements AutoCloseable {
     try {
       UnaryCall<A> call = answer(line.channel(), method, message, deadline);
       line.answered();
-      return ReadResult.answered(call.startNanos(), call.endNanos(), reading.apply(call.answer()));
+      return ReadResult.answered(
+          call.startNanos(), call.endNanos(), reading.apply(call.response()));
     } catch (StatusRuntimeException failure) {
       long end = System.nanoTime();
       note(line, failure.getStatus());
@@ -285,14 +292,14 @@ public final class MemberGrpc implements AutoCloseable {
     CallOptions options = CallOptions.DEFAULT.withDeadline(deadline);
     String token = login.token();
     try {
-      return UnaryCall.call(loop, AuthToken.bearing(channel, token), method, options, message);
+      return UnaryCall.call(loop, AuthToken.withToken(channel, token), method, options, message);
     } catch (StatusRuntimeException failure) {
-      if (!login.helps(failure.getStatus(), token)) {
+      if (!login.needsRenewal(failure.getStatus(), token)) {
         throw failure;
       }
     }
     String renewed = login.renew(channel, token, deadline);
-    return UnaryCall.call(loop, AuthToken.bearing(channel, renewed), method, options, message);
+    return UnaryCall.call(loop, AuthToken.withToken(channel, renewed), method, options, message);
   }
 
   static StatusReading status(StatusResponse answer) {

@@ -8,7 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the status fields that were added in etcd 3.6 and later (StatusResponse in etcd's rpc.proto). jetcd's stubs lack these fields, but protobuf keeps them as unknown fields.
+ * Reads the status fields that were added in etcd 3.6 and later (StatusResponse in etcd's
+ * rpc.proto). jetcd's stubs lack these fields, but protobuf keeps them as unknown fields.
  */
 final class StatusFields {
 
@@ -20,19 +21,18 @@ final class StatusFields {
 
   private final UnknownFieldSet fields;
 
-  StatusFields(StatusResponse answer) {
-    this.fields = answer.getUnknownFields();
+  StatusFields(StatusResponse response) {
+    this.fields = response.getUnknownFields();
   }
 
-  /**
-   * Returns the storage version of the member's data, or an empty string if it is unknown.
-   */
+  /** Returns the storage version of the member's data, or an empty string if it is unknown. */
   String storageVersion() {
     return text(fields, STORAGE_VERSION);
   }
 
   /**
-   * Returns the quota in bytes, or null if it is unknown or disabled. etcd reports a disabled quota as a negative number.
+   * Returns the quota in bytes, or null if it is unknown or disabled. etcd reports a disabled quota
+   * as a negative number.
    */
   @Nullable Long quotaBytes() {
     List<Long> quota = fields.getField(DB_SIZE_QUOTA).getVarintList();

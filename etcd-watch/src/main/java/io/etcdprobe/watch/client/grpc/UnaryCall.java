@@ -14,9 +14,12 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one unary gRPC call on the event loop thread and wakes the calling thread only once. gRPC's own blocking call hands over the response's headers, message and completion separately, and thread wake-ups are most of the cost of a small call (see decision 0011).
+ * Runs one unary gRPC call on the event loop thread and wakes the calling thread only once. gRPC's
+ * own blocking call hands over the response's headers, message and completion separately, and
+ * thread wake-ups are most of the cost of a small call (see decision 0011).
  *
- * <p>The start and end times are also taken on the event loop thread, so they exclude the handoff between threads.
+ * <p>The start and end times are also taken on the event loop thread, so they exclude the handoff
+ * between threads.
  */
 final class UnaryCall<A> {
 
@@ -25,7 +28,7 @@ final class UnaryCall<A> {
   // These fields are written before the latch is released.
   private long startNanos;
   private long endNanos;
-  private @Nullable A answer;
+  private @Nullable A response;
   private @Nullable Throwable failure;
 
   private UnaryCall() {}
@@ -34,8 +37,10 @@ final class UnaryCall<A> {
    * Sends the request and waits for the response.
    *
    * @param loop runs tasks sequentially on the event loop thread
-   * @param options the call options, which must include a deadline because the wait has no other timeout
-   * @throws StatusRuntimeException if the call fails. If the thread is interrupted, the code is {@code CANCELLED} and the interrupt status stays set.
+   * @param options the call options, which must include a deadline because the wait has no other
+   *     timeout
+   * @throws StatusRuntimeException if the call fails. If the thread is interrupted, the code is
+   *     {@code CANCELLED} and the interrupt status stays set.
    */
   static <Q, A> UnaryCall<A> call(
       Executor loop,
@@ -70,9 +75,9 @@ final class UnaryCall<A> {
   private <Q> void start(ClientCall<Q, A> call, Q message) {
     startNanos = System.nanoTime();
     try {
-      ClientCalls.asyncUnaryCall(call, message, new Ending());
-    } catch (RuntimeException | Error unbegun) {
-      end(unbegun);
+      ClientCalls.asyncUnaryCall(call, message, new ResponseObserver());
+    } catch (RuntimeException | Error startFailure) {
+      end(startFailure);
     }
   }
 
@@ -82,14 +87,12 @@ final class UnaryCall<A> {
     ended.countDown();
   }
 
-  /**
-   * Receives the response or error from gRPC and completes the call.
-   */
-  private final class Ending implements StreamObserver<A> {
+  /** Receives the response or error from gRPC and completes the call. */
+  private final class ResponseObserver implements StreamObserver<A> {
 
     @Override
     public void onNext(A message) {
-      answer = message;
+      response = message;
     }
 
     @Override
@@ -100,30 +103,26 @@ final class UnaryCall<A> {
     @Override
     public void onCompleted() {
       end(
-          answer == null
+          response == null
               ? Status.INTERNAL.withDescription("closed without a response").asRuntimeException()
               : null);
     }
   }
 
-  A answer() {
-    A given = answer;
+  A response() {
+    A given = response;
     if (given == null) {
       throw new IllegalStateException("no response");
     }
     return given;
   }
 
-  /**
-   * Returns the time at which the call started, as a nanoTime value.
-   */
+  /** Returns the time at which the call started, as a nanoTime value. */
   long startNanos() {
     return startNanos;
   }
 
-  /**
-   * Returns the time at which the response was complete, as a nanoTime value.
-   */
+  /** Returns the time at which the response was complete, as a nanoTime value. */
   long endNanos() {
     return endNanos;
   }

@@ -3,9 +3,7 @@ package io.etcdprobe.watch.client.http;
 import io.etcdprobe.watch.live.timer.Timer;
 import java.util.concurrent.Future;
 
-/**
- * Closes a connection at a deadline, which aborts the call that is blocked on it.
- */
+/** Closes a connection at a deadline, which aborts the call that is blocked on it. */
 final class CallTimeout implements AutoCloseable {
 
   private final Connection connection;
@@ -22,9 +20,7 @@ final class CallTimeout implements AutoCloseable {
     connection.close();
   }
 
-  /**
-   * Returns whether the deadline passed and the connection was closed.
-   */
+  /** Returns whether the deadline passed and the connection was closed. */
   boolean expired() {
     return expired;
   }

@@ -61,7 +61,7 @@ public final class CertificateReader {
       for (InetAddress address :
           new HostResolver(url, NameService.SYSTEM).addresses(timeout.toNanos())) {
         try {
-          shakeHands(url, address, recorder);
+          handshake(url, address, recorder);
         } catch (IOException failed) {
           failure = OneLine.brief(String.valueOf(failed.getMessage()));
         }
@@ -75,8 +75,7 @@ public final class CertificateReader {
     throw new SourceException(Kind.TLS, location + ": " + failure);
   }
 
-  private void shakeHands(ClientUrl url, InetAddress address, Recorder recorder)
-      throws IOException {
+  private void handshake(ClientUrl url, InetAddress address, Recorder recorder) throws IOException {
     try (Socket socket = new Socket()) {
       int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
       socket.connect(new InetSocketAddress(address, url.port()), millis);
@@ -93,9 +92,7 @@ public final class CertificateReader {
     }
   }
 
-  /**
-   * Accepts any server and records its certificate chain.
-   */
+  /** Accepts any server and records its certificate chain. */
   private static final class Recorder implements X509TrustManager {
 
     List<X509Certificate> chain = List.of();

@@ -34,7 +34,8 @@ import org.apache.hc.core5.http.message.MessageSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Represents an HTTP/1.1 connection to a member, which carries one request at a time. Calls block, and are aborted if another thread closes the connection or the calling thread is interrupted.
+ * Represents an HTTP/1.1 connection to a member, which carries one request at a time. Calls block,
+ * and are aborted if another thread closes the connection or the calling thread is interrupted.
  */
 final class Connection implements AutoCloseable {
 
@@ -44,31 +45,26 @@ final class Connection implements AutoCloseable {
 
   private static final int BUFFER_BYTES = 4 << 10;
 
-  /**
-   * The maximum number of interim (1xx) responses before the final response.
-   */
-  private static final int MAX_INTERIM_ANSWERS = 5;
+  /** The maximum number of interim (1xx) responses before the final response. */
+  private static final int MAX_INTERIM_RESPONSES = 5;
 
   /**
-   * The first byte of the SETTINGS frame that an HTTP/2 server sends first. It is the high byte of the frame's three-byte length.
+   * The first byte of the SETTINGS frame that an HTTP/2 server sends first. It is the high byte of
+   * the frame's three-byte length.
    */
   private static final int HTTP_2_FRAME = 0;
 
-  /**
-   * Signals that the server supports only HTTP/2, as a gRPC-only port does.
-   */
-  static final class Http2AloneException extends ProtocolException {
+  /** Signals that the server supports only HTTP/2, as a gRPC-only port does. */
+  static final class Http2OnlyException extends ProtocolException {
 
     private static final long serialVersionUID = 1L;
 
-    Http2AloneException() {
+    Http2OnlyException() {
       super("HTTP/2 alone");
     }
   }
 
-  /**
-   * The stages that a connection goes through after the TCP connection is established.
-   */
+  /** The stages that a connection goes through after the TCP connection is established. */
   enum Stage {
     HANDSHAKE,
     ASKED,
@@ -78,7 +74,7 @@ final class Connection implements AutoCloseable {
   private final SocketChannel channel;
   private final @Nullable SSLContext identity;
   private volatile Stage stage = Stage.HANDSHAKE;
-  private boolean proven;
+  private boolean everResponded;
   private boolean offersHttp2;
 
   private final SessionInputBufferImpl buffer =
@@ -89,7 +85,7 @@ final class Connection implements AutoCloseable {
   private InputStream in = InputStream.nullInputStream();
   private OutputStream out = OutputStream.nullOutputStream();
 
-  private @Nullable HttpResponse answer;
+  private @Nullable HttpResponse response;
 
   /**
    * Opens a socket without connecting yet.
@@ -102,7 +98,8 @@ final class Connection implements AutoCloseable {
   }
 
   /**
-   * Connects to an address. The timeout starts with the SYN, and the socket is checked once more when it expires. A pause of this process therefore cannot make a host look unreachable.
+   * Connects to an address. The timeout starts with the SYN, and the socket is checked once more
+   * when it expires. A pause of this process therefore cannot make a host look unreachable.
    *
    * @throws SocketTimeoutException if the host does not respond within the timeout
    */
@@ -111,17 +108,16 @@ final class Connection implements AutoCloseable {
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
   }
 
-  /**
-   * Offers HTTP/2 through ALPN. Call this before the handshake.
-   */
+  /** Offers HTTP/2 through ALPN. Call this before the handshake. */
   void offerHttp2() {
     offersHttp2 = true;
   }
 
   /**
-   * Returns whether the server starts with an HTTP/2 frame before any request, as a gRPC-only port does.
+   * Returns whether the server starts with an HTTP/2 frame before any request, as a gRPC-only port
+   * does.
    */
-  boolean greetsInHttp2() throws IOException {
+  boolean sendsHttp2Preface() throws IOException {
     return in.read() == HTTP_2_FRAME;
   }
 
@@ -130,7 +126,7 @@ final class Connection implements AutoCloseable {
    *
    * @param host the name that the member's certificate must contain
    */
-  void shakeHands(String host, int port) throws IOException {
+  void handshake(String host, int port) throws IOException {
     Socket socket = channel.socket();
     if (identity != null) {
       SSLSocket secured =
@@ -154,21 +150,21 @@ final class Connection implements AutoCloseable {
    * @throws ProtocolException if the response is not HTTP/1
    */
   HttpResponse send(String request) throws IOException {
-    answer = null;
+    response = null;
     stage = Stage.ASKED;
     out.write(request.getBytes(StandardCharsets.ISO_8859_1));
     out.flush();
     InputStream framed = new FramedInput(in);
     try {
       ClassicHttpResponse head = finalHead(framed);
-      answer =
+      response =
           new HttpResponse(
               head.getCode(),
               header(head, HttpHeaders.LOCATION),
               header(head, HttpHeaders.DATE),
               DefaultConnectionReuseStrategy.INSTANCE.keepAlive(null, head, null),
               body(head, framed));
-      return answer;
+      return response;
     } catch (HttpException | IllegalArgumentException invalid) {
       // HttpCore reports a status of 0 or a negative version as an illegal argument.
       ProtocolException failure = new ProtocolException("an invalid response");
@@ -178,7 +174,7 @@ final class Connection implements AutoCloseable {
   }
 
   private ClassicHttpResponse finalHead(InputStream framed) throws IOException, HttpException {
-    for (int i = 0; i <= MAX_INTERIM_ANSWERS; i++) {
+    for (int i = 0; i <= MAX_INTERIM_RESPONSES; i++) {
       ClassicHttpResponse head = parser.parse(buffer, framed);
       if (head.getVersion().getMajor() != 1 || head.getCode() < 100 || head.getCode() > 599) {
         throw new ProtocolException("an invalid status line");
@@ -210,7 +206,8 @@ final class Connection implements AutoCloseable {
   }
 
   /**
-   * Detects the first byte of a response, and throws if the connection closes early. HttpCore would otherwise accept truncated headers as complete.
+   * Detects the first byte of a response, and throws if the connection closes early. HttpCore would
+   * otherwise accept truncated headers as complete.
    */
   private final class FramedInput extends FilterInputStream {
 
@@ -227,9 +224,9 @@ final class Connection implements AutoCloseable {
       }
       if (stage == Stage.ASKED) {
         stage = Stage.ANSWERED;
-        proven = true;
+        everResponded = true;
         if (bytes[offset] == HTTP_2_FRAME) {
-          throw new Http2AloneException();
+          throw new Http2OnlyException();
         }
       }
       return count;
@@ -241,10 +238,11 @@ final class Connection implements AutoCloseable {
   }
 
   /**
-   * Returns whether the server completed the TLS handshake but never sent a byte, which suggests that it rejected the client certificate.
+   * Returns whether the server completed the TLS handshake but never sent a byte, which suggests
+   * that it rejected the client certificate.
    */
   boolean refusesIdentity() {
-    return identity != null && stage == Stage.ASKED && !proven;
+    return identity != null && stage == Stage.ASKED && !everResponded;
   }
 
   boolean isOf(@Nullable SSLContext current) {
@@ -252,10 +250,11 @@ final class Connection implements AutoCloseable {
   }
 
   /**
-   * Returns whether the connection can carry another request, which requires that the last response was read completely.
+   * Returns whether the connection can carry another request, which requires that the last response
+   * was read completely.
    */
   boolean reusable() {
-    HttpResponse last = answer;
+    HttpResponse last = response;
     return last != null
         && last.keptAlive()
         && last.body().ended()
@@ -263,9 +262,7 @@ final class Connection implements AutoCloseable {
         && channel.isOpen();
   }
 
-  /**
-   * Returns whether the server closed the idle connection or sent unexpected data.
-   */
+  /** Returns whether the server closed the idle connection or sent unexpected data. */
   boolean stale() {
     try {
       channel.configureBlocking(false);

@@ -8,9 +8,7 @@ import java.util.Set;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Pools the connections to one member, both active and idle.
- */
+/** Pools the connections to one member, both active and idle. */
 final class Connections implements AutoCloseable {
 
   private final Deque<Connection> idle = new ArrayDeque<>();
@@ -18,7 +16,8 @@ final class Connections implements AutoCloseable {
   private boolean closed;
 
   /**
-   * Returns a usable idle connection with the given TLS context, or null if there is none. Closes any stale or outdated connections that it finds.
+   * Returns a usable idle connection with the given TLS context, or null if there is none. Closes
+   * any stale or outdated connections that it finds.
    */
   @Nullable Connection kept(@Nullable SSLContext identity) {
     for (Connection connection = poll(); connection != null; connection = poll()) {
@@ -34,9 +33,7 @@ final class Connections implements AutoCloseable {
     return idle.pollLast();
   }
 
-  /**
-   * Creates a connection that is not connected yet.
-   */
+  /** Creates a connection that is not connected yet. */
   synchronized Connection create(@Nullable SSLContext identity) throws IOException {
     if (closed) {
       throw new IOException("closed");
@@ -46,10 +43,8 @@ final class Connections implements AutoCloseable {
     return connection;
   }
 
-  /**
-   * Returns the connection to the pool if it is reusable, and closes it otherwise.
-   */
-  void giveBack(Connection connection) {
+  /** Returns the connection to the pool if it is reusable, and closes it otherwise. */
+  void release(Connection connection) {
     if (!keep(connection)) {
       close(connection);
     }
@@ -70,9 +65,7 @@ final class Connections implements AutoCloseable {
     }
   }
 
-  /**
-   * Closes all connections, including those in use.
-   */
+  /** Closes all connections, including those in use. */
   @Override
   public synchronized void close() {
     closed = true;

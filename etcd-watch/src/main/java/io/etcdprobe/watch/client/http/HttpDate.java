@@ -11,9 +11,7 @@ final class HttpDate {
 
   private HttpDate() {}
 
-  /**
-   * Returns the date in seconds since the epoch, or empty if the text is not a valid HTTP date.
-   */
+  /** Returns the date in seconds since the epoch, or empty if the text is not a valid HTTP date. */
   static OptionalLong seconds(String text) {
     try {
       OffsetDateTime time = OffsetDateTime.parse(text, RFC_1123_DATE_TIME);

@@ -20,7 +20,8 @@ record HttpResponse(
     ResponseBody body) {
 
   /**
-   * Returns the time of the response by the member's clock, in seconds since the epoch, or empty if it is unknown.
+   * Returns the time of the response by the member's clock, in seconds since the epoch, or empty if
+   * it is unknown.
    */
   OptionalLong serverSeconds() {
     return date == null ? OptionalLong.empty() : HttpDate.seconds(date);

@@ -33,7 +33,10 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the HTTP endpoints of one member over persistent connections. Each call is one exchange without retries. The timeout covers everything from name resolution to the last byte of the body. If a name has several addresses, they are tried in order until one accepts a connection, and each gets an equal share of the remaining time. Exception messages start with the URL.
+ * Reads the HTTP endpoints of one member over persistent connections. Each call is one exchange
+ * without retries. The timeout covers everything from name resolution to the last byte of the body.
+ * If a name has several addresses, they are tried in order until one accepts a connection, and each
+ * gets an equal share of the remaining time. Exception messages start with the URL.
  *
  * <p>This class is thread-safe. Concurrent calls use separate connections.
  */
@@ -44,24 +47,18 @@ public final class MemberHttp implements AutoCloseable {
   private final HostResolver host;
   private final Duration timeout;
 
-  /**
-   * Additional header lines for every request, each ending with CRLF.
-   */
+  /** Additional header lines for every request, each ending with CRLF. */
   private final String headers;
 
   private final Connections connections = new Connections();
   private final DebugVarsParser variables = new DebugVarsParser();
 
-  private final ReentrantLock looking = new ReentrantLock();
+  private final ReentrantLock grpcCheckLock = new ReentrantLock();
 
-  /**
-   * Whether the port serves only gRPC. Guarded by the lock.
-   */
-  private boolean grpcAlone;
+  /** Whether the port serves only gRPC. Guarded by the lock. */
+  private boolean grpcOnly;
 
-  /**
-   * Parses an HTTP response.
-   */
+  /** Parses an HTTP response. */
   @FunctionalInterface
   interface Reading<T> {
     T read(HttpResponse answer) throws SourceException, IOException;
@@ -70,10 +67,12 @@ public final class MemberHttp implements AutoCloseable {
   /**
    * Creates a client without connecting yet.
    *
-   * @param tls supplies the TLS context before each https request. A changed context causes a new connection.
+   * @param tls supplies the TLS context before each https request. A changed context causes a new
+   *     connection.
    * @param endpoint the scheme, host and port of one of the member's client URLs
    * @param timeout the total timeout of each request
-   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for
+   *     the user.
    */
   public MemberHttp(Supplier<SSLContext> tls, URI endpoint, Duration timeout) {
     this(tls, endpoint, timeout, NameService.SYSTEM);
@@ -82,7 +81,8 @@ public final class MemberHttp implements AutoCloseable {
   /**
    * Creates a client that resolves host names with the given name service.
    *
-   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for
+   *     the user.
    */
   public MemberHttp(Supplier<SSLContext> tls, URI endpoint, Duration timeout, NameService names) {
     this(tls, endpoint, timeout, names, "");
@@ -168,9 +168,7 @@ public final class MemberHttp implements AutoCloseable {
     }
   }
 
-  /**
-   * Requests a path and parses the response, regardless of its status code.
-   */
+  /** Requests a path and parses the response, regardless of its status code. */
   <T> T get(String path, Reading<T> reading) throws SourceException, InterruptedException {
     try {
       return answer(path, reading, System.nanoTime() + timeout.toNanos());
@@ -186,9 +184,7 @@ public final class MemberHttp implements AutoCloseable {
         fault.kind(), endpoint + path + ": " + fault.getMessage(), fault.getCause());
   }
 
-  /**
-   * Signals that a pooled connection was closed before a response arrived.
-   */
+  /** Signals that a pooled connection was closed before a response arrived. */
   private static final class ClosedMeanwhileException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -210,26 +206,29 @@ public final class MemberHttp implements AutoCloseable {
     try {
       return exchange(fresh, true, path, reading, deadline);
     } catch (SourceException failed) {
-      if (fresh.refusesIdentity() && servesGrpcAlone(identity, deadline)) {
-        throw TransportFault.of(endpoint, new Connection.Http2AloneException());
+      if (fresh.refusesIdentity() && servesOnlyGrpc(identity, deadline)) {
+        throw TransportFault.of(endpoint, new Connection.Http2OnlyException());
       }
       throw failed;
     }
   }
 
   /**
-   * Returns whether a TLS port serves only gRPC. Since 2024 (grpc-go 1.67), gRPC servers disconnect clients that do not offer HTTP/2 through ALPN, which looks like a rejected client certificate. To tell the two apart, one thread at a time connects with HTTP/2, and a positive result is cached.
+   * Returns whether a TLS port serves only gRPC. Since 2024 (grpc-go 1.67), gRPC servers disconnect
+   * clients that do not offer HTTP/2 through ALPN, which looks like a rejected client certificate.
+   * To tell the two apart, one thread at a time connects with HTTP/2, and a positive result is
+   * cached.
    */
-  private boolean servesGrpcAlone(@Nullable SSLContext identity, long deadline)
+  private boolean servesOnlyGrpc(@Nullable SSLContext identity, long deadline)
       throws InterruptedException, IOException {
-    if (!looking.tryLock(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+    if (!grpcCheckLock.tryLock(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
       return false;
     }
     try {
-      grpcAlone = grpcAlone || greetsInHttp2(identity, deadline);
-      return grpcAlone;
+      grpcOnly = grpcOnly || greetsInHttp2(identity, deadline);
+      return grpcOnly;
     } finally {
-      looking.unlock();
+      grpcCheckLock.unlock();
     }
   }
 
@@ -243,8 +242,8 @@ public final class MemberHttp implements AutoCloseable {
     }
     try (CallTimeout limit = new CallTimeout(connection, deadline - System.nanoTime())) {
       connection.offerHttp2();
-      connection.shakeHands(endpoint.host(), endpoint.port());
-      return connection.greetsInHttp2() && !limit.expired();
+      connection.handshake(endpoint.host(), endpoint.port());
+      return connection.sendsHttp2Preface() && !limit.expired();
     } catch (IOException refused) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
@@ -255,9 +254,7 @@ public final class MemberHttp implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns a connection to the first of the host's addresses that accepts it.
-   */
+  /** Returns a connection to the first of the host's addresses that accepts it. */
   private Connection connected(@Nullable SSLContext identity, long deadline)
       throws SourceException, InterruptedException, IOException {
     List<InetAddress> addresses = addresses(deadline);
@@ -278,7 +275,9 @@ public final class MemberHttp implements AutoCloseable {
   }
 
   /**
-   * Connects within {@code nanos}. A timeout marks the host as unreachable only if {@code nanos} is at least half of {@code fullShare}, because a slow lookup or a pause of this process may have used up the time.
+   * Connects within {@code nanos}. A timeout marks the host as unreachable only if {@code nanos} is
+   * at least half of {@code fullShare}, because a slow lookup or a pause of this process may have
+   * used up the time.
    */
   private void connect(Connection connection, InetAddress address, long nanos, long fullShare)
       throws SourceException, InterruptedException {
@@ -315,7 +314,7 @@ public final class MemberHttp implements AutoCloseable {
     try (CallTimeout limit = new CallTimeout(connection, deadline - System.nanoTime())) {
       try {
         if (fresh) {
-          connection.shakeHands(endpoint.host(), endpoint.port());
+          connection.handshake(endpoint.host(), endpoint.port());
         }
         return reading.read(connection.send(request(path)));
       } catch (IOException failure) {
@@ -325,9 +324,9 @@ public final class MemberHttp implements AutoCloseable {
         if (!limit.expired() && !fresh && connection.stage() == Stage.ASKED) {
           throw new ClosedMeanwhileException();
         }
-        throw limit.expired() ? late(connection, failure) : fault(connection, failure);
+        throw limit.expired() ? timeoutFault(connection, failure) : fault(connection, failure);
       } finally {
-        connections.giveBack(connection);
+        connections.release(connection);
       }
     }
   }
@@ -342,11 +341,11 @@ public final class MemberHttp implements AutoCloseable {
         + "\r\n";
   }
 
-  private SourceException late(Connection connection, IOException failure) {
+  private SourceException timeoutFault(Connection connection, IOException failure) {
     return switch (connection.stage()) {
       case HANDSHAKE -> TransportFault.unconnected(timeout, failure);
-      case ASKED -> TransportFault.unanswered(timeout, failure);
-      case ANSWERED -> TransportFault.late(timeout, failure);
+      case ASKED -> TransportFault.responseTimeout(timeout, failure);
+      case ANSWERED -> TransportFault.readTimeout(timeout, failure);
     };
   }
 
@@ -357,9 +356,7 @@ public final class MemberHttp implements AutoCloseable {
         : TransportFault.of(endpoint, failure);
   }
 
-  /**
-   * Closes all connections, which cancels the requests in flight.
-   */
+  /** Closes all connections, which cancels the requests in flight. */
   @Override
   public void close() {
     connections.close();

@@ -4,14 +4,15 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Wraps the body of a response so that closing it does nothing. HttpCore's own stream would read to the end when closed.
+ * Wraps the body of a response so that closing it does nothing. HttpCore's own stream would read to
+ * the end when closed.
  */
 final class ResponseBody extends InputStream {
 
   /**
    * The maximum number of bytes to read from an unwanted body so that the connection can be reused.
    */
-  private static final int WORTH_DRAINING_BYTES = 64 << 10;
+  private static final int MAX_DRAIN_BYTES = 64 << 10;
 
   private final InputStream content;
   private boolean ended;
@@ -38,12 +39,10 @@ final class ResponseBody extends InputStream {
     return count;
   }
 
-  /**
-   * Reads and discards the rest of an unwanted body, so that the connection can be reused.
-   */
+  /** Reads and discards the rest of an unwanted body, so that the connection can be reused. */
   void drain() {
     try {
-      readNBytes(WORTH_DRAINING_BYTES);
+      readNBytes(MAX_DRAIN_BYTES);
     } catch (IOException notKept) {
       return;
     }

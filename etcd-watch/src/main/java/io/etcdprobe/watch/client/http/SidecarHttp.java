@@ -19,9 +19,10 @@ public final class SidecarHttp {
   private static final String INSPECT = "?inspect";
 
   /**
-   * The maximum age of a report that still counts as current. A sidecar produces a report every 1s to 2s.
+   * The maximum age of a report that still counts as current. A sidecar produces a report every 1s
+   * to 2s.
    */
-  public static final Duration OLDEST = Duration.ofSeconds(30);
+  public static final Duration MAX_REPORT_AGE = Duration.ofSeconds(30);
 
   private SidecarHttp() {}
 
@@ -31,19 +32,21 @@ public final class SidecarHttp {
    * @param credentials the credentials for the listener, and the trusted CAs
    * @param address the scheme, host and port of the listener
    * @param timeout the total timeout of the request
-   * @param oldest the maximum age of the report, in whole seconds
+   * @param maxAge the maximum age of the report, in whole seconds
    * @param inspect whether the sidecar should take new readings for its next reports
-   * @throws SourceException if no current report is available. The message is one line for the user.
-   * @throws IllegalArgumentException if the address is not a valid URL. The message is meant for the user.
+   * @throws SourceException if no current report is available. The message is one line for the
+   *     user.
+   * @throws IllegalArgumentException if the address is not a valid URL. The message is meant for
+   *     the user.
    */
   public static SidecarVerdict lastVerdict(
-      Credentials credentials, URI address, Duration timeout, Duration oldest, boolean inspect)
+      Credentials credentials, URI address, Duration timeout, Duration maxAge, boolean inspect)
       throws SourceException, InterruptedException {
     try (MemberHttp listener =
         new MemberHttp(
             credentials::sslContext, address, timeout, NameService.SYSTEM, login(credentials))) {
       return listener.get(
-          inspect ? PAGE + INSPECT : PAGE, answer -> verdict(answer, oldest.toSeconds()));
+          inspect ? PAGE + INSPECT : PAGE, response -> verdict(response, maxAge.toSeconds()));
     } catch (SourceException fault) {
       throw new SourceException(fault.kind(), explained(address, fault), fault);
     }
@@ -67,9 +70,9 @@ public final class SidecarHttp {
     return "Authorization: Basic " + Base64.getEncoder().encodeToString(both) + "\r\n";
   }
 
-  private static SidecarVerdict verdict(HttpResponse answer, long oldestSeconds)
+  private static SidecarVerdict verdict(HttpResponse response, long maxAgeSeconds)
       throws SourceException, IOException {
-    switch (answer.status()) {
+    switch (response.status()) {
       case 200 -> {}
       case 401 ->
           throw new SourceException(
@@ -79,16 +82,16 @@ public final class SidecarHttp {
           throw new SourceException(
               Kind.UNAVAILABLE, "the sidecar is still starting. Try again in a few seconds");
       // A TLS port responds with 400 to a plain HTTP request.
-      case 400 -> throw StatusFault.of(answer);
+      case 400 -> throw StatusFault.of(response);
       default ->
           throw new SourceException(
               Kind.GARBAGE,
-              "this server is not an etcd-probe sidecar (status " + answer.status() + ")");
+              "this server is not an etcd-probe sidecar (status " + response.status() + ")");
     }
-    SidecarVerdict verdict = VerdictParser.parse(answer.body());
+    SidecarVerdict verdict = VerdictParser.parse(response.body());
     // Both times come from the sidecar's clock.
-    long age = answer.serverSeconds().orElse(0) - verdict.watch().time().getEpochSecond();
-    if (age > oldestSeconds) {
+    long age = response.serverSeconds().orElse(0) - verdict.watch().time().getEpochSecond();
+    if (age > maxAgeSeconds) {
       throw new SourceException(
           Kind.UNAVAILABLE,
           "the sidecar's last report is " + age + "s old, so it is stuck. Check its log");

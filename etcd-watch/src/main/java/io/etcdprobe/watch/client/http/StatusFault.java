@@ -12,7 +12,8 @@ import java.util.Objects;
 final class StatusFault {
 
   /**
-   * The body of the 400 response that a Go TLS server sends to a plain HTTP request (net/http, server.go).
+   * The body of the 400 response that a Go TLS server sends to a plain HTTP request (net/http,
+   * server.go).
    */
   private static final String WANTS_TLS = "Client sent an HTTP request to an HTTPS server";
 

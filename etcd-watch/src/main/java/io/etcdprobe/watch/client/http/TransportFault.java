@@ -20,9 +20,7 @@ import org.apache.hc.core5.http.MessageConstraintException;
 /** Explains a failed HTTP exchange to the user. */
 final class TransportFault {
 
-  /**
-   * The maximum number of causes to follow, because an exception chain may be circular.
-   */
+  /** The maximum number of causes to follow, because an exception chain may be circular. */
   private static final int MAX_CAUSES = 16;
 
   private final ClientUrl endpoint;
@@ -37,15 +35,14 @@ final class TransportFault {
     }
   }
 
-  /**
-   * Returns an exception that explains a failed connection or request.
-   */
+  /** Returns an exception that explains a failed connection or request. */
   static SourceException of(ClientUrl endpoint, Throwable failure) {
     return new TransportFault(endpoint, failure).explain(failure);
   }
 
   /**
-   * Returns an exception that explains a failure as a TLS problem, regardless of its exception type.
+   * Returns an exception that explains a failure as a TLS problem, regardless of its exception
+   * type.
    */
   static SourceException tls(ClientUrl endpoint, Throwable failure) {
     return new TransportFault(endpoint, failure).explainTls(failure);
@@ -70,7 +67,7 @@ final class TransportFault {
     if (has(ConnectException.class) || has(NoRouteToHostException.class)) {
       return connect(failure);
     }
-    if (has(Connection.Http2AloneException.class)) {
+    if (has(Connection.Http2OnlyException.class)) {
       return fault(
           Kind.NOT_ETCD,
           "this port serves only gRPC. Pass the member's --listen-client-http-urls with"
@@ -115,9 +112,7 @@ final class TransportFault {
     return unconnected(Kind.REFUSED, timeout, failure);
   }
 
-  /**
-   * Returns the exception for a connection timeout that does not prove that the server is down.
-   */
+  /** Returns the exception for a connection timeout that does not prove that the server is down. */
   static SourceException unconnected(Duration timeout, Throwable failure) {
     return unconnected(Kind.TIMEOUT, timeout, failure);
   }
@@ -129,17 +124,13 @@ final class TransportFault {
         failure);
   }
 
-  /**
-   * Returns the exception for a response that did not start before the timeout.
-   */
-  static SourceException unanswered(Duration timeout, Throwable failure) {
+  /** Returns the exception for a response that did not start before the timeout. */
+  static SourceException responseTimeout(Duration timeout, Throwable failure) {
     return fault(Kind.TIMEOUT, "timed out after " + text(timeout), failure);
   }
 
-  /**
-   * Returns the exception for a response that started but did not finish before the timeout.
-   */
-  static SourceException late(Duration timeout, Throwable failure) {
+  /** Returns the exception for a response that started but did not finish before the timeout. */
+  static SourceException readTimeout(Duration timeout, Throwable failure) {
     return fault(
         Kind.TIMEOUT, "timed out after " + text(timeout) + " while reading the response", failure);
   }
@@ -153,9 +144,7 @@ final class TransportFault {
         .anyMatch(cause -> Objects.requireNonNullElse(cause.getMessage(), "").contains(text));
   }
 
-  /**
-   * Returns the message of the innermost cause, which is usually the most precise.
-   */
+  /** Returns the message of the innermost cause, which is usually the most precise. */
   private String reason() {
     for (Throwable cause : causes.reversed()) {
       String message = cause.getMessage();

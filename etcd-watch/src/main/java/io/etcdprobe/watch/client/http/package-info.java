@@ -1,5 +1,6 @@
 /**
- * Reads {@code /metrics}, {@code /debug/vars} and {@code /health} from one member over HTTP. Each request has a deadline and is not retried.
+ * Reads {@code /metrics}, {@code /debug/vars} and {@code /health} from one member over HTTP. Each
+ * request has a deadline and is not retried.
  *
  * <pre>{@code
  * var parser = MetricsReadings.parser();
@@ -8,7 +9,9 @@
  * double hasLeader = reading.value(EtcdMetric.HAS_LEADER);
  * }</pre>
  *
- * <p>All data from the server is treated as hostile, so every length is limited. Invalid data causes a {@link io.etcdprobe.watch.client.parse.SourceException} with a one-line message for the user.
+ * <p>All data from the server is treated as hostile, so every length is limited. Invalid data
+ * causes a {@link io.etcdprobe.watch.client.parse.SourceException} with a one-line message for the
+ * user.
  */
 @NullMarked
 package io.etcdprobe.watch.client.http;

@@ -7,9 +7,7 @@ import org.apache.commons.io.input.BoundedInputStream;
 /** Limits the size of a response body. */
 final class BoundedInput {
 
-  /**
-   * Signals that the member sent more bytes than the limit allows.
-   */
+  /** Signals that the member sent more bytes than the limit allows. */
   static final class ExceededException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -18,7 +16,8 @@ final class BoundedInput {
   private BoundedInput() {}
 
   /**
-   * Returns a stream that throws {@link ExceededException} when the limit is exceeded. It never closes {@code in}.
+   * Returns a stream that throws {@link ExceededException} when the limit is exceeded. It never
+   * closes {@code in}.
    */
   static InputStream of(InputStream in, long maxBytes) throws IOException {
     return BoundedInputStream.builder()

@@ -5,7 +5,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash map whose keys can be looked up as byte ranges of a buffer, without allocating a String. The hash has a random multiplier, so a hostile member cannot choose keys that collide. This class is not thread-safe.
+ * A hash map whose keys can be looked up as byte ranges of a buffer, without allocating a String.
+ * The hash has a random multiplier, so a hostile member cannot choose keys that collide. This class
+ * is not thread-safe.
  */
 final class ByteKeyMap<V> {
 
@@ -54,9 +56,7 @@ final class ByteKeyMap<V> {
     }
   }
 
-  /**
-   * Adds a key, which must not be in the map yet.
-   */
+  /** Adds a key, which must not be in the map yet. */
   void put(byte[] key, V value) {
     if (2 * ++size > slots.length) {
       @Nullable Entry<V>[] before = slots;
@@ -86,9 +86,7 @@ final class ByteKeyMap<V> {
     return (hash ^ (hash >>> 16)) & (slots.length - 1);
   }
 
-  /**
-   * Returns the hash updated with one more byte.
-   */
+  /** Returns the hash updated with one more byte. */
   static int hash(int hash, byte next) {
     return hash * MULTIPLIER + next;
   }

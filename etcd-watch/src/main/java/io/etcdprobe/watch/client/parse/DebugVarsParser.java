@@ -17,15 +17,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses {@code raft.status} and {@code cmdline} from {@code /debug/vars}, which Go's expvar package serves. Other variables, such as memory statistics, are skipped.
+ * Parses {@code raft.status} and {@code cmdline} from {@code /debug/vars}, which Go's expvar
+ * package serves. Other variables, such as memory statistics, are skipped.
  *
- * <p>The parser caches the command line, which does not change while a process runs, so each member needs its own parser. This class is thread-safe.
+ * <p>The parser caches the command line, which does not change while a process runs, so each member
+ * needs its own parser. This class is thread-safe.
  */
 public final class DebugVarsParser {
 
-  /**
-   * The response size limit. A real member sends about 5 KB.
-   */
+  /** The response size limit. A real member sends about 5 KB. */
   static final long MAX_BYTES = 1L << 20;
 
   /**
@@ -33,10 +33,8 @@ public final class DebugVarsParser {
    */
   private static final int MAX_ENTRIES = 1000;
 
-  /**
-   * The member ID that etcd reports after its Raft node has stopped.
-   */
-  private static final String NOBODY = "0";
+  /** The member ID that etcd reports after its Raft node has stopped. */
+  private static final String STOPPED_ID = "0";
 
   /** A command line and the settings that were parsed from it. */
   private record CommandLine(List<String> arguments, FlagsReading flags) {
@@ -49,16 +47,15 @@ public final class DebugVarsParser {
   }
 
   /**
-   * Holds the fields of {@code raft.status}, including the last log index that each member is known to have.
+   * Holds the fields of {@code raft.status}, including the last log index that each member is known
+   * to have.
    */
   private record RaftStatus(
       Map<String, String> words, Map<String, Long> numbers, Map<String, Long> matches) {}
 
   private volatile CommandLine known = CommandLine.NONE;
 
-  /**
-   * Creates a parser with no cached command line.
-   */
+  /** Creates a parser with no cached command line. */
   public DebugVarsParser() {}
 
   /**
@@ -102,7 +99,7 @@ public final class DebugVarsParser {
           Kind.NOT_ETCD,
           "/debug/vars comes from a Go program that is not etcd: it has no raft.status");
     }
-    if (NOBODY.equals(raft.words.get("id"))) {
+    if (STOPPED_ID.equals(raft.words.get("id"))) {
       // A member that is shutting down still responds on an open connection, but all values are
       // zero.
       throw new SourceException(Kind.UNAVAILABLE, "the member is shutting down");
@@ -146,7 +143,7 @@ public final class DebugVarsParser {
     List<String> arguments = new ArrayList<>();
     while (json.nextToken() != JsonToken.END_ARRAY) {
       arguments.add(JsonSource.string(json));
-      requireFew(arguments.size());
+      requireWithinLimit(arguments.size());
     }
     return arguments;
   }
@@ -158,7 +155,7 @@ public final class DebugVarsParser {
       String name = json.currentName();
       switch (name) {
         case "id", "vote", "lead", "raftState" -> raft.words.put(name, JsonSource.string(json));
-        case "term", "commit", "applied" -> raft.numbers.put(name, JsonSource.whole(json));
+        case "term", "commit", "applied" -> raft.numbers.put(name, JsonSource.integer(json));
         case "progress" -> progress(json, raft.matches);
         default -> json.skipChildren();
       }
@@ -173,7 +170,7 @@ public final class DebugVarsParser {
     JsonSource.require(json, JsonToken.START_OBJECT);
     while (JsonSource.nextField(json)) {
       matches.put(word(json.currentName()), match(json));
-      requireFew(matches.size());
+      requireWithinLimit(matches.size());
     }
   }
 
@@ -183,8 +180,8 @@ public final class DebugVarsParser {
     Long match = null;
     while (JsonSource.nextField(json)) {
       switch (json.currentName()) {
-        case "match" -> match = JsonSource.whole(json);
-        case "next" -> JsonSource.whole(json);
+        case "match" -> match = JsonSource.integer(json);
+        case "next" -> JsonSource.integer(json);
         case "state" -> word(JsonSource.string(json));
         default -> json.skipChildren();
       }
@@ -192,7 +189,7 @@ public final class DebugVarsParser {
     return required(match);
   }
 
-  private static void requireFew(int entries) throws UnexpectedException {
+  private static void requireWithinLimit(int entries) throws UnexpectedException {
     if (entries > MAX_ENTRIES) {
       throw new UnexpectedException();
     }
@@ -206,7 +203,8 @@ public final class DebugVarsParser {
   }
 
   /**
-   * Validates an ID or a state name. Only letters and digits are allowed, because the value is shown in findings.
+   * Validates an ID or a state name. Only letters and digits are allowed, because the value is
+   * shown in findings.
    */
   private static String word(@Nullable String value) throws UnexpectedException {
     String text = required(value);

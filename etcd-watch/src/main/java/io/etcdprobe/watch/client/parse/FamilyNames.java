@@ -5,9 +5,7 @@ import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Maps sample names to the wanted metric families. This class is immutable.
- */
+/** Maps sample names to the wanted metric families. This class is immutable. */
 public final class FamilyNames {
 
   private static final byte[][] PARTS = {ascii("_bucket"), ascii("_sum"), ascii("_count")};
@@ -32,7 +30,8 @@ public final class FamilyNames {
   }
 
   /**
-   * Returns the wanted histogram that a _bucket, _sum or _count sample belongs to, or null if there is none.
+   * Returns the wanted histogram that a _bucket, _sum or _count sample belongs to, or null if there
+   * is none.
    *
    * @param part the position of the last underscore in the name
    * @param hash the hash of the name up to that underscore

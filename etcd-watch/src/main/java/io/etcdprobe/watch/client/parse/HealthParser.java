@@ -11,14 +11,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses the JSON response of {@code /health}.
- */
+/** Parses the JSON response of {@code /health}. */
 public final class HealthParser {
 
-  /**
-   * The response size limit. A real response has a few dozen bytes.
-   */
+  /** The response size limit. A real response has a few dozen bytes. */
   private static final int MAX_BYTES = 64 << 10;
 
   private HealthParser() {}

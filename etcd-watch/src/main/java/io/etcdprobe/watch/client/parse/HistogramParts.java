@@ -6,12 +6,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the buckets, sum and count of a histogram, which arrive as separate samples during parsing.
+ * Collects the buckets, sum and count of a histogram, which arrive as separate samples during
+ * parsing.
  */
 final class HistogramParts {
 
   /**
-   * The maximum observation count. No member reaches it (nine years at a million per second), and the counts of all series kept from one page still add up without overflowing a long.
+   * The maximum observation count. No member reaches it (nine years at a million per second), and
+   * the counts of all series kept from one page still add up without overflowing a long.
    */
   static final long MAX_COUNT = 1L << 48;
 
@@ -70,7 +72,8 @@ final class HistogramParts {
   /**
    * Returns the assembled histogram.
    *
-   * @throws IllegalArgumentException if the samples do not form a valid histogram. The message gives the reason.
+   * @throws IllegalArgumentException if the samples do not form a valid histogram. The message
+   *     gives the reason.
    */
   HistogramReading reading() {
     if (sum == null || count == null) {

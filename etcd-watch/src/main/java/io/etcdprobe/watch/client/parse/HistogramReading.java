@@ -3,10 +3,13 @@ package io.etcdprobe.watch.client.parse;
 import java.util.Arrays;
 
 /**
- * Holds a snapshot of a histogram. The counts accumulate from the member's start, so the difference between two snapshots covers the time between them.
+ * Holds a snapshot of a histogram. The counts accumulate from the member's start, so the difference
+ * between two snapshots covers the time between them.
  *
- * @param upperBounds the inclusive upper bounds of the buckets in ascending order, in the metric's base unit (seconds). The last bound is positive infinity.
- * @param cumulativeCounts the number of observations up to each bound, which never decreases from one bucket to the next
+ * @param upperBounds the inclusive upper bounds of the buckets in ascending order, in the metric's
+ *     base unit (seconds). The last bound is positive infinity.
+ * @param cumulativeCounts the number of observations up to each bound, which never decreases from
+ *     one bucket to the next
  * @param sum the sum of all observations, in the metric's base unit
  * @param count the total number of observations, which equals the last cumulative count
  */
@@ -17,7 +20,8 @@ public record HistogramReading(
   /**
    * Copies the arrays and validates the histogram.
    *
-   * @throws IllegalArgumentException if the values do not form a valid histogram. The message gives the reason.
+   * @throws IllegalArgumentException if the values do not form a valid histogram. The message gives
+   *     the reason.
    */
   public HistogramReading {
     upperBounds = upperBounds.clone();
@@ -48,25 +52,19 @@ public record HistogramReading(
     }
   }
 
-  /**
-   * Returns a copy of the bucket bounds.
-   */
+  /** Returns a copy of the bucket bounds. */
   @Override
   public double[] upperBounds() {
     return upperBounds.clone();
   }
 
-  /**
-   * Returns a copy of the cumulative counts.
-   */
+  /** Returns a copy of the cumulative counts. */
   @Override
   public long[] cumulativeCounts() {
     return cumulativeCounts.clone();
   }
 
-  /**
-   * Returns the sum of this histogram and another one with the same bucket bounds.
-   */
+  /** Returns the sum of this histogram and another one with the same bucket bounds. */
   HistogramReading plus(HistogramReading other) {
     if (!hasBoundsOf(other)) {
       throw new IllegalArgumentException("histograms of different buckets cannot be added");

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Reads untrusted JSON with Jackson's streaming parser, with limits far above what etcd sends. The parsers of member responses avoid Jackson's object mapper, because loading it would add latency to a measured request.
+ * Reads untrusted JSON with Jackson's streaming parser, with limits far above what etcd sends. The
+ * parsers of member responses avoid Jackson's object mapper, because loading it would add latency
+ * to a measured request.
  */
 public final class JsonSource {
 
@@ -33,16 +35,12 @@ public final class JsonSource {
     return FACTORY.createParser(in);
   }
 
-  /**
-   * Returns a parser for a range of a byte array.
-   */
+  /** Returns a parser for a range of a byte array. */
   public static JsonParser of(byte[] bytes, int from, int length) throws IOException {
     return FACTORY.createParser(bytes, from, length);
   }
 
-  /**
-   * Throws if any input remains.
-   */
+  /** Throws if any input remains. */
   static void end(JsonParser json) throws IOException {
     if (json.nextToken() != null) {
       throw new UnexpectedException();
@@ -60,18 +58,17 @@ public final class JsonSource {
     return true;
   }
 
-  /**
-   * Returns the current token, which must be a string.
-   */
+  /** Returns the current token, which must be a string. */
   static String string(JsonParser json) throws IOException, UnexpectedException {
     require(json, JsonToken.VALUE_STRING);
     return json.getText();
   }
 
   /**
-   * Returns the current token, which must be an integer. Throws an IOException if it does not fit in a long.
+   * Returns the current token, which must be an integer. Throws an IOException if it does not fit
+   * in a long.
    */
-  static long whole(JsonParser json) throws IOException, UnexpectedException {
+  static long integer(JsonParser json) throws IOException, UnexpectedException {
     require(json, JsonToken.VALUE_NUMBER_INT);
     return json.getLongValue();
   }
@@ -82,9 +79,7 @@ public final class JsonSource {
     }
   }
 
-  /**
-   * Signals that the JSON is well-formed but does not have the structure that etcd sends.
-   */
+  /** Signals that the JSON is well-formed but does not have the structure that etcd sends. */
   static final class UnexpectedException extends IOException {
 
     private static final long serialVersionUID = 1L;

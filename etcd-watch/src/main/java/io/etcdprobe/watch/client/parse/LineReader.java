@@ -5,13 +5,12 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Reads a response body line by line into one reused byte buffer, without the line terminators (LF or CRLF). A line that is too long is truncated.
+ * Reads a response body line by line into one reused byte buffer, without the line terminators (LF
+ * or CRLF). A line that is too long is truncated.
  */
 public final class LineReader {
 
-  /**
-   * The line length limit. The longest line that etcd 3.4 and 3.5 send has 250 bytes.
-   */
+  /** The line length limit. The longest line that etcd 3.4 and 3.5 send has 250 bytes. */
   static final int MAX_LINE_BYTES = 64 << 10;
 
   private final InputStream in;
@@ -22,18 +21,16 @@ public final class LineReader {
   private int length;
   private int number;
   private boolean terminated = true;
-  private boolean cut;
+  private boolean truncated;
 
   public LineReader(InputStream in) {
     this.in = in;
   }
 
-  /**
-   * Advances to the next line. Returns false at the end of the body.
-   */
+  /** Advances to the next line. Returns false at the end of the body. */
   public boolean next() throws IOException {
     length = 0;
-    cut = false;
+    truncated = false;
     number++;
     while (true) {
       if (position == limit && !fill()) {
@@ -45,7 +42,7 @@ public final class LineReader {
       if (end < limit) {
         position = end + 1;
         terminated = true;
-        if (!cut && length > 0 && line[length - 1] == '\r') {
+        if (!truncated && length > 0 && line[length - 1] == '\r') {
           length--;
         }
         return true;
@@ -77,7 +74,7 @@ public final class LineReader {
   /** Appends the chunk's bytes before {@code end} to the line. */
   private void append(int end) {
     int added = Math.min(end - position, MAX_LINE_BYTES - length);
-    cut |= added < end - position;
+    truncated |= added < end - position;
     if (length + added > line.length) {
       line = Arrays.copyOf(line, Math.min(MAX_LINE_BYTES, 2 * (length + added)));
     }
@@ -87,7 +84,8 @@ public final class LineReader {
   }
 
   /**
-   * Returns the line buffer. It is valid up to {@link #length}, and only until the next line is read.
+   * Returns the line buffer. It is valid up to {@link #length}, and only until the next line is
+   * read.
    */
   public byte[] bytes() {
     return line;
@@ -97,23 +95,17 @@ public final class LineReader {
     return length;
   }
 
-  /**
-   * Returns whether the line was truncated because it is longer than {@link #MAX_LINE_BYTES}.
-   */
-  public boolean cut() {
-    return cut;
+  /** Returns whether the line was truncated because it is longer than {@link #MAX_LINE_BYTES}. */
+  public boolean truncated() {
+    return truncated;
   }
 
-  /**
-   * Returns the line number, starting at 1.
-   */
+  /** Returns the line number, starting at 1. */
   public int number() {
     return number;
   }
 
-  /**
-   * Returns whether the line ended with a newline. Only the last line of a body can lack one.
-   */
+  /** Returns whether the line ended with a newline. Only the last line of a body can lack one. */
   public boolean terminated() {
     return terminated;
   }

@@ -10,7 +10,8 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 
 /**
- * Holds the wanted metric families from one {@code /metrics} response. Values are exactly as the member sent them, so they can be NaN or infinite. This class is immutable.
+ * Holds the wanted metric families from one {@code /metrics} response. Values are exactly as the
+ * member sent them, so they can be NaN or infinite. This class is immutable.
  */
 public final class MetricsPage {
 
@@ -29,9 +30,7 @@ public final class MetricsPage {
     this.histograms = Map.copyOf(histograms);
   }
 
-  /**
-   * Returns the value of a gauge or counter without labels. Series with labels are ignored.
-   */
+  /** Returns the value of a gauge or counter without labels. Series with labels are ignored. */
   public OptionalDouble value(String family) {
     Optional<Double> value = unlabelled(values, family);
     return value.isPresent() ? OptionalDouble.of(value.get()) : OptionalDouble.empty();
@@ -56,14 +55,17 @@ public final class MetricsPage {
   }
 
   /**
-   * Returns the values of a gauge or counter, grouped and sorted by one label, for example {@code byLabel("etcd_network_peer_sent_failures_total", "To")}. Series that differ only in other labels are summed. Series without the label are omitted.
+   * Returns the values of a gauge or counter, grouped and sorted by one label, for example {@code
+   * byLabel("etcd_network_peer_sent_failures_total", "To")}. Series that differ only in other
+   * labels are summed. Series without the label are omitted.
    */
   public Map<String, Double> byLabel(String family, String label) {
     return byLabel(values, family, label, series -> true, Double::sum);
   }
 
   /**
-   * Returns the values grouped by one label, using only the series in which a second label has the given value.
+   * Returns the values grouped by one label, using only the series in which a second label has the
+   * given value.
    */
   public Map<String, Double> byLabel(String family, String label, String other, String value) {
     return byLabel(
@@ -71,7 +73,8 @@ public final class MetricsPage {
   }
 
   /**
-   * Returns the histograms of a family grouped by one label, for example {@code histograms("etcd_network_peer_round_trip_time_seconds", "To")}.
+   * Returns the histograms of a family grouped by one label, for example {@code
+   * histograms("etcd_network_peer_round_trip_time_seconds", "To")}.
    *
    * @param family the name of the histogram, without {@code _bucket}
    */
@@ -96,7 +99,8 @@ public final class MetricsPage {
   }
 
   /**
-   * Returns whether the page contains the family. A family with labels appears only once it has a series. For example, a member without peers has no round-trip times.
+   * Returns whether the page contains the family. A family with labels appears only once it has a
+   * series. For example, a member without peers has no round-trip times.
    */
   public boolean has(String family) {
     return values.containsKey(family) || histograms.containsKey(family);

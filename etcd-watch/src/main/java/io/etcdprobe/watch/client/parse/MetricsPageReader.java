@@ -13,28 +13,26 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses one metrics page line by line for a {@link MetricsParser}. For unwanted families, it reads only the name.
+ * Parses one metrics page line by line for a {@link MetricsParser}. For unwanted families, it reads
+ * only the name.
  */
 final class MetricsPageReader {
 
   /**
-   * The prefix of etcd's metric families. A Kubernetes API server also has families with this prefix.
+   * The prefix of etcd's metric families. A Kubernetes API server also has families with this
+   * prefix.
    */
   private static final String ETCD = "etcd_";
 
-  /**
-   * A metric prefix that every etcd server uses and no other program does.
-   */
+  /** A metric prefix that every etcd server uses and no other program does. */
   private static final String ETCD_SERVER = "etcd_server_";
 
-  /**
-   * The number of decimal digits that a double represents exactly.
-   */
+  /** The number of decimal digits that a double represents exactly. */
   private static final int EXACT_DIGITS = 15;
 
   private static final String TYPE = "TYPE";
 
-  private static final String BROKE_OFF = "is incomplete: the page was truncated";
+  private static final String TRUNCATED = "is incomplete: the page was truncated";
 
   private final LineReader lines;
   private final SeriesCache known;
@@ -107,7 +105,7 @@ final class MetricsPageReader {
       isEtcd = startsWith(start, family == null ? ETCD_SERVER : ETCD);
     }
     if (!lines.terminated()) {
-      throw new MalformedException(BROKE_OFF);
+      throw new MalformedException(TRUNCATED);
     }
     if (!understood) {
       other(start);
@@ -118,7 +116,8 @@ final class MetricsPageReader {
   }
 
   /**
-   * Handles a line that does not start with a plain metric name (letters, digits, underscores and colons).
+   * Handles a line that does not start with a plain metric name (letters, digits, underscores and
+   * colons).
    */
   private void other(int start) throws MalformedException, SourceException {
     byte[] bytes = lines.bytes();
@@ -149,7 +148,7 @@ final class MetricsPageReader {
    * Throws if the current line, which belongs to a wanted family, was too long to read completely.
    */
   private void whole(String family) throws SourceException {
-    if (lines.cut()) {
+    if (lines.truncated()) {
       throw new SourceException(
           Kind.TOO_LARGE,
           "line %d of the metrics page, of %s, is over 64 KiB long; etcd sends no such lines"
@@ -158,7 +157,8 @@ final class MetricsPageReader {
   }
 
   /**
-   * Reads a metric name and sets {@link #nameFamily}. Returns false if the line does not start with a valid name, or throws if the malformed name starts with a wanted one.
+   * Reads a metric name and sets {@link #nameFamily}. Returns false if the line does not start with
+   * a valid name, or throws if the malformed name starts with a wanted one.
    */
   private boolean name(int start) throws MalformedException {
     byte[] bytes = lines.bytes();
@@ -196,7 +196,8 @@ final class MetricsPageReader {
   }
 
   /**
-   * Returns whether the metric name equals the previous one. This is common, because the samples of a family are adjacent.
+   * Returns whether the metric name equals the previous one. This is common, because the samples of
+   * a family are adjacent.
    */
   private boolean sameName(byte[] bytes, int start, int length) {
     int at = start + nameLength;
@@ -243,9 +244,7 @@ final class MetricsPageReader {
     return at;
   }
 
-  /**
-   * Advances past the labels, if there are any. Returns false if it cannot find their end.
-   */
+  /** Advances past the labels, if there are any. Returns false if it cannot find their end. */
   private boolean labels() {
     byte[] bytes = lines.bytes();
     int length = lines.length();
@@ -297,11 +296,12 @@ final class MetricsPageReader {
   }
 
   /**
-   * Processes a comment line and records any TYPE declaration. Only the OpenMetrics EOF marker may lack a trailing newline.
+   * Processes a comment line and records any TYPE declaration. Only the OpenMetrics EOF marker may
+   * lack a trailing newline.
    */
   private void comment(int start) throws MalformedException, SourceException {
     if (!lines.terminated() && !startsWith(start, "# EOF")) {
-      throw new MalformedException(BROKE_OFF);
+      throw new MalformedException(TRUNCATED);
     }
     int keyword = afterBlanks(start + 1);
     int after = keyword + TYPE.length();
@@ -323,9 +323,7 @@ final class MetricsPageReader {
     }
   }
 
-  /**
-   * Returns the family named in a TYPE line, or null if that family is not wanted.
-   */
+  /** Returns the family named in a TYPE line, or null if that family is not wanted. */
   private @Nullable String typed(int from, int to) {
     byte[] bytes = lines.bytes();
     boolean quoted = to - from >= 2 && bytes[from] == '"' && bytes[to - 1] == '"';

@@ -14,9 +14,7 @@ import java.util.Set;
  */
 public final class MetricsReadings {
 
-  /**
-   * Maps each label to the metrics that are grouped by it.
-   */
+  /** Maps each label to the metrics that are grouped by it. */
   private static final Map<String, Set<String>> BY_LABEL =
       Map.of(
           "To", EtcdMetric.BY_RECEIVER,
@@ -30,15 +28,14 @@ public final class MetricsReadings {
 
   private MetricsReadings() {}
 
-  /**
-   * Returns a parser for all metrics that the analysis needs. All members can share one parser.
-   */
+  /** Returns a parser for all metrics that the analysis needs. All members can share one parser. */
   public static MetricsParser parser() {
     return new MetricsParser(wantedFamilies(), sparseFamilies());
   }
 
   /**
-   * Returns a parser for all metrics that the analysis needs, suited to the members of hundreds of clusters.
+   * Returns a parser for all metrics that the analysis needs, suited to the members of hundreds of
+   * clusters.
    */
   public static MetricsParser parserOfMany() {
     return MetricsParser.ofMany(wantedFamilies(), sparseFamilies());
@@ -64,7 +61,8 @@ public final class MetricsReadings {
   /**
    * Converts a member's metrics page to a reading.
    *
-   * @param serverSeconds the member's clock at the start of the response, in seconds since the epoch, or empty if the response has no date
+   * @param serverSeconds the member's clock at the start of the response, in seconds since the
+   *     epoch, or empty if the response has no date
    */
   public static MetricsReading of(MetricsPage page, OptionalLong serverSeconds) {
     Map<String, Double> values = new HashMap<>();

@@ -9,21 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Groups the samples of one metrics page by family.
- */
+/** Groups the samples of one metrics page by family. */
 public final class PageBuilder {
 
   /**
-   * The limit on series kept from one page. A member with four peers sends about 2,000, and fewer than half are wanted.
+   * The limit on series kept from one page. A member with four peers sends about 2,000, and fewer
+   * than half are wanted.
    */
   static final int MAX_SERIES = 5_000;
 
   static final int MAX_LABEL_TEXT = 512 << 10;
 
-  /**
-   * The metric types of the Prometheus text format and of OpenMetrics.
-   */
+  /** The metric types of the Prometheus text format and of OpenMetrics. */
   private static final Set<String> TYPES =
       Set.of(
           "counter",
@@ -42,9 +39,7 @@ public final class PageBuilder {
   private int kept;
   private long labelText;
 
-  /**
-   * Records a family's type, which is declared before the family's samples.
-   */
+  /** Records a family's type, which is declared before the family's samples. */
   void type(String family, String type) throws MalformedException {
     if (!TYPES.contains(type)) {
       throw new MalformedException("names an unknown type");

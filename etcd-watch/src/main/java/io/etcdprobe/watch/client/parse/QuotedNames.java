@@ -3,15 +3,14 @@ package io.etcdprobe.watch.client.parse;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds wanted metric names in lines that start with a brace and quote the name.
- */
+/** Finds wanted metric names in lines that start with a brace and quote the name. */
 final class QuotedNames {
 
   private QuotedNames() {}
 
   /**
-   * Returns the wanted family that the line names, or null if there is none and the line can be skipped.
+   * Returns the wanted family that the line names, or null if there is none and the line can be
+   * skipped.
    */
   static @Nullable String family(byte[] bytes, int from, int to, FamilyNames wanted) {
     int opened = -1;

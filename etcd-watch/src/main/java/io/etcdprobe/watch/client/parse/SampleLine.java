@@ -7,14 +7,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Represents one sample in the Prometheus text format: {@code name{label="value",...} value [timestamp] [# exemplar]}. Names may also be quoted, as in Prometheus 3: {@code {"name","label"="value",...} value}.
+ * Represents one sample in the Prometheus text format: {@code name{label="value",...} value
+ * [timestamp] [# exemplar]}. Names may also be quoted, as in Prometheus 3: {@code
+ * {"name","label"="value",...} value}.
  *
  * <p>The timestamp and the OpenMetrics exemplar are ignored.
  */
 public record SampleLine(String name, Map<String, String> labels, double value) {
 
   /**
-   * These limits are far above what etcd sends, which is at most three labels of a few dozen characters.
+   * These limits are far above what etcd sends, which is at most three labels of a few dozen
+   * characters.
    */
   static final int MAX_LABELS = 32;
 
@@ -34,23 +37,17 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
     }
   }
 
-  /**
-   * Parses one sample line.
-   */
+  /** Parses one sample line. */
   public static SampleLine parse(String line) throws MalformedException {
     return new Scanner(line).sample();
   }
 
-  /**
-   * Parses the text that follows the name and labels, and returns the sample's value.
-   */
+  /** Parses the text that follows the name and labels, and returns the sample's value. */
   public static double value(String rest) throws MalformedException {
     return new Scanner(rest).value();
   }
 
-  /**
-   * Parses a number as Go does. Accepts decimals, and NaN and infinity in any letter case.
-   */
+  /** Parses a number as Go does. Accepts decimals, and NaN and infinity in any letter case. */
   public static double number(String text) throws MalformedException {
     if (!text.isEmpty() && text.charAt(0) >= '0' && text.charAt(0) <= '9') {
       return decimal(text);
@@ -82,9 +79,7 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
     }
   }
 
-  /**
-   * Scans a sample line from left to right.
-   */
+  /** Scans a sample line from left to right. */
   private static final class Scanner {
 
     private final String line;
@@ -172,9 +167,7 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
       return quoted;
     }
 
-    /**
-     * Reads up to the closing quote and returns the unescaped text.
-     */
+    /** Reads up to the closing quote and returns the unescaped text. */
     private String quoted() throws MalformedException {
       StringBuilder value = new StringBuilder();
       while (true) {
@@ -240,7 +233,8 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
     }
 
     /**
-     * Returns the current character, or NUL at the end of the line, which matches no expected character.
+     * Returns the current character, or NUL at the end of the line, which matches no expected
+     * character.
      */
     private char peek() {
       return at < line.length() ? line.charAt(at) : '\0';
@@ -252,7 +246,8 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
   }
 
   /**
-   * Returns whether the character is valid in a name, or at the start of a name if {@code first} is true. Label names cannot contain colons.
+   * Returns whether the character is valid in a name, or at the start of a name if {@code first} is
+   * true. Label names cannot contain colons.
    */
   static boolean isNamePart(int c, boolean first, boolean withColons) {
     return (c >= 'a' && c <= 'z')

@@ -24,9 +24,7 @@ public record Series(
     @Nullable String le,
     int labelText) {
 
-  /**
-   * Distinguishes a plain value from the bucket, sum and count samples of a histogram.
-   */
+  /** Distinguishes a plain value from the bucket, sum and count samples of a histogram. */
   public enum Part {
     VALUE,
     BUCKET,
@@ -47,26 +45,20 @@ public record Series(
     return new Series(family, part, labels, key(labels), le, labelText);
   }
 
-  /**
-   * Returns the series for another part of the same histogram, such as its sum.
-   */
+  /** Returns the series for another part of the same histogram, such as its sum. */
   public Series of(Part other) {
     return new Series(family, other, labels, key, null, labelText);
   }
 
-  /**
-   * Returns the series for another bucket of the same histogram.
-   */
+  /** Returns the series for another bucket of the same histogram. */
   public Series of(String bound) {
     return new Series(family, part, labels, key, bound, labelText);
   }
 
-  /**
-   * Returns a copy whose label strings are replaced with equal instances, for interning.
-   */
-  Series withTexts(UnaryOperator<String> instead) {
+  /** Returns a copy whose label strings are replaced with equal instances, for interning. */
+  Series withTexts(UnaryOperator<String> interner) {
     Map<String, String> others = new HashMap<>();
-    labels.forEach((label, value) -> others.put(instead.apply(label), instead.apply(value)));
+    labels.forEach((label, value) -> others.put(interner.apply(label), interner.apply(value)));
     return new Series(family, part, Map.copyOf(others), key, le, labelText);
   }
 
@@ -82,7 +74,8 @@ public record Series(
   }
 
   /**
-   * Builds a unique key for the labels. Each value is prefixed with its length, so that it cannot be mistaken for the next label.
+   * Builds a unique key for the labels. Each value is prefixed with its length, so that it cannot
+   * be mistaken for the next label.
    */
   private static String key(Map<String, String> sortedLabels) {
     StringBuilder key = new StringBuilder();

@@ -6,17 +6,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the series of earlier pages, keyed by the raw bytes of the name and labels. Label strings are interned because they repeat often. This class is not thread-safe.
+ * Caches the series of earlier pages, keyed by the raw bytes of the name and labels. Label strings
+ * are interned because they repeat often. This class is not thread-safe.
  */
 final class SeriesCache {
 
-  /**
-   * The default capacity. A member with four peers has about 800 wanted series.
-   */
+  /** The default capacity. A member with four peers has about 800 wanted series. */
   static final int MAX = 4000;
 
   /**
-   * The capacity for 1,000 members. Each member has about 60 unique series that name its peers, and a series takes about 250 bytes.
+   * The capacity for 1,000 members. Each member has about 60 unique series that name its peers, and
+   * a series takes about 250 bytes.
    */
   static final int MAX_OF_MANY = 100_000;
 
@@ -34,30 +34,24 @@ final class SeriesCache {
     this.max = max;
   }
 
-  /**
-   * Returns whether the cache has reached its capacity.
-   */
+  /** Returns whether the cache has reached its capacity. */
   boolean full() {
     return byText.size() >= max;
   }
 
-  /**
-   * Returns the cached series for these bytes, or null if there is none.
-   */
+  /** Returns the cached series for these bytes, or null if there is none. */
   @Nullable Series get(byte[] bytes, int from, int to, int hash) {
     return byText.get(bytes, from, to, hash);
   }
 
-  /**
-   * Caches the series for these bytes, unless the cache is full.
-   */
+  /** Caches the series for these bytes, unless the cache is full. */
   void put(byte[] bytes, int from, int to, Series series) {
     if (!full()) {
-      byText.put(Arrays.copyOfRange(bytes, from, to), series.withTexts(this::once));
+      byText.put(Arrays.copyOfRange(bytes, from, to), series.withTexts(this::intern));
     }
   }
 
-  private String once(String text) {
+  private String intern(String text) {
     return texts.computeIfAbsent(text, same -> same);
   }
 }

@@ -5,7 +5,8 @@ import io.etcdprobe.core.watch.member.ReadError.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signals that data could not be read from a member. The kind classifies the failure for the program. The message explains it to the user in one line, with a fix if one is known.
+ * Signals that data could not be read from a member. The kind classifies the failure for the
+ * program. The message explains it to the user in one line, with a fix if one is known.
  */
 public final class SourceException extends Exception {
 
@@ -22,15 +23,14 @@ public final class SourceException extends Exception {
     this.kind = kind;
   }
 
-  /**
-   * Returns the kind of failure.
-   */
+  /** Returns the kind of failure. */
   public Kind kind() {
     return kind;
   }
 
   /**
-   * Converts this exception to an error value, because an unresponsive member is a valid measurement result.
+   * Converts this exception to an error value, because an unresponsive member is a valid
+   * measurement result.
    */
   public ReadError error() {
     return new ReadError(kind, String.valueOf(getMessage()));

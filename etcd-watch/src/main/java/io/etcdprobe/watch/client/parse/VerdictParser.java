@@ -15,14 +15,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
-/**
- * Parses the cluster part of a sidecar's {@code /api/v1/status} response.
- */
+/** Parses the cluster part of a sidecar's {@code /api/v1/status} response. */
 public final class VerdictParser {
 
-  /**
-   * The response size limit. A response for three members has about 10 KB.
-   */
+  /** The response size limit. A response for three members has about 10 KB. */
   private static final long MAX_BYTES = 4L << 20;
 
   private static final String SCHEMA = "etcd-probe/sidecar/v1";
@@ -32,7 +28,8 @@ public final class VerdictParser {
   /**
    * Reads and parses a complete status response.
    *
-   * @throws SourceException if the response is not from a sidecar, or contains values that this version does not know
+   * @throws SourceException if the response is not from a sidecar, or contains values that this
+   *     version does not know
    * @throws IOException if reading the stream fails
    */
   public static SidecarVerdict parse(InputStream in) throws SourceException, IOException {

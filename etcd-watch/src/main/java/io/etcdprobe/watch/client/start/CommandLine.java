@@ -3,15 +3,14 @@ package io.etcdprobe.watch.client.start;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses command-line flags like Go's flag package, which etcd uses.
- */
+/** Parses command-line flags like Go's flag package, which etcd uses. */
 final class CommandLine {
 
   private CommandLine() {}
 
   /**
-   * Returns the value of a flag. The flag may have one or two dashes. The value comes after {@code =} or as the next argument. If a flag is repeated, the last value wins.
+   * Returns the value of a flag. The flag may have one or two dashes. The value comes after {@code
+   * =} or as the next argument. If a flag is repeated, the last value wins.
    *
    * @param line the program and its arguments
    * @param flag the flag name without dashes

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member's startup options, from its configuration file or from its flags and environment.
  *
- * <p>If there is a configuration file, etcd ignores everything else. Otherwise a flag overrides its environment variable, and an empty variable counts as not set (etcdmain/config.go, parse; pkg/flags/flag.go, SetFlagsFromEnv). The command line can be read over the network. The other sources can be read only on the member's machine.
+ * <p>If there is a configuration file, etcd ignores everything else. Otherwise a flag overrides its
+ * environment variable, and an empty variable counts as not set (etcdmain/config.go, parse;
+ * pkg/flags/flag.go, SetFlagsFromEnv). The command line can be read over the network. The other
+ * sources can be read only on the member's machine.
  */
 public final class StartSettings {
 
@@ -27,25 +30,22 @@ public final class StartSettings {
   /** The default client URL (embed/config.go, DefaultListenClientURLs). */
   private static final String DEFAULT_CLIENT_URL = "http://localhost:2379";
 
-  /**
-   * The strings that Go parses as true (strconv.ParseBool).
-   */
+  /** The strings that Go parses as true (strconv.ParseBool). */
   private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
 
   private final Function<String, @Nullable String> settings;
 
-  /**
-   * Whether all sources of options are known, so that an unset option has etcd's default.
-   */
-  private final boolean whole;
+  /** Whether all sources of options are known, so that an unset option has etcd's default. */
+  private final boolean complete;
 
-  private StartSettings(Function<String, @Nullable String> settings, boolean whole) {
+  private StartSettings(Function<String, @Nullable String> settings, boolean complete) {
     this.settings = settings;
-    this.whole = whole;
+    this.complete = complete;
   }
 
   /**
-   * Returns the options from the command line only. They are empty if it names a configuration file.
+   * Returns the options from the command line only. They are empty if it names a configuration
+   * file.
    *
    * @param commandLine the program and its arguments; may be empty
    */
@@ -78,9 +78,7 @@ public final class StartSettings {
     return new StartSettings(Map.copyOf(file)::get, true);
   }
 
-  /**
-   * Returns the configuration file that a member was started with, or null if there is none.
-   */
+  /** Returns the configuration file that a member was started with, or null if there is none. */
   public static @Nullable String configFile(
       List<String> commandLine, Map<String, String> environment) {
     String flag = CommandLine.flag(commandLine, CONFIG_FILE);
@@ -97,7 +95,8 @@ public final class StartSettings {
   }
 
   /**
-   * Returns the value of {@code --unsafe-no-fsync}, or null if it is absent. The bare flag means true, and it takes a value only after {@code =}.
+   * Returns the value of {@code --unsafe-no-fsync}, or null if it is absent. The bare flag means
+   * true, and it takes a value only after {@code =}.
    */
   private static @Nullable String unsafe(List<String> commandLine) {
     String value = null;
@@ -122,35 +121,32 @@ public final class StartSettings {
   }
 
   /**
-   * Returns the URLs at which the member accepts clients, or an empty list if they are unknown. A wildcard address is expanded to the given addresses.
+   * Returns the URLs at which the member accepts clients, or an empty list if they are unknown. A
+   * wildcard address is expanded to the given addresses.
    */
   public List<ClientUrl> clientUrls(List<String> addresses) {
     String urls = settings.apply("listen-client-urls");
-    if (urls == null && !whole) {
+    if (urls == null && !complete) {
       return List.of();
     }
     return Arrays.stream((urls == null ? DEFAULT_CLIENT_URL : urls).split(",", -1))
         .flatMap(text ->
             usable(text)
                 .flatMap(url ->
-                    anywhere(text)
+                    hasWildcard(text)
                         ? addresses.stream()
                             .map(host -> new ClientUrl(url.secure(), host, url.port()))
                         : Stream.of(url)))
         .toList();
   }
 
-  /**
-   * Returns the URLs in the named option that a client can connect to.
-   */
+  /** Returns the URLs in the named option that a client can connect to. */
   public List<ClientUrl> urls(String name) {
     String urls = value(name);
     return urls == null ? List.of() : usable(urls).toList();
   }
 
-  /**
-   * Returns the options that the diagnosis rules need.
-   */
+  /** Returns the options that the diagnosis rules need. */
   public FlagsReading reading() {
     String unsafe = settings.apply(UNSAFE);
     String wal = settings.apply("wal-dir");
@@ -159,12 +155,13 @@ public final class StartSettings {
   }
 
   /**
-   * Returns the heartbeat interval and election timeout, or null if they are unknown or etcd would reject them.
+   * Returns the heartbeat interval and election timeout, or null if they are unknown or etcd would
+   * reject them.
    */
   private @Nullable ElectionTiming timing() {
     String heartbeat = settings.apply("heartbeat-interval");
     String election = settings.apply("election-timeout");
-    if (heartbeat == null && election == null && !whole) {
+    if (heartbeat == null && election == null && !complete) {
       return null;
     }
     try {
@@ -181,16 +178,17 @@ public final class StartSettings {
   }
 
   /**
-   * Scores how well an endpoint matches the member's listen addresses. Returns 0 for no match, 1 if only the port matches, and 2 if the address also matches.
+   * Scores how well an endpoint matches the member's listen addresses. Returns 0 for no match, 1 if
+   * only the port matches, and 2 if the address also matches.
    */
-  public int fits(ClientUrl endpoint) {
+  public int matchScore(ClientUrl endpoint) {
     String urls = settings.apply("listen-client-urls");
-    if (urls == null && !whole) {
+    if (urls == null && !complete) {
       return 0;
     }
     return usable(urls == null ? DEFAULT_CLIENT_URL : urls)
         .filter(url -> url.port() == endpoint.port())
-        .mapToInt(url -> loopback(url).equals(loopback(endpoint)) || anywhere(urls) ? 2 : 1)
+        .mapToInt(url -> loopback(url).equals(loopback(endpoint)) || hasWildcard(urls) ? 2 : 1)
         .max()
         .orElse(0);
   }
@@ -199,12 +197,14 @@ public final class StartSettings {
     return url.host().equals("localhost") ? "127.0.0.1" : url.host();
   }
 
-  private static boolean anywhere(@Nullable String urls) {
+  private static boolean hasWildcard(@Nullable String urls) {
     return urls != null && (urls.contains("//0.0.0.0:") || urls.contains("//[::]:"));
   }
 
   /**
-   * Returns the member's separate HTTP address, or null if it has none. Prefers {@code --listen-client-http-urls}, which also serves the live Raft state, to {@code --listen-metrics-urls}.
+   * Returns the member's separate HTTP address, or null if it has none. Prefers {@code
+   * --listen-client-http-urls}, which also serves the live Raft state, to {@code
+   * --listen-metrics-urls}.
    */
   public @Nullable URI http() {
     return Stream.of("listen-client-http-urls", "listen-metrics-urls")
@@ -216,9 +216,7 @@ public final class StartSettings {
         .orElse(null);
   }
 
-  /**
-   * Returns the usable URLs, with a wildcard address replaced by the loopback address.
-   */
+  /** Returns the usable URLs, with a wildcard address replaced by the loopback address. */
   private static Stream<ClientUrl> usable(String urls) {
     return Arrays.stream(urls.split(",", -1))
         .map(

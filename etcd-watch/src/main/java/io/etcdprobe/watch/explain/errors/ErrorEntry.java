@@ -18,31 +18,19 @@ public record ErrorEntry(
     List<String> examples,
     List<String> beginnings) {
 
-  /**
-   * The program whose log lines an entry applies to.
-   */
+  /** The program whose log lines an entry applies to. */
   public enum Writer {
-    /**
-     * Only etcd logs this message, and it exits afterward.
-     */
+    /** Only etcd logs this message, and it exits afterward. */
     ETCD,
-    /**
-     * Other programs log this message too, so it counts only inside an etcd error.
-     */
+    /** Other programs log this message too, so it counts only inside an etcd error. */
     ANY,
-    /**
-     * A fatal message from k3s or RKE2.
-     */
+    /** A fatal message from k3s or RKE2. */
     K3S,
-    /**
-     * A kernel message.
-     */
+    /** A kernel message. */
     KERNEL
   }
 
-  /**
-   * Makes immutable copies of the lists.
-   */
+  /** Makes immutable copies of the lists. */
   public ErrorEntry {
     examples = List.copyOf(examples);
     beginnings = List.copyOf(beginnings);

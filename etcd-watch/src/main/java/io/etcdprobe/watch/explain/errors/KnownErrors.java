@@ -31,9 +31,7 @@ public final class KnownErrors {
   private static final Set<String> KEYS =
       Set.of("writer", "pattern", "cause", "meaning", "fix", "source", "example");
 
-  /**
-   * The event types whose quoted text is an error message that may identify a cause.
-   */
+  /** The event types whose quoted text is an error message that may identify a cause. */
   private static final Set<EventType> QUOTING =
       Set.of(
           EventType.DIED,
@@ -55,9 +53,7 @@ public final class KnownErrors {
     return ENTRIES;
   }
 
-  /**
-   * Returns the prefixes of the example messages in the entries for this writer.
-   */
+  /** Returns the prefixes of the example messages in the entries for this writer. */
   public static List<String> beginnings(Writer writer) {
     return ENTRIES.stream()
         .filter(entry -> entry.writer() == writer)
@@ -66,9 +62,7 @@ public final class KnownErrors {
         .toList();
   }
 
-  /**
-   * Returns whether the text contains a known error from this writer.
-   */
+  /** Returns whether the text contains a known error from this writer. */
   public static boolean contains(Writer writer, String text) {
     return ENTRIES.stream().anyMatch(entry -> entry.writer() == writer && entry.matches(text));
   }

@@ -4,7 +4,7 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
-import io.etcdprobe.watch.explain.input.StoredLine.Taker;
+import io.etcdprobe.watch.explain.input.StoredLine.Handler;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,14 +16,15 @@ import java.util.List;
  *
  * @param taker receives the extracted lines
  */
-public record CsvExport(Taker taker) {
+public record CsvExport(Handler taker) {
 
   private static final String SEPARATORS = ",;\t";
 
   /**
-   * Returns whether the start of a file looks like a CSV log export. The first line must consist of column names, including a message column.
+   * Returns whether the start of a file looks like a CSV log export. The first line must consist of
+   * column names, including a message column.
    */
-  public static boolean begins(String head) {
+  public static boolean matches(String head) {
     String names = head.lines().findFirst().orElse("");
     String[] columns = names.split("[" + SEPARATORS + "]", -1);
     return names.length() < head.length()
@@ -49,7 +50,8 @@ public record CsvExport(Taker taker) {
    * Reads the stream to its end and leaves it open.
    *
    * @param head the start of the file
-   * @throws IOException if the stream fails or contains invalid CSV. Earlier rows have already been delivered.
+   * @throws IOException if the stream fails or contains invalid CSV. Earlier rows have already been
+   *     delivered.
    */
   @SuppressWarnings("removal") // FastCSV has no other way to accept text after a closing quote.
   public void read(InputStream in, String head) throws IOException {
@@ -79,12 +81,10 @@ public record CsvExport(Taker taker) {
       fields.add(names.get(column), row.getField(column), true, row.getStartingLineNumber());
     }
     fields.end(row.getStartingLineNumber());
-    fields.give(taker);
+    fields.emit(taker);
   }
 
-  /**
-   * Ignores {@code close()}, because the caller owns the stream.
-   */
+  /** Ignores {@code close()}, because the caller owns the stream. */
   private static final class Unclosed extends FilterInputStream {
 
     Unclosed(InputStream in) {

@@ -4,38 +4,26 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The meaning of a field in an exported log record, derived from the field name. Log stores use many different names, such as {@code pod}, {@code kubernetes.pod_name}, {@code _HOSTNAME} and {@code Computer}.
+ * The meaning of a field in an exported log record, derived from the field name. Log stores use
+ * many different names, such as {@code pod}, {@code kubernetes.pod_name}, {@code _HOSTNAME} and
+ * {@code Computer}.
  */
 enum FieldMeaning {
   /** The pod that wrote the line. */
   POD("podname", "pod"),
-  /**
-   * The host that wrote the line.
-   */
+  /** The host that wrote the line. */
   HOST("hostname", "nodename", "computer", "host", "node", "instance", "vmname"),
-  /**
-   * The container that wrote the line.
-   */
+  /** The container that wrote the line. */
   CONTAINER("containername", "composeservice"),
-  /**
-   * The log store's generic name for the source, such as a stream or file name.
-   */
+  /** The log store's generic name for the source, such as a stream or file name. */
   STREAM("logstream", "logstreamname", "instanceid", "filename", "filepath", "source"),
-  /**
-   * The program that wrote the line.
-   */
+  /** The program that wrote the line. */
   PROGRAM("syslogidentifier", "comm", "ident", "appname", "program", "processname", "systemdunit"),
-  /**
-   * The time when the line was written.
-   */
+  /** The time when the line was written. */
   TIME,
-  /**
-   * The text of the log line.
-   */
+  /** The text of the log line. */
   MESSAGE,
-  /**
-   * Any other field.
-   */
+  /** Any other field. */
   OTHER;
 
   private static final List<String> MESSAGES =
@@ -54,9 +42,7 @@ enum FieldMeaning {
           "original",
           "stringvalue");
 
-  /**
-   * Name fragments of time fields that are not the time of writing, such as the ingestion time.
-   */
+  /** Name fragments of time fields that are not the time of writing, such as the ingestion time. */
   private static final List<String> OTHER_TIMES =
       List.of(
           "monotonic",
@@ -70,16 +56,17 @@ enum FieldMeaning {
           "up");
 
   @SuppressWarnings("ImmutableEnumChecker") // The list comes from List.of, so it is immutable.
-  private final List<String> ends;
+  private final List<String> suffixes;
 
-  FieldMeaning(String... ends) {
-    this.ends = List.of(ends);
+  FieldMeaning(String... suffixes) {
+    this.suffixes = List.of(suffixes);
   }
 
   /**
    * Returns the meaning of a field.
    *
-   * @param parent the name of the enclosing object, such as {@code kubernetes}, or empty if there is none
+   * @param parent the name of the enclosing object, such as {@code kubernetes}, or empty if there
+   *     is none
    */
   static FieldMeaning of(String parent, String name) {
     String last = letters(name.substring(name.lastIndexOf('.') + 1));
@@ -88,7 +75,7 @@ enum FieldMeaning {
     }
     String path = letters(parent + name);
     for (FieldMeaning each : values()) {
-      if (each.ends.stream().anyMatch(path::endsWith)) {
+      if (each.suffixes.stream().anyMatch(path::endsWith)) {
         return each;
       }
     }

@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.explain.input;
 
-import io.etcdprobe.watch.explain.input.WrappedLines.Taker;
+import io.etcdprobe.watch.explain.input.WrappedLines.LineHandler;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -8,75 +8,66 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recovers capnslog lines from text that a mail client or a form has rewrapped, replacing the original line breaks with its own. Each log line starts with a timestamp. Not thread-safe.
+ * Recovers capnslog lines from text that a mail client or a form has rewrapped, replacing the
+ * original line breaks with its own. Each log line starts with a timestamp. Not thread-safe.
  */
 public final class GluedLines {
 
-  private static final int LONGEST = 1 << 16;
+  private static final int MAX_LINE_LENGTH = 1 << 16;
 
-  /**
-   * Matches the start of a capnslog line, such as {@code 2026-12-01 06:30:00.123456 W | }.
-   */
+  /** Matches the start of a capnslog line, such as {@code 2026-12-01 06:30:00.123456 W | }. */
   private static final Pattern BEGIN =
       Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{6} [A-Z] \\| ");
 
-  /**
-   * Matches the start of a line that follows the previous line without a line break.
-   */
+  /** Matches the start of a line that follows the previous line without a line break. */
   private static final Pattern GLUED = Pattern.compile("[\\w\\]!)]" + BEGIN.pattern());
 
   private record Part(int from, long line) {}
 
-  private final Taker taker;
+  private final LineHandler handler;
   private final StringBuilder text = new StringBuilder();
   private final Deque<Part> parts = new ArrayDeque<>();
 
   /** Creates a reader for a file. */
-  public GluedLines(Taker taker) {
-    this.taker = taker;
+  public GluedLines(LineHandler handler) {
+    this.handler = handler;
   }
 
-  /**
-   * Returns whether the start of a file looks like rewrapped capnslog output.
-   */
-  public static boolean begins(String head) {
+  /** Returns whether the start of a file looks like rewrapped capnslog output. */
+  public static boolean matches(String head) {
     return head.contains(" | ")
         && GLUED.matcher(head.replaceAll("\\s+", " ")).results().limit(2).count() > 1;
   }
 
-  /**
-   * Adds one physical line of the file and emits the log lines that are now complete.
-   */
+  /** Adds one physical line of the file and emits the log lines that are now complete. */
   public void line(String line, long number) throws IOException {
     parts.add(new Part(text.length(), number));
     text.append(line.strip()).append(' ');
     Matcher begin = BEGIN.matcher(text);
     int from = 0;
     while (begin.find()) {
-      give(from, begin.start());
+      emit(from, begin.start());
       from = begin.start();
     }
-    if (text.length() - from > LONGEST) {
-      give(from, text.length());
+    if (text.length() - from > MAX_LINE_LENGTH) {
+      emit(from, text.length());
       from = text.length();
     }
     cut(from);
   }
 
-  /**
-   * Emits the last log line.
-   */
+  /** Emits the last log line. */
   public void end() throws IOException {
-    give(0, text.length());
+    emit(0, text.length());
     cut(text.length());
   }
 
-  private void give(int from, int to) throws IOException {
+  private void emit(int from, int to) throws IOException {
     while (parts.size() > 1 && second().from <= from) {
       parts.removeFirst();
     }
     if (to > from) {
-      taker.line(text.substring(from, to).strip(), parts.getFirst().line);
+      handler.line(text.substring(from, to).strip(), parts.getFirst().line);
     }
   }
 

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
-import io.etcdprobe.watch.explain.input.StoredLine.Taker;
+import io.etcdprobe.watch.explain.input.StoredLine.Handler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
- * Extracts log lines from JSON of any structure. Records may be one per line, span several lines, be in an array, or be nested in a server response. A record is an array element or a top-level object. The member name may come before or after its lines. Not thread-safe.
+ * Extracts log lines from JSON of any structure. Records may be one per line, span several lines,
+ * be in an array, or be nested in a server response. A record is an array element or a top-level
+ * object. The member name may come before or after its lines. Not thread-safe.
  */
 public final class JsonExport {
 
@@ -26,28 +28,28 @@ public final class JsonExport {
   private static final int BYTE_DIGITS = 3;
 
   private final JsonFactory factory = new JsonFactory();
-  private final Taker taker;
+  private final Handler handler;
   private long omitted;
   private long firstLine;
 
-  /**
-   * Creates a reader that passes the extracted lines to the given handler.
-   */
-  public JsonExport(Taker taker) {
-    this.taker = taker;
+  /** Creates a reader that passes the extracted lines to the given handler. */
+  public JsonExport(Handler handler) {
+    this.handler = handler;
   }
 
   /**
-   * Matches output of {@code kubectl cluster-info dump}, which has JSON lists followed by plain logs.
+   * Matches output of {@code kubectl cluster-info dump}, which has JSON lists followed by plain
+   * logs.
    */
   private static final Pattern CLUSTER_DUMP =
       Pattern.compile(
           "\\{\\s*(\"(apiVersion|metadata)\".{0,200})?\"kind\": *\"NodeList\"", Pattern.DOTALL);
 
   /**
-   * Returns whether the start of a file looks like multi-line JSON rather than one record per line. {@code [pod/x] } and {@code {pod="x"} } are prefixes of text lines, not JSON.
+   * Returns whether the start of a file looks like multi-line JSON rather than one record per line.
+   * {@code [pod/x] } and {@code {pod="x"} } are prefixes of text lines, not JSON.
    */
-  public static boolean begins(String head) {
+  public static boolean matches(String head) {
     String text = head.stripLeading();
     if (CLUSTER_DUMP.matcher(text).lookingAt()) {
       return false;
@@ -80,7 +82,8 @@ public final class JsonExport {
   }
 
   /**
-   * Returns the number of records whose message was {@code null}. Without {@code --all}, {@code journalctl -o json} writes null for lines longer than 4096 bytes.
+   * Returns the number of records whose message was {@code null}. Without {@code --all}, {@code
+   * journalctl -o json} writes null for lines longer than 4096 bytes.
    */
   public long omitted() {
     return omitted;
@@ -89,7 +92,8 @@ public final class JsonExport {
   /**
    * Reads a stream to its end and leaves it open.
    *
-   * @throws IOException if the stream fails or contains invalid JSON. Earlier lines have already been delivered.
+   * @throws IOException if the stream fails or contains invalid JSON. Earlier lines have already
+   *     been delivered.
    */
   public void read(InputStream in) throws IOException {
     firstLine = 1;
@@ -106,7 +110,8 @@ public final class JsonExport {
   }
 
   /**
-   * Parses one line of a file as JSON. If the JSON is truncated, the part before the cut is still used.
+   * Parses one line of a file as JSON. If the JSON is truncated, the part before the cut is still
+   * used.
    *
    * @param number the line number, starting at 1
    */
@@ -119,9 +124,7 @@ public final class JsonExport {
     }
   }
 
-  /**
-   * Returns the member name found next to etcd's own fields in a record, or an empty string.
-   */
+  /** Returns the member name found next to etcd's own fields in a record, or an empty string. */
   public static String member(byte[] record, int from, int to) throws IOException {
     String[] member = {""};
     new JsonExport(line -> member[0] = line.member()).line(record, from, to, 1);
@@ -133,10 +136,10 @@ public final class JsonExport {
     try {
       while (json.nextToken() != null) {
         element(json, "", fields);
-        fields.give(taker);
+        fields.emit(handler);
       }
     } finally {
-      fields.give(taker);
+      fields.emit(handler);
     }
   }
 
@@ -183,7 +186,8 @@ public final class JsonExport {
   }
 
   /**
-   * Reads the value of a key-value object, which has {@code key} or {@code field}, and {@code value}. The value is a string or an OpenTelemetry wrapper such as {@code {"stringValue":"m1"}}.
+   * Reads the value of a key-value object, which has {@code key} or {@code field}, and {@code
+   * value}. The value is a string or an OpenTelemetry wrapper such as {@code {"stringValue":"m1"}}.
    */
   private static String plain(JsonParser json) throws IOException {
     if (json.currentToken() != JsonToken.START_OBJECT) {
@@ -202,7 +206,9 @@ public final class JsonExport {
   }
 
   /**
-   * Reads an array, which either contains records or is a record itself. Loki writes a record as {@code ["1661851157672000000", "LINE"]}. Journald writes a line with control characters as an array of bytes.
+   * Reads an array, which either contains records or is a record itself. Loki writes a record as
+   * {@code ["1661851157672000000", "LINE"]}. Journald writes a line with control characters as an
+   * array of bytes.
    */
   private void array(JsonParser json, String name, StoredFields fields) throws IOException {
     String time = "";
@@ -228,7 +234,7 @@ public final class JsonExport {
         default -> element(json, name, fields);
       }
       if (fields.lines() > KEPT_LINES) {
-        fields.give(taker);
+        fields.emit(handler);
       }
     }
     if (bytes.size() > 0 && fields.meaning(name) == FieldMeaning.MESSAGE) {
@@ -252,7 +258,7 @@ public final class JsonExport {
         } else if (record.member().isEmpty()) {
           fields.takeLines(record);
         } else {
-          record.give(taker);
+          record.emit(handler);
         }
       }
     }

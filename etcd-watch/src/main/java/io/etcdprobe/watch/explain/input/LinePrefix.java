@@ -9,14 +9,18 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Identifies the member that logged a line from the prefix before etcd's own output. Journald, syslog, {@code kubectl logs --prefix}, stern, logcli, {@code docker compose logs} and {@code aws logs tail} all use different prefixes. The name therefore consists of all words except times, numbers and words that all members share.
+ * Identifies the member that logged a line from the prefix before etcd's own output. Journald,
+ * syslog, {@code kubectl logs --prefix}, stern, logcli, {@code docker compose logs} and {@code aws
+ * logs tail} all use different prefixes. The name therefore consists of all words except times,
+ * numbers and words that all members share.
  */
 public final class LinePrefix {
 
   /**
-   * Words to ignore, because they vary between the lines of one member or are the same for all members.
+   * Words to ignore, because they vary between the lines of one member or are the same for all
+   * members.
    */
-  private static final Set<String> PASSED =
+  private static final Set<String> IGNORED_WORDS =
       Set.of(
           ("stdout stderr f p debug info notice warn warning error err crit critical fatal panic"
                   + " trace mon tue wed thu fri sat sun jan feb mar apr may jun jul aug sep oct nov"
@@ -26,30 +30,22 @@ public final class LinePrefix {
                   + " etcd.log syslog messages var log logs")
               .split(" "));
 
-  /**
-   * Matches a variant of etcd's program name, followed by a process ID.
-   */
+  /** Matches a variant of etcd's program name, followed by a process ID. */
   private static final Pattern PROGRAM =
       Pattern.compile("(?:.*[-._])?etcd2?(?:-member|-wrapper)?\\[\\d+]:?");
 
-  /**
-   * Matches a syslog facility and level, such as {@code daemon.info}.
-   */
+  /** Matches a syslog facility and level, such as {@code daemon.info}. */
   private static final Pattern PRIORITY =
       Pattern.compile("<?(?:daemon|user|local\\d)\\.[a-z]+>?:?");
 
-  /**
-   * Matches a process ID or line number after a name, but not the end of an IPv6 address.
-   */
+  /** Matches a process ID or line number after a name, but not the end of an IPv6 address. */
   private static final Pattern NUMBERED = Pattern.compile("\\[\\d+]:?$|(?<=^[^:]{1,200}):\\d+:$");
 
   private static final Pattern LOG_FILE = Pattern.compile("\\.log|syslog|messages");
 
-  private static final String AROUND = "[](){}<>|*#-=\"',;:";
+  private static final String PUNCTUATION = "[](){}<>|*#-=\"',;:";
 
-  /**
-   * An IPv6 address has this many colons, unless it is shortened with {@code ::}.
-   */
+  /** An IPv6 address has this many colons, unless it is shortened with {@code ::}. */
   private static final int IPV6_COLONS = 7;
 
   private byte[] words = new byte[256];
@@ -58,18 +54,14 @@ public final class LinePrefix {
   private String member = "";
   private String program = "";
 
-  /**
-   * Resets the state before a new source is read.
-   */
-  public void forget() {
+  /** Resets the state before a new source is read. */
+  public void reset() {
     last = new byte[0];
     member = "";
     program = "";
   }
 
-  /**
-   * Returns the member that wrote the last parsed line, or an empty string if unknown.
-   */
+  /** Returns the member that wrote the last parsed line, or an empty string if unknown. */
   public String member() {
     return member;
   }
@@ -91,7 +83,7 @@ public final class LinePrefix {
       return;
     }
     length = 0;
-    int word = behindFile(bytes, from, at);
+    int word = skipFileName(bytes, from, at);
     if (word > from) {
       keep(bytes, from, word - 1);
     }
@@ -113,9 +105,10 @@ public final class LinePrefix {
   }
 
   /**
-   * Returns the index after the {@code FILE:} prefix that grep adds, or {@code from} if there is none.
+   * Returns the index after the {@code FILE:} prefix that grep adds, or {@code from} if there is
+   * none.
    */
-  private static int behindFile(byte[] bytes, int from, int to) {
+  private static int skipFileName(byte[] bytes, int from, int to) {
     boolean file = false;
     for (int i = from; i < to && bytes[i] != ' ' && bytes[i] != '{'; i++) {
       if (bytes[i] == ':') {
@@ -136,7 +129,8 @@ public final class LinePrefix {
   }
 
   /**
-   * Returns whether a word is a date, a time or another number. IP addresses are excluded because they may identify a member.
+   * Returns whether a word is a date, a time or another number. IP addresses are excluded because
+   * they may identify a member.
    */
   private static boolean isNumber(byte[] bytes, int from, int to) {
     int dots = 0;
@@ -174,7 +168,8 @@ public final class LinePrefix {
   }
 
   /**
-   * Returns the part of a word that may name a member, such as {@code etcd-m3} in {@code [pod/etcd-m3/etcd]}.
+   * Returns the part of a word that may name a member, such as {@code etcd-m3} in {@code
+   * [pod/etcd-m3/etcd]}.
    */
   private static String name(String word) {
     String name = "";
@@ -185,7 +180,7 @@ public final class LinePrefix {
     for (String part :
         (LOG_FILE.matcher(path).find() ? LogName.of(path).shortName() : path).split("/", -1)) {
       String bare = stripped(part);
-      if (!bare.isEmpty() && !PASSED.contains(bare.toLowerCase(Locale.ROOT))) {
+      if (!bare.isEmpty() && !IGNORED_WORDS.contains(bare.toLowerCase(Locale.ROOT))) {
         name = bare;
       }
     }
@@ -195,10 +190,10 @@ public final class LinePrefix {
   private static String stripped(String text) {
     int from = 0;
     int to = text.length();
-    while (from < to && AROUND.indexOf(text.charAt(from)) >= 0) {
+    while (from < to && PUNCTUATION.indexOf(text.charAt(from)) >= 0) {
       from++;
     }
-    while (to > from && AROUND.indexOf(text.charAt(to - 1)) >= 0) {
+    while (to > from && PUNCTUATION.indexOf(text.charAt(to - 1)) >= 0) {
       to--;
     }
     return text.substring(from, to);

@@ -18,14 +18,16 @@ import java.util.stream.Stream;
 public record LogName(String key, String label, String directory, String file, Program program) {
 
   /**
-   * Only this many trailing characters of a path are matched, because paths in archives can have any length.
+   * Only this many trailing characters of a path are matched, because paths in archives can have
+   * any length.
    */
-  private static final int LONGEST = 1_000;
+  private static final int MAX_PATH_LENGTH = 1_000;
 
-  private static final Pattern PACKED = Pattern.compile("\\.(gz|zst|xz)$");
+  private static final Pattern COMPRESSED = Pattern.compile("\\.(gz|zst|xz)$");
 
   /**
-   * Matches a rotation suffix: a number after {@code .log}, a date, or the marker of an exited container. A number after any other name is kept, because it may identify a member.
+   * Matches a rotation suffix: a number after {@code .log}, a date, or the marker of an exited
+   * container. A number after any other name is kept, because it may identify a member.
    */
   private static final Pattern ROTATED =
       Pattern.compile(
@@ -34,7 +36,8 @@ public record LogName(String key, String label, String directory, String file, P
               + "|[-.](previous|exited)(?=(\\.log|\\.txt)?$)");
 
   /**
-   * The path layouts that log collectors use for one container or service. The group {@code log} is the same for all files of one log, and {@code where} is the pod or node.
+   * The path layouts that log collectors use for one container or service. The group {@code log} is
+   * the same for all files of one log, and {@code where} is the pod or node.
    */
   private static final List<Pattern> CONTAINERS =
       Stream.of(
@@ -57,7 +60,8 @@ public record LogName(String key, String label, String directory, String file, P
           .toList();
 
   /**
-   * Patterns for the top directory of a single-node bundle from sosreport or Rancher's log collector.
+   * Patterns for the top directory of a single-node bundle from sosreport or Rancher's log
+   * collector.
    */
   private static final List<Pattern> NODES =
       List.of(
@@ -65,28 +69,29 @@ public record LogName(String key, String label, String directory, String file, P
               "(?:.*/)?sosreport-([^/]+?)(?:-\\d{7,})?-\\d{4}-\\d\\d-\\d\\d-[a-z]{7}/.*"),
           Pattern.compile("(?:.*/)?([^/]+)-\\d{4}-\\d\\d-\\d\\d_\\d\\d_\\d\\d_\\d\\d/.*"));
 
-  /**
-   * Matches the per-restart log files of a container outside a known layout.
-   */
+  /** Matches the per-restart log files of a container outside a known layout. */
   private static final Pattern RESTART =
       Pattern.compile("(\\d+|current|previous)(\\.insecure)?\\.log");
 
   /**
-   * Matches YAML manifests. They are not logs, although a pod's status can quote its last log lines.
+   * Matches YAML manifests. They are not logs, although a pod's status can quote its last log
+   * lines.
    */
   private static final Pattern MANIFEST = Pattern.compile(".*\\.ya?ml");
 
   private static final Pattern EXTENSION = Pattern.compile("\\.(log|txt|out|jsonl?|[ct]sv)$");
 
   /**
-   * Matches the words that users add to a host name, as in {@code m1-etcd.log} and {@code dmesg-m1.txt}.
+   * Matches the words that users add to a host name, as in {@code m1-etcd.log} and {@code
+   * dmesg-m1.txt}.
    */
   private static final Pattern CONTENT =
       Pattern.compile(
           "^(dmesg|journal|logs?)[-_.]|([-_.](logs?|journal|dmesg|etcd|k3s|rke2)){1,3}$");
 
   /**
-   * Matches an IP address, or a name with a number that is not a date, container ID or file counter.
+   * Matches an IP address, or a name with a number that is not a date, container ID or file
+   * counter.
    */
   private static final Pattern HOST =
       Pattern.compile(
@@ -113,12 +118,10 @@ public record LogName(String key, String label, String directory, String file, P
           "messages",
           "syslog");
 
-  /**
-   * Parses a path, which should include all known parent directories.
-   */
+  /** Parses a path, which should include all known parent directories. */
   public static LogName of(String path) {
-    String key = ROTATED.matcher(PACKED.matcher(path).replaceFirst("")).replaceFirst("");
-    int cut = Math.max(0, key.length() - LONGEST);
+    String key = ROTATED.matcher(COMPRESSED.matcher(path).replaceFirst("")).replaceFirst("");
+    int cut = Math.max(0, key.length() - MAX_PATH_LENGTH);
     String end = key.substring(cut);
     for (Pattern layout : CONTAINERS) {
       Matcher found = layout.matcher(end);
@@ -171,7 +174,8 @@ public record LogName(String key, String label, String directory, String file, P
   }
 
   /**
-   * Returns the word that distinguishes this log from others, for lines that are prefixed with its path.
+   * Returns the word that distinguishes this log from others, for lines that are prefixed with its
+   * path.
    */
   String shortName() {
     if (!label.isEmpty()) {

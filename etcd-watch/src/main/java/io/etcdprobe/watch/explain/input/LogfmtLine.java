@@ -4,13 +4,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses lines of a supervisor such as k0s, which wraps etcd's output in its own log messages: {@code time="2026-12-01 06:30:00" level=info msg="{\"level\":...}" component=etcd}.
+ * Parses lines of a supervisor such as k0s, which wraps etcd's output in its own log messages:
+ * {@code time="2026-12-01 06:30:00" level=info msg="{\"level\":...}" component=etcd}.
  */
 public final class LogfmtLine {
 
-  /**
-   * Only messages with this field come from etcd.
-   */
+  /** Only messages with this field come from etcd. */
   public static final String FIELD = " component=etcd";
 
   private static final String MESSAGE = " msg=\"";

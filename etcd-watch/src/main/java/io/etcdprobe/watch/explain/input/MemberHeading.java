@@ -8,51 +8,42 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes headings that separate the logs of several members in one file. A heading names the member whose log follows. Examples are {@code ==> m1.log <==} from tail, {@code ### etcd-1} or {@code m1:} in a ticket, and a command pasted with its output. Not thread-safe.
+ * Recognizes headings that separate the logs of several members in one file. A heading names the
+ * member whose log follows. Examples are {@code ==> m1.log <==} from tail, {@code ### etcd-1} or
+ * {@code m1:} in a ticket, and a command pasted with its output. Not thread-safe.
  */
 public final class MemberHeading {
 
-  /**
-   * The prefix of the description of a member whose name is unknown.
-   */
+  /** The prefix of the description of a member whose name is unknown. */
   public static final String UNNAMED = "the member ";
 
-  private static final int LONGEST = 200;
+  private static final int MAX_HEADING_BYTES = 200;
 
   private static final Pattern TAIL = Pattern.compile("==> (.+) <==");
 
   /**
-   * Matches the heading that {@code minikube logs} prints before a container's log: {@code ==> etcd [ID] <==}.
+   * Matches the heading that {@code minikube logs} prints before a container's log: {@code ==> etcd
+   * [ID] <==}.
    */
   private static final Pattern MINIKUBE = Pattern.compile("==> (\\S+) \\[\"?[0-9a-f]+\"?] <==");
 
-  /**
-   * Matches the heading that {@code kubectl cluster-info dump} prints before a container's log.
-   */
+  /** Matches the heading that {@code kubectl cluster-info dump} prints before a container's log. */
   private static final Pattern DUMP =
       Pattern.compile("=+ START logs for container (\\S+) of pod (?:.*/)?(\\S+) =+");
 
-  /**
-   * Matches the line that Ansible prints before the output of a host.
-   */
+  /** Matches the line that Ansible prints before the output of a host. */
   private static final Pattern ANSIBLE =
       Pattern.compile("(\\S+) \\| (?:CHANGED|SUCCESS|FAILED) \\| rc=\\d+ >>");
 
-  /**
-   * Matches a pod or container name, alone or as the title of a collapsed section on GitHub.
-   */
+  /** Matches a pod or container name, alone or as the title of a collapsed section on GitHub. */
   private static final Pattern POD =
       Pattern.compile("(?:<details>)?(?:<summary>)?(etcd-[\\w.-]*\\d[\\w.-]*)(?:</summary>)?");
 
-  /**
-   * Matches a shell prompt, which may include the host name, followed by a command.
-   */
+  /** Matches a shell prompt, which may include the host name, followed by a command. */
   private static final Pattern PROMPT =
       Pattern.compile("(?:\\[?[\\w.-]+@([\\w.-]+)[: ][^#$]*[#$]|\\$) (.*)");
 
-  /**
-   * Matches options of ssh and container log commands whose value is not a member name.
-   */
+  /** Matches options of ssh and container log commands whose value is not a member name. */
   private static final Pattern OPTION_WITH_VALUE =
       Pattern.compile("-[ilopFJnc]|--(?:namespace|container|selector|context|kubeconfig)");
 
@@ -61,58 +52,48 @@ public final class MemberHeading {
   private static final Pattern PRINTS_FILE = Pattern.compile("z?cat|z?grep|head|tail|less");
 
   /**
-   * Matches a log file name with a number and no directory, which suggests a manually collected log.
+   * Matches a log file name with a number and no directory, which suggests a manually collected
+   * log.
    */
   private static final Pattern COLLECTED =
       Pattern.compile("[A-Za-z][\\w-]*\\d[\\w-]*\\.(?:log|txt)");
 
   private static final Pattern FILE = Pattern.compile("\\S+\\.(?:log|txt)");
 
-  /**
-   * Matches words that refer to a member by its role instead of its name.
-   */
+  /** Matches words that refer to a member by its role instead of its name. */
   private static final Pattern ROLE =
       Pattern.compile("(?i)\\b(?:leader|follower|(?:an)?other (?:node|member))\\b");
 
-  /**
-   * Matches a title, which is a few words with markup around them or a colon after them.
-   */
+  /** Matches a title, which is a few words with markup around them or a colon after them. */
   private static final Pattern TITLE =
       Pattern.compile("(?:[#*=>`\\[-]+ *([^#*=`\\]]+?):?[ *=`\\]:-]*|([^:]{1,40}):)");
 
   /**
-   * Matches a member name, which must contain a digit or end in {@code .log}. Titles such as "leader" or "before the restart" do not identify a member.
+   * Matches a member name, which must contain a digit or end in {@code .log}. Titles such as
+   * "leader" or "before the restart" do not identify a member.
    */
   private static final Pattern NAME =
       Pattern.compile(
           "(?<![\\w.-])((?:[A-Za-z][\\w.-]*\\d[\\w.-]*|\\d+(?:\\.\\d+){3}|[\\w-]+\\.log))(?![\\w-])");
 
-  /**
-   * Matches a numbered label such as {@code Node 3}, used when a title has no name.
-   */
+  /** Matches a numbered label such as {@code Node 3}, used when a title has no name. */
   private static final Pattern NUMBERED =
       Pattern.compile("\\b((?i:node|member|master|server|host) \\d{1,2})(?![\\w-]|\\.\\d)");
 
   private String member = "";
   private Program program = Program.UNKNOWN;
 
-  /**
-   * The markup before the last title that named a member, such as {@code ###}.
-   */
+  /** The markup before the last title that named a member, such as {@code ###}. */
   private String marks = "";
 
-  /**
-   * Resets the state before a new file is read.
-   */
-  public void forget() {
+  /** Resets the state before a new file is read. */
+  public void reset() {
     member = "";
     program = Program.UNKNOWN;
     marks = "";
   }
 
-  /**
-   * Returns the member whose lines follow, or an empty string before the first heading.
-   */
+  /** Returns the member whose lines follow, or an empty string before the first heading. */
   public String member() {
     return member;
   }
@@ -122,11 +103,9 @@ public final class MemberHeading {
     return program;
   }
 
-  /**
-   * Returns whether a line could be a heading, using only a fast check.
-   */
-  public static boolean maybe(byte[] bytes, int from, int to) {
-    if (to - from < 3 || to - from > LONGEST) {
+  /** Returns whether a line could be a heading, using only a fast check. */
+  public static boolean mayBeHeading(byte[] bytes, int from, int to) {
+    if (to - from < 3 || to - from > MAX_HEADING_BYTES) {
       return false;
     }
     byte first = bytes[from];
@@ -144,7 +123,8 @@ public final class MemberHeading {
   }
 
   /**
-   * Processes a line that may be a heading. A heading without a name still ends the previous member's section, because a wrong name is worse than none.
+   * Processes a line that may be a heading. A heading without a name still ends the previous
+   * member's section, because a wrong name is worse than none.
    *
    * @param number the line number in the file, starting at 1
    */
@@ -159,7 +139,8 @@ public final class MemberHeading {
   }
 
   /**
-   * Parses the heading of a tool that prints several logs. Returns false if the text is not such a heading.
+   * Parses the heading of a tool that prints several logs. Returns false if the text is not such a
+   * heading.
    */
   private boolean section(String text) {
     Matcher dump = DUMP.matcher(text);
@@ -230,7 +211,8 @@ public final class MemberHeading {
   }
 
   /**
-   * Returns the member whose log a command prints. The result is empty if the command prints several logs, or a pod's log without naming the pod.
+   * Returns the member whose log a command prints. The result is empty if the command prints
+   * several logs, or a pod's log without naming the pod.
    *
    * @param host the host where the command was run
    */
@@ -261,9 +243,7 @@ public final class MemberHeading {
         : Optional.of(files.isEmpty() ? where : files.getFirst());
   }
 
-  /**
-   * Returns the words of a command, without options and their values.
-   */
+  /** Returns the words of a command, without options and their values. */
   private static List<String> operands(String command) {
     List<String> operands = new ArrayList<>();
     String before = "";

@@ -3,9 +3,7 @@ package io.etcdprobe.watch.explain.input;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Parses the labels that logcli prints before a line: {@code {app="etcd", pod="etcd-m3"}}.
- */
+/** Parses the labels that logcli prints before a line: {@code {app="etcd", pod="etcd-m3"}}. */
 final class MemberLabels {
 
   private static final Pattern LABEL = Pattern.compile("([\\w.]+)=\"([^\"]*)\"");

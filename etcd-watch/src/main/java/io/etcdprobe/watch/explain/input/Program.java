@@ -7,9 +7,7 @@ import java.util.regex.Pattern;
  * log in its format, so the writer is determined before a line is interpreted.
  */
 public enum Program {
-  /**
-   * An etcd member that runs in its own container or service.
-   */
+  /** An etcd member that runs in its own container or service. */
   ETCD("etcd(?:-member|-container)?"),
   /** The Kubernetes API server. */
   API_SERVER("kube-apiserver(?:-.*)?"),
@@ -25,7 +23,8 @@ public enum Program {
       "etcd-(?:metrics|readyz|rev|operator|health-monitor|ensure-env-vars|resources-copy)|etcdctl"
           + "|kubelet|containerd|kube-proxy|coredns|cilium-(?:agent|operator)"),
   /**
-   * An unknown program or a mix of programs, as in a journal or pasted text. Each line is classified by its format.
+   * An unknown program or a mix of programs, as in a journal or pasted text. Each line is
+   * classified by its format.
    */
   UNKNOWN("");
 
@@ -47,15 +46,14 @@ public enum Program {
   }
 
   /**
-   * Returns whether etcd may have written an unattributed line, such as a panic, in this program's log.
+   * Returns whether etcd may have written an unattributed line, such as a panic, in this program's
+   * log.
    */
   public boolean mayBeEtcd() {
     return this == ETCD || this == UNKNOWN;
   }
 
-  /**
-   * Returns whether this program's log can show what happened to a member's process or host.
-   */
+  /** Returns whether this program's log can show what happened to a member's process or host. */
   public boolean mayBeHost() {
     return mayBeEtcd() || this == KERNEL;
   }

@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.explain.input;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.etcdprobe.watch.explain.input.StoredLine.Taker;
+import io.etcdprobe.watch.explain.input.StoredLine.Handler;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -12,25 +12,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Collects the fields of one log store record, in any order, to find its log lines and the member that wrote them. Some stores split zap's JSON into separate fields such as {@code level} and {@code msg}. This class reassembles those into a line.
+ * Collects the fields of one log store record, in any order, to find its log lines and the member
+ * that wrote them. Some stores split zap's JSON into separate fields such as {@code level} and
+ * {@code msg}. This class reassembles those into a line.
  */
 final class StoredFields {
 
-  /**
-   * Limits the cache of field names. Only garbage input has more distinct names.
-   */
-  private static final int MOST_NAMES = 10_000;
+  /** Limits the cache of field names. Only garbage input has more distinct names. */
+  private static final int MAX_CACHED_NAMES = 10_000;
 
-  private static final int MOST_FIELDS = 200;
+  private static final int MAX_FIELDS = 200;
 
-  /**
-   * The minimum length of an etcd log line.
-   */
-  private static final int SHORTEST = 8;
+  /** The minimum length of an etcd log line. */
+  private static final int MIN_LINE_LENGTH = 8;
 
-  /**
-   * Azure puts these stream names in its source field, where they do not identify a member.
-   */
+  /** Azure puts these stream names in its source field, where they do not identify a member. */
   private static final List<String> OUTPUTS = List.of("stderr", "stdout");
 
   private static final Pattern PORT = Pattern.compile(":\\d+$");
@@ -39,18 +35,14 @@ final class StoredFields {
 
   private record Text(String text, String time, long number) {}
 
-  /**
-   * A field that may be part of a zap log line.
-   */
-  private record Own(String name, String value, boolean quoted) {}
+  /** A field that may be part of a zap log line. */
+  private record ZapField(String name, String value, boolean quoted) {}
 
   private final String name;
   private final List<Text> lines = new ArrayList<>();
-  private final List<Own> own = new ArrayList<>();
+  private final List<ZapField> zapFields = new ArrayList<>();
 
-  /**
-   * The first non-empty value for each field meaning.
-   */
+  /** The first non-empty value for each field meaning. */
   private final Map<FieldMeaning, String> known = new EnumMap<>(FieldMeaning.class);
 
   private boolean ofEtcd;
@@ -65,15 +57,13 @@ final class StoredFields {
     this.name = name;
   }
 
-  /**
-   * Returns the meaning of a field in this record.
-   */
+  /** Returns the meaning of a field in this record. */
   FieldMeaning meaning(String field) {
     String path = name.isEmpty() ? field : name + '.' + field;
     FieldMeaning known = MEANINGS.get(path);
     if (known == null) {
       known = FieldMeaning.of(name, field);
-      if (MEANINGS.size() < MOST_NAMES) {
+      if (MEANINGS.size() < MAX_CACHED_NAMES) {
         MEANINGS.put(path, known);
       }
     }
@@ -99,8 +89,8 @@ final class StoredFields {
     } else {
       ofEtcd |= value.contains("etcd");
     }
-    if (own.size() < MOST_FIELDS) {
-      own.add(new Own(field, value, quoted));
+    if (zapFields.size() < MAX_FIELDS) {
+      zapFields.add(new ZapField(field, value, quoted));
     }
   }
 
@@ -112,53 +102,46 @@ final class StoredFields {
     add(key, value, true, number);
   }
 
-  /**
-   * Returns whether this object is a single key-value pair rather than a record.
-   */
+  /** Returns whether this object is a single key-value pair rather than a record. */
   boolean isPair() {
     return pair;
   }
 
   /**
-   * Returns whether a field that looks like log store metadata was logged by etcd itself. This applies to a URL host with a port, and to a file in the data directory.
+   * Returns whether a field that looks like log store metadata was logged by etcd itself. This
+   * applies to a URL host with a port, and to a file in the data directory.
    */
   private static boolean isOfEtcd(String field, String value) {
     return (field.equals("host") && PORT.matcher(value).find())
         || (field.equals("filename") && value.indexOf('/') < 0 && !value.endsWith(".log"));
   }
 
-  /**
-   * Adds text that may contain one or more log lines.
-   */
+  /** Adds text that may contain one or more log lines. */
   void line(String text, String at, long number) {
     if (text.indexOf('\n') < 0) {
-      if (text.length() >= SHORTEST) {
+      if (text.length() >= MIN_LINE_LENGTH) {
         lines.add(new Text(text, at, number));
       }
     } else {
       text.lines()
-          .filter(line -> line.length() >= SHORTEST)
+          .filter(line -> line.length() >= MIN_LINE_LENGTH)
           .forEach(line -> lines.add(new Text(line, at, number)));
     }
   }
 
-  /**
-   * Returns whether a value looks like an etcd log line, regardless of its field name.
-   */
+  /** Returns whether a value looks like an etcd log line, regardless of its field name. */
   private static boolean mayBeLine(String text) {
     return text.length() > 40
         && (text.startsWith("{\"level\"") || text.contains(" | ") || text.startsWith("raft2"));
   }
 
-  /**
-   * Reassembles the fields into one log line if they came from zap.
-   */
+  /** Reassembles the fields into one log line if they came from zap. */
   void end(long number) {
     String level = "";
     String at = "";
     String message = "";
     boolean caller = false;
-    for (Own each : own) {
+    for (ZapField each : zapFields) {
       switch (each.name) {
         case "level" -> level = each.value;
         case "ts" -> at = each.value;
@@ -174,7 +157,7 @@ final class StoredFields {
       at = at.isEmpty() ? first("timestamp", "time", "@timestamp") : at;
     }
     if (message.isEmpty() || !(caller || (!level.isEmpty() && !at.isEmpty()))) {
-      own.clear();
+      zapFields.clear();
       return;
     }
     StringBuilder line = new StringBuilder(400);
@@ -188,7 +171,7 @@ final class StoredFields {
     line.append(",\"msg\":\"");
     encoder.quoteAsString(message, line);
     line.append('"');
-    for (Own each : own) {
+    for (ZapField each : zapFields) {
       if (!List.of("level", "ts", "logger", "msg").contains(each.name)) {
         append(line, encoder, each);
       }
@@ -197,28 +180,26 @@ final class StoredFields {
     String text = message;
     lines.removeIf(other -> other.text.equals(text));
     lines.add(new Text(whole, "", number));
-    own.clear();
+    zapFields.clear();
   }
 
-  /**
-   * Returns the value of the first of these fields that exists, or an empty string.
-   */
+  /** Returns the value of the first of these fields that exists, or an empty string. */
   private String first(String... names) {
     return Stream.of(names)
-        .flatMap(wanted -> own.stream().filter(each -> each.name.equals(wanted)))
-        .map(Own::value)
+        .flatMap(wanted -> zapFields.stream().filter(each -> each.name.equals(wanted)))
+        .map(ZapField::value)
         .findFirst()
         .orElse("");
   }
 
   private void append(StringBuilder line, JsonStringEncoder encoder, String field) {
-    own.stream()
+    zapFields.stream()
         .filter(each -> each.name.equals(field))
         .findFirst()
         .ifPresent(each -> append(line, encoder, each));
   }
 
-  private static void append(StringBuilder line, JsonStringEncoder encoder, Own field) {
+  private static void append(StringBuilder line, JsonStringEncoder encoder, ZapField field) {
     line.append(",\"");
     encoder.quoteAsString(field.name, line);
     line.append("\":");
@@ -231,9 +212,7 @@ final class StoredFields {
     }
   }
 
-  /**
-   * Merges the lines and fields of a nested object into this record.
-   */
+  /** Merges the lines and fields of a nested object into this record. */
   void addAll(StoredFields inner) {
     takeLines(inner);
     inner.known.forEach(known::putIfAbsent);
@@ -241,7 +220,8 @@ final class StoredFields {
   }
 
   /**
-   * Moves only the lines of a nested object into this record. Another field of this record must name their member.
+   * Moves only the lines of a nested object into this record. Another field of this record must
+   * name their member.
    */
   void takeLines(StoredFields inner) {
     for (Text each : inner.lines) {
@@ -261,9 +241,7 @@ final class StoredFields {
     return known.getOrDefault(meaning, "");
   }
 
-  /**
-   * Returns the member that wrote the lines, or an empty string if no field names it.
-   */
+  /** Returns the member that wrote the lines, or an empty string if no field names it. */
   String member() {
     if (known.containsKey(FieldMeaning.POD)) {
       return known(FieldMeaning.POD);
@@ -276,14 +254,12 @@ final class StoredFields {
     return where.isEmpty() ? known(FieldMeaning.STREAM) : where;
   }
 
-  /**
-   * Passes the collected lines to the handler and clears them.
-   */
-  void give(Taker taker) throws IOException {
+  /** Passes the collected lines to the handler and clears them. */
+  void emit(Handler handler) throws IOException {
     if (!lines.isEmpty()) {
       String member = member();
       for (Text each : lines) {
-        taker.line(
+        handler.line(
             new StoredLine(
                 each.text,
                 member,

@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Rejoins lines that a terminal or mail client wrapped, and JSON that jq printed on several lines between other text. Not thread-safe.
+ * Rejoins lines that a terminal or mail client wrapped, and JSON that jq printed on several lines
+ * between other text. Not thread-safe.
  */
 public final class WrappedLines {
 
-  /**
-   * Receives the rejoined lines.
-   */
-  public interface Taker {
+  /** Receives the rejoined lines. */
+  public interface LineHandler {
 
     /**
      * Handles one complete line.
@@ -22,21 +21,18 @@ public final class WrappedLines {
     void line(String line, long number) throws IOException;
   }
 
-  /**
-   * The maximum expected terminal width, in columns.
-   */
-  private static final int WIDEST = 300;
+  /** The maximum expected terminal width, in columns. */
+  private static final int MAX_WIDTH = 300;
 
-  private static final int LONGEST = 1 << 18;
+  private static final int MAX_LINE_LENGTH = 1 << 18;
 
   /**
-   * Mail clients wrap at word boundaries, so a wrapped line can be this much shorter than the width.
+   * Mail clients wrap at word boundaries, so a wrapped line can be this much shorter than the
+   * width.
    */
   private static final int LONG_WORD = 30;
 
-  /**
-   * Matches the start of an etcd log line, with an optional prefix added by a tool.
-   */
+  /** Matches the start of an etcd log line, with an optional prefix added by a tool. */
   private static final Pattern BEGIN =
       Pattern.compile(
           ".{0,100}\\{\"level\":\".*|.{0,60}?\\d{4}[-/]\\d\\d[-/]\\d\\d[ T]\\d\\d:\\d\\d:.*"
@@ -50,25 +46,19 @@ public final class WrappedLines {
           ".{0,100}\\{\"level\":\".*|\\[?\\d{4}[-/]\\d\\d[-/]\\d\\d[ T].*"
               + "|[A-Z][a-z]{2} [ \\d]\\d \\d\\d:\\d\\d:.*");
 
-  /**
-   * Matches the start of a line from the Go runtime or k0s.
-   */
+  /** Matches the start of a line from the Go runtime or k0s. */
   private static final Pattern OTHER_BEGIN = Pattern.compile("\\s*(panic: |fatal error: |time=\")");
 
-  /**
-   * The start of zap's JSON inside a {@link LogfmtLine}.
-   */
+  /** The start of zap's JSON inside a {@link LogfmtLine}. */
   private static final String LOGFMT = " msg=\"{\\\"level\\\"";
 
-  /**
-   * Matches a journald or syslog prefix with no message after it.
-   */
+  /** Matches a journald or syslog prefix with no message after it. */
   private static final Pattern HEADER =
       Pattern.compile("[^{]{0,40}\\d\\d:\\d\\d:\\d\\d[^{]{1,120}:");
 
   private static final Pattern QUOTED = Pattern.compile("^(?:> ?)+");
 
-  private final Taker taker;
+  private final LineHandler handler;
   private final int width;
   private final boolean terminal;
   private final StringBuilder whole = new StringBuilder();
@@ -79,8 +69,8 @@ public final class WrappedLines {
   private boolean text;
   private boolean escaped;
 
-  private WrappedLines(Taker taker, int width, boolean terminal) {
-    this.taker = taker;
+  private WrappedLines(LineHandler handler, int width, boolean terminal) {
+    this.handler = handler;
     this.width = width;
     this.terminal = terminal;
   }
@@ -90,7 +80,7 @@ public final class WrappedLines {
    *
    * @param head the start of the file, used to detect the wrap width
    */
-  public static WrappedLines of(String head, Taker taker) {
+  public static WrappedLines of(String head, LineHandler handler) {
     List<String> lines = head.lines().map(WrappedLines::unquoted).toList();
     int width = lines.stream().mapToInt(String::length).max().orElse(0);
     List<String> raw = head.lines().toList();
@@ -102,13 +92,11 @@ public final class WrappedLines {
         full += lines.get(i - 1).length() == width || endsInSpace(raw.get(i - 1), width) ? 1 : 0;
       }
     }
-    return new WrappedLines(taker, width, 2 * full > parts);
+    return new WrappedLines(handler, width, 2 * full > parts);
   }
 
-  /**
-   * Returns whether the start of a file contains wrapped lines.
-   */
-  public static boolean begins(String head) {
+  /** Returns whether the start of a file contains wrapped lines. */
+  public static boolean matches(String head) {
     if (!head.contains("\"level\"") && !head.contains(" | ") && !head.contains(LOGFMT)) {
       return false;
     }
@@ -120,7 +108,7 @@ public final class WrappedLines {
       boolean json = line.contains("{\"level\":\"") || line.strip().equals("{");
       open = json ? !line.stripTrailing().endsWith("}") : open && isPart(line, true);
       open |= line.contains(LOGFMT) && !line.contains(" component=");
-      boolean capnslog = width <= WIDEST && line.contains(" | ") && full(line, width);
+      boolean capnslog = width <= MAX_WIDTH && line.contains(" | ") && full(line, width);
       if ((open || capnslog) && isPart(lines.get(i + 1), open)) {
         return true;
       }
@@ -139,9 +127,7 @@ public final class WrappedLines {
     return line.length() > width - LONG_WORD;
   }
 
-  /**
-   * Returns whether the line fills the terminal width and has a space in the last column.
-   */
+  /** Returns whether the line fills the terminal width and has a space in the last column. */
   private static boolean endsInSpace(String line, int width) {
     return line.length() == width && line.stripTrailing().length() == width - 1;
   }
@@ -150,19 +136,17 @@ public final class WrappedLines {
     return (line.startsWith(">") ? QUOTED.matcher(line).replaceFirst("") : line).stripTrailing();
   }
 
-  /**
-   * Adds one physical line of the file.
-   */
+  /** Adds one physical line of the file. */
   public void line(String line, long number) throws IOException {
     String part = unquoted(line);
     // zap's JSON starts with a very long word, so a mail client moves it to the next line.
-    boolean behindHeader = part.startsWith("{\"level\"") && HEADER.matcher(whole).matches();
-    boolean goesOn =
+    boolean afterHeader = part.startsWith("{\"level\"") && HEADER.matcher(whole).matches();
+    boolean continues =
         !whole.isEmpty()
-            && (behindHeader || isPart(part, depth > 0))
-            && whole.length() + part.length() < LONGEST
-            && (behindHeader || depth > 0 || (whole.indexOf("{") < 0 && full(lastLength)));
-    if (goesOn) {
+            && (afterHeader || isPart(part, depth > 0))
+            && whole.length() + part.length() < MAX_LINE_LENGTH
+            && (afterHeader || depth > 0 || (whole.indexOf("{") < 0 && full(lastLength)));
+    if (continues) {
       whole.append(terminal && !lastSpace ? "" : " ");
     } else {
       end();
@@ -178,9 +162,7 @@ public final class WrappedLines {
     return terminal ? length == width : length > width - LONG_WORD;
   }
 
-  /**
-   * Tracks the JSON nesting depth, ignoring braces inside strings.
-   */
+  /** Tracks the JSON nesting depth, ignoring braces inside strings. */
   private void count(int one) {
     if (escaped) {
       escaped = false;
@@ -195,12 +177,10 @@ public final class WrappedLines {
     }
   }
 
-  /**
-   * Emits the pending line.
-   */
+  /** Emits the pending line. */
   public void end() throws IOException {
     if (!whole.isEmpty()) {
-      taker.line(whole.toString(), first);
+      handler.line(whole.toString(), first);
     }
     whole.setLength(0);
     depth = 0;

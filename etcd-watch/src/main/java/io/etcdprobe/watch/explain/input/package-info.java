@@ -1,5 +1,6 @@
 /**
- * Extracts log lines from the JSON and CSV exports of log stores and tools. Identifies the member of each line from the accompanying fields, but does not interpret the line itself.
+ * Extracts log lines from the JSON and CSV exports of log stores and tools. Identifies the member
+ * of each line from the accompanying fields, but does not interpret the line itself.
  */
 @NullMarked
 package io.etcdprobe.watch.explain.input;

@@ -6,7 +6,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Searches byte arrays eight bytes at a time, because searching takes nearly all the time of reading a log.
+ * Searches byte arrays eight bytes at a time, because searching takes nearly all the time of
+ * reading a log.
  */
 final class ByteSearch {
 
@@ -22,16 +23,12 @@ final class ByteSearch {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /**
-   * Returns the eight bytes at an index as a little-endian long.
-   */
+  /** Returns the eight bytes at an index as a little-endian long. */
   static long eight(byte[] bytes, int at) {
     return (long) LONG.get(bytes, at);
   }
 
-  /**
-   * Returns the index of a byte, or -1 if it is not found.
-   */
+  /** Returns the index of a byte, or -1 if it is not found. */
   static int find(byte[] bytes, int from, int to, byte wanted) {
     long pattern = pattern(wanted);
     int at = from;
@@ -51,7 +48,8 @@ final class ByteSearch {
   }
 
   /**
-   * Returns the index of a text, or -1 if it is not found. The array must have eight readable bytes after {@code to}.
+   * Returns the index of a text, or -1 if it is not found. The array must have eight readable bytes
+   * after {@code to}.
    */
   static int find(byte[] bytes, int from, int to, SearchText wanted) {
     int last = to - wanted.length();
@@ -72,21 +70,21 @@ final class ByteSearch {
   }
 
   /**
-   * Returns the index of the first byte whose high bit is set. Uses arithmetic because the C1 compiler has no intrinsic for counting zeros.
+   * Returns the index of the first byte whose high bit is set. Uses arithmetic because the C1
+   * compiler has no intrinsic for counting zeros.
    */
   private static int index(long highBits) {
     return (int) ((((highBits - 1) & ONES) * ONES) >>> 56) - 1;
   }
 
-  /**
-   * Returns a long that repeats the byte eight times.
-   */
+  /** Returns a long that repeats the byte eight times. */
   static long pattern(byte one) {
     return ONES * (one & 0xff);
   }
 
   /**
-   * Returns whether the text starts at this index. The array must have eight readable bytes after {@code to}.
+   * Returns whether the text starts at this index. The array must have eight readable bytes after
+   * {@code to}.
    */
   static boolean startsWith(byte[] bytes, int at, int to, SearchText wanted) {
     if (to - at < wanted.length() || ((eight(bytes, at) ^ wanted.head) & wanted.mask) != 0) {
@@ -101,7 +99,8 @@ final class ByteSearch {
   }
 
   /**
-   * Returns the index of the quote that closes a JSON string, or {@code end} if the line is truncated.
+   * Returns the index of the quote that closes a JSON string, or {@code end} if the line is
+   * truncated.
    */
   static int closing(byte[] bytes, int from, int end) {
     for (int at = from; ; at++) {

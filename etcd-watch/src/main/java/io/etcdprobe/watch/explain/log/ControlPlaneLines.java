@@ -32,13 +32,12 @@ final class ControlPlaneLines {
 
   private static final String API_SERVER = "kube-apiserver";
 
-  /**
-   * Logged for a response with status 500 (k8s.io/apiserver, responsewriters/status.go).
-   */
+  /** Logged for a response with status 500 (k8s.io/apiserver, responsewriters/status.go). */
   private static final SearchText INTERNAL_ERROR = SearchText.of("not an metav1.Status");
 
   /**
-   * Marks a request timeout (k8s.io/apiserver, filters/timeout.go). Other lines about the same timeout are ignored.
+   * Marks a request timeout (k8s.io/apiserver, filters/timeout.go). Other lines about the same
+   * timeout are ignored.
    */
   private static final SearchText TIMEOUT_FILTER = SearchText.of(" timeout.go:");
 
@@ -49,19 +48,19 @@ final class ControlPlaneLines {
   private static final SearchText RETRY = SearchText.of("retrying of unary invoker failed");
 
   /**
-   * These calls are ignored, because status calls only feed metrics and membership calls come from installers.
+   * These calls are ignored, because status calls only feed metrics and membership calls come from
+   * installers.
    */
   private static final SearchText MAINTENANCE = SearchText.of("etcdserverpb.Maintenance/");
 
   private static final SearchText MEMBERSHIP = SearchText.of("etcdserverpb.Cluster/");
 
-  /**
-   * Matches both client-go's file name leaderelection.go and the message "Leaderelection lost".
-   */
+  /** Matches both client-go's file name leaderelection.go and the message "Leaderelection lost". */
   private static final SearchText LEADER_ELECTION = SearchText.of("eaderelection");
 
   /**
-   * Errors that indicate a problem in etcd, most specific first. Errors caused by a bad request are excluded.
+   * Errors that indicate a problem in etcd, most specific first. Errors caused by a bad request are
+   * excluded.
    */
   private static final List<Pattern> REASONS =
       List.of(
@@ -76,7 +75,8 @@ final class ControlPlaneLines {
           Pattern.compile("context deadline exceeded"));
 
   /**
-   * Matches the outermost trace of a request, which has the URL, so that nested traces are not counted again.
+   * Matches the outermost trace of a request, which has the URL, so that nested traces are not
+   * counted again.
    */
   private static final Pattern REQUEST_TRACE =
       Pattern.compile("Trace\\[\\d+]: \"(?:Get|List|Create|Update|Patch|Delete)(?:\" .*url:| /)");
@@ -91,7 +91,8 @@ final class ControlPlaneLines {
           "Failed to update (?:lock|lease)|[Ee]rror retrieving (?:resource|lease) lock");
 
   /**
-   * Matches harmless errors from a shutdown, a race between two candidates, or missing permissions in a new cluster.
+   * Matches harmless errors from a shutdown, a race between two candidates, or missing permissions
+   * in a new cluster.
    */
   private static final Pattern HARMLESS =
       Pattern.compile("context canceled|has been modified|is forbidden");
@@ -111,16 +112,15 @@ final class ControlPlaneLines {
   private final long toNanos;
 
   /**
-   * Deduplicates the first events by the hash of their line, including its timestamp, because bundles often contain a log twice. The events move to the stores after all logs are read.
+   * Deduplicates the first events by the hash of their line, including its timestamp, because
+   * bundles often contain a log twice. The events move to the stores after all logs are read.
    */
   private final Map<Integer, LineEvent> remembered = new LinkedHashMap<>();
 
   /** Whether this file has a line that only an API server writes. */
   private boolean apiServer;
 
-  /**
-   * The time of the last lost lease in this file, in nanoseconds since the epoch.
-   */
+  /** The time of the last lost lease in this file, in nanoseconds since the epoch. */
   private long lostNanos;
 
   /**
@@ -156,9 +156,7 @@ final class ControlPlaneLines {
     }
   }
 
-  /**
-   * Adds the events from another reader, which read later files.
-   */
+  /** Adds the events from another reader, which read later files. */
   void merge(ControlPlaneLines later) {
     later.remembered.forEach(this::addOnce);
     dated.moveFrom(later.dated);
@@ -166,7 +164,8 @@ final class ControlPlaneLines {
   }
 
   /**
-   * Returns all events in chronological order. An event without a year gets the year closest to the other sources, so that the logs of an old bundle stay together.
+   * Returns all events in chronological order. An event without a year gets the year closest to the
+   * other sources, so that the logs of an old bundle stay together.
    *
    * @param members the members whose logs or metrics were read
    */
@@ -202,7 +201,8 @@ final class ControlPlaneLines {
   }
 
   /**
-   * Reads a line about an API request. Generic etcd errors count only if the log is {@code known} to be from an API server.
+   * Reads a line about an API request. Generic etcd errors count only if the log is {@code known}
+   * to be from an API server.
    */
   private void request(boolean known) {
     if (line.contains(TRACE)) {
@@ -236,7 +236,7 @@ final class ControlPlaneLines {
 
   private void trace() {
     double seconds = line.seconds(TRACE);
-    if (seconds >= Event.FELT_SECONDS && REQUEST_TRACE.matcher(line.text()).find()) {
+    if (seconds >= Event.NOTICEABLE_SECONDS && REQUEST_TRACE.matcher(line.text()).find()) {
       add(EventType.API_REQUEST_SLOW, API_SERVER, null, seconds);
     }
   }
@@ -268,7 +268,8 @@ final class ControlPlaneLines {
   }
 
   /**
-   * Records "leaderelection lost" as a lost lease, unless the preceding failed renewal was already recorded.
+   * Records "leaderelection lost" as a lost lease, unless the preceding failed renewal was already
+   * recorded.
    */
   private void exit(@Nullable String controller) {
     if (line.timed().filter(time -> Math.abs(time.nanos() - lostNanos) > EXIT_NANOS).isEmpty()) {

@@ -3,12 +3,14 @@ package io.etcdprobe.watch.explain.log;
 import java.util.Set;
 
 /**
- * Recognizes the etcd server's Go packages in log lines, because other programs use the same log format.
+ * Recognizes the etcd server's Go packages in log lines, because other programs use the same log
+ * format.
  */
 final class EtcdPackages {
 
   /**
-   * Package names that are unlikely in other programs. zap logs the directory of the source file, and capnslog logs the package.
+   * Package names that are unlikely in other programs. zap logs the directory of the source file,
+   * and capnslog logs the package.
    */
   private static final Set<String> NAMES =
       Set.of(
@@ -29,9 +31,7 @@ final class EtcdPackages {
           "osutil",
           "netutil");
 
-  /**
-   * Package names that etcd uses but that other programs may also use.
-   */
+  /** Package names that etcd uses but that other programs may also use. */
   private static final Set<String> COMMON = Set.of("backend", "storage", "apply", "txn", "flags");
 
   private EtcdPackages() {}
@@ -48,7 +48,8 @@ final class EtcdPackages {
   }
 
   /**
-   * Returns whether the package could belong to the etcd server, including names that other programs also use.
+   * Returns whether the package could belong to the etcd server, including names that other
+   * programs also use.
    *
    * @param writer a directory or package; empty if unknown
    */

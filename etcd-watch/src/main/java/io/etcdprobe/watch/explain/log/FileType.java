@@ -8,29 +8,19 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/**
- * The type of an input file, detected from its first bytes.
- */
+/** The type of an input file, detected from its first bytes. */
 enum FileType {
-  /**
-   * A log or any other line-based text.
-   */
+  /** A log or any other line-based text. */
   LINES,
-  /**
-   * A metrics page, a metrics dump, or an HTTP response that contains a metrics page.
-   */
+  /** A metrics page, a metrics dump, or an HTTP response that contains a metrics page. */
   METRICS,
-  /**
-   * A Prometheus response to a time series query.
-   */
+  /** A Prometheus response to a time series query. */
   QUERY,
   /** A tar archive. */
   TAR,
   /** A zip archive. */
   ZIP,
-  /**
-   * A bzip2 file, which is not supported.
-   */
+  /** A bzip2 file, which is not supported. */
   PACKED,
   /** A result of etcd-probe: a JSON object, or the saved text of {@code explain}. */
   RESULT;
@@ -42,7 +32,8 @@ enum FileType {
       Pattern.compile("[a-zA-Z_:][\\w:]*(\\{[^\\n]*\\})? [-+0-9.eENaIinf]+( [0-9.]+)?( # .*)?");
 
   /**
-   * Matches the start of the JSON from {@code disk}, {@code preflight} and other commands. The JSON from {@code watch} has no spaces there, so it does not match.
+   * Matches the start of the JSON from {@code disk}, {@code preflight} and other commands. The JSON
+   * from {@code watch} has no spaces there, so it does not match.
    */
   private static final Pattern OURS = Pattern.compile("\\{\\s+\"schema\" : \"etcd-probe/");
 
@@ -50,7 +41,8 @@ enum FileType {
   private static final Pattern SAVED_ROW = Pattern.compile(" {2}(culprit|evidence) {2,}\\S");
 
   /**
-   * Returns the start of the stream without consuming it. For a truncated stream, returns the available bytes and leaves the error for the next reader.
+   * Returns the start of the stream without consuming it. For a truncated stream, returns the
+   * available bytes and leaves the error for the next reader.
    */
   static String head(BufferedInputStream in) throws IOException {
     in.mark(MARKED);
@@ -69,9 +61,7 @@ enum FileType {
     return new String(head, 0, length, StandardCharsets.ISO_8859_1);
   }
 
-  /**
-   * Detects the file type without consuming the stream.
-   */
+  /** Detects the file type without consuming the stream. */
   static FileType of(BufferedInputStream in) throws IOException {
     String text = head(in);
     if (text.startsWith("PK\3\4")) {
@@ -87,7 +77,7 @@ enum FileType {
         || text.lines().limit(FIRST_LINES).anyMatch(line -> SAVED_ROW.matcher(line).lookingAt())) {
       return RESULT;
     }
-    if (QueryAnswer.begins(text)) {
+    if (QueryAnswer.matches(text)) {
       return QUERY;
     }
     boolean metrics =

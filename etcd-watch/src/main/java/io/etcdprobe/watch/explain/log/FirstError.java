@@ -4,24 +4,21 @@ import io.etcdprobe.core.explain.evidence.LoggedError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the first error in a log that produces no event. A line at level error or above takes priority over warnings and over lines whose level journald dropped.
+ * Tracks the first error in a log that produces no event. A line at level error or above takes
+ * priority over warnings and over lines whose level journald dropped.
  */
 final class FirstError {
 
   private @Nullable LoggedError first;
-  private boolean grave;
+  private boolean severe;
 
-  /**
-   * Resets the state before a new file is read.
-   */
-  void forget() {
+  /** Resets the state before a new file is read. */
+  void reset() {
     first = null;
-    grave = false;
+    severe = false;
   }
 
-  /**
-   * Returns the first error, or null if there is none.
-   */
+  /** Returns the first error, or null if there is none. */
   @Nullable LoggedError first() {
     return first;
   }
@@ -35,11 +32,12 @@ final class FirstError {
    *
    * @param number the line number in the file, starting at 1
    */
-  void take(LineParts shape, LineFields words, long number) {
-    boolean counts = shape.grave() ? !grave : first == null && shape.mayFail() && fails(words);
+  void take(LineParts parts, LineFields words, long number) {
+    boolean counts =
+        parts.isErrorOrAbove() ? !severe : first == null && parts.mayFail() && fails(words);
     if (counts) {
       first = new LoggedError(number, words.failure());
-      grave = shape.grave();
+      severe = parts.isErrorOrAbove();
     }
   }
 }

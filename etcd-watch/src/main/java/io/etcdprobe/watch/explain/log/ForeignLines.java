@@ -10,7 +10,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds evidence about etcd in lines that are not in etcd's log format. This includes OOM kills from the kernel or systemd ({@code dmesg -T}, {@code journalctl -k}), Go panics ({@code panic: ...}), SIGKILL reports from systemd, and client errors about a full database or an unreachable etcd.
+ * Finds evidence about etcd in lines that are not in etcd's log format. This includes OOM kills
+ * from the kernel or systemd ({@code dmesg -T}, {@code journalctl -k}), Go panics ({@code panic:
+ * ...}), SIGKILL reports from systemd, and client errors about a full database or an unreachable
+ * etcd.
  */
 final class ForeignLines {
 
@@ -27,10 +30,10 @@ final class ForeignLines {
   private static final SearchText CONTAINER = SearchText.of("Task in /");
   private static final SearchText LIMIT = SearchText.of(" killed as a result of limit of /");
   private static final SearchText CLIENT_PORT = SearchText.of(":2379");
-  private static final SearchText ANSWER = SearchText.of("etcdserver: ");
+  private static final SearchText SERVER_ERROR = SearchText.of("etcdserver: ");
   private static final SearchText PYTHON = SearchText.of(", port=2379)");
   private static final SearchText STATUS = SearchText.of("failed to get etcd status: ");
-  private static final SearchText STRANGER = SearchText.of("not a member of the etcd cluster");
+  private static final SearchText NOT_A_MEMBER = SearchText.of("not a member of the etcd cluster");
   private static final SearchText HANDSHAKE =
       SearchText.of("transport: authentication handshake failed");
   private static final SearchText EXPIRED = SearchText.of("x509: certificate has expired");
@@ -45,34 +48,27 @@ final class ForeignLines {
   private static final SearchText USER = SearchText.of("user: ");
   private static final SearchText SYSTEMD = SearchText.of(" systemd[");
 
-  /**
-   * The maximum length of the prefix before a message.
-   */
+  /** The maximum length of the prefix before a message. */
   private static final int PREFIX_BYTES = 100;
 
-  /**
-   * 15 minutes. Time zone offsets are multiples of this value and differ by at most 26 hours.
-   */
+  /** 15 minutes. Time zone offsets are multiples of this value and differ by at most 26 hours. */
   private static final long QUARTER_NANOS = 900_000_000_000L;
 
-  private static final int MOST_QUARTERS = 104;
+  private static final int MAX_QUARTERS = 104;
 
   private static final int YEAR_BYTES = 5;
 
-  /**
-   * The length of a container ID as {@code crictl ps} shows it.
-   */
+  /** The length of a container ID as {@code crictl ps} shows it. */
   private static final int SHORT_ID = 13;
 
   /**
-   * Only this many lines are searched for client errors, because a failing client repeats its error.
+   * Only this many lines are searched for client errors, because a failing client repeats its
+   * error.
    */
   private static final long LINES_OF_CLIENTS = 100_000;
 
-  /**
-   * The maximum number of bytes of a client error line that are examined.
-   */
-  private static final int LONGEST_COMPLAINT = 4_000;
+  /** The maximum number of bytes of a client error line that are examined. */
+  private static final int MAX_CLIENT_ERROR_BYTES = 4_000;
 
   /**
    * A container that was killed at its memory limit.
@@ -82,15 +78,13 @@ final class ForeignLines {
   private record Killed(LogStream stream, long at, long number, String container) {}
 
   private final ZoneId zone;
-  private final LineParts shape;
+  private final LineParts parts;
   private final UnaryOperator<String> writers;
   private final LogTimestamp stamp;
   private final long fromNanos;
   private final long toNanos;
 
-  /**
-   * The last killed container. Cleared when a later line names the killed process.
-   */
+  /** The last killed container. Cleared when a later line names the killed process. */
   private @Nullable Killed killed;
 
   private @Nullable ClientLogError client;
@@ -99,65 +93,64 @@ final class ForeignLines {
   /**
    * Creates a reader.
    *
-   * @param stamp the timestamp parser, shared with etcd's lines so that either kind of line can supply a missing year
-   * @param shape the parser for line prefixes
-   * @param writers maps the member name in a line's prefix, which may be empty, to the line's member
+   * @param stamp the timestamp parser, shared with etcd's lines so that either kind of line can
+   *     supply a missing year
+   * @param parts the parser for line prefixes
+   * @param writers maps the member name in a line's prefix, which may be empty, to the line's
+   *     member
    * @param fromNanos client errors before this time, in nanoseconds since the epoch, are ignored
    * @param toNanos client errors after this time are ignored
    */
   ForeignLines(
       LogTimestamp stamp,
-      LineParts shape,
+      LineParts parts,
       UnaryOperator<String> writers,
       long fromNanos,
       long toNanos) {
     this.zone = stamp.zone();
-    this.shape = shape;
+    this.parts = parts;
     this.writers = writers;
     this.fromNanos = fromNanos;
     this.toNanos = toNanos;
     this.stamp = stamp;
   }
 
-  /**
-   * Resets the state before a new file is read.
-   */
-  void forget() {
+  /** Resets the state before a new file is read. */
+  void reset() {
     killed = null;
     client = null;
     untimed = false;
   }
 
-  /**
-   * Returns whether the file reports a kill of etcd without a timestamp.
-   */
+  /** Returns whether the file reports a kill of etcd without a timestamp. */
   boolean untimed() {
     return untimed;
   }
 
   /**
-   * Returns how many nanoseconds the prefix timestamp of an etcd line is ahead of etcd's own, or 0 if there is no such timestamp. The two can differ because journald omits the time zone.
+   * Returns how many nanoseconds the prefix timestamp of an etcd line is ahead of etcd's own, or 0
+   * if there is no such timestamp. The two can differ because journald omits the time zone.
    *
    * @param nanos etcd's own timestamp in that line, since the epoch
    */
   long prefixOffset(int from, long nanos) {
-    long prefix = time(shape.bytes(), from, shape.time());
+    long prefix = time(parts.bytes(), from, parts.time());
     long quarters =
         prefix == LogTimestamp.NONE || stamp.zoned()
             ? 0
             : Math.round((prefix - nanos) / (double) QUARTER_NANOS);
-    return Math.abs(quarters) > MOST_QUARTERS ? 0 : quarters * QUARTER_NANOS;
+    return Math.abs(quarters) > MAX_QUARTERS ? 0 : quarters * QUARTER_NANOS;
   }
 
-  /**
-   * Returns the first client error in the file, or null if there is none.
-   */
+  /** Returns the first client error in the file, or null if there is none. */
   @Nullable ClientLogError client() {
     return client;
   }
 
   /**
-   * Finishes a file. The kernel names a killed process a few lines after its container. If an excerpt ends between the two, the container is reported, since the user is evidently asking about it.
+   * Finishes a file. The kernel names a killed process a few lines after its container. If an
+   * excerpt ends between the two, the container is reported, since the user is evidently asking
+   * about it.
    *
    * @return whether the file ends with a killed container
    */
@@ -173,9 +166,7 @@ final class ForeignLines {
     return true;
   }
 
-  /**
-   * Looks for kernel messages about killed containers and for client connection errors.
-   */
+  /** Looks for kernel messages about killed containers and for client connection errors. */
   private void note(byte[] line, int from, int to, LogStreams streams, long number) {
     int task = ByteSearch.find(line, from, Math.min(to, from + PREFIX_BYTES), CONTAINER);
     int limit = task < 0 ? -1 : ByteSearch.find(line, task, to, LIMIT);
@@ -194,35 +185,29 @@ final class ForeignLines {
         && (ByteSearch.find(line, from, to, CLIENT_PORT) >= 0
             || ByteSearch.find(line, from, to, PYTHON) >= 0
             || ByteSearch.find(line, from, to, EXPIRED) >= 0
-            || (ByteSearch.find(line, from, to, ETCD) >= 0 && complains(line, from, to)))
-        && asked(line, from, to)) {
-      String text = ByteSearch.text(line, from, Math.min(to, from + LONGEST_COMPLAINT));
+            || (ByteSearch.find(line, from, to, ETCD) >= 0 && mayBeClientError(line, from, to)))
+        && inTimeRange(line, from, to)) {
+      String text = ByteSearch.text(line, from, Math.min(to, from + MAX_CLIENT_ERROR_BYTES));
       client = ClientLogError.of(text, number).orElse(null);
     }
   }
 
-  /**
-   * Returns whether a line that mentions etcd may be a client error.
-   */
-  private static boolean complains(byte[] line, int from, int to) {
-    return ByteSearch.find(line, from, to, ANSWER) >= 0
+  /** Returns whether a line that mentions etcd may be a client error. */
+  private static boolean mayBeClientError(byte[] line, int from, int to) {
+    return ByteSearch.find(line, from, to, SERVER_ERROR) >= 0
         || ByteSearch.find(line, from, to, STATUS) >= 0
-        || ByteSearch.find(line, from, to, STRANGER) >= 0
+        || ByteSearch.find(line, from, to, NOT_A_MEMBER) >= 0
         || ByteSearch.find(line, from, to, HANDSHAKE) >= 0;
   }
 
-  /**
-   * Returns whether a line is in the requested time range or has no timestamp.
-   */
-  boolean asked(byte[] line, int from, int to) {
+  /** Returns whether a line is in the requested time range or has no timestamp. */
+  boolean inTimeRange(byte[] line, int from, int to) {
     long klog = stamp.klog(line, from, to);
     long at = klog == LogTimestamp.NONE ? time(line, from, to) : klog;
     return at == LogTimestamp.NONE || (at >= fromNanos && at <= toNanos);
   }
 
-  /**
-   * Reads a line that is not in etcd's format, and returns whether it is about etcd.
-   */
+  /** Reads a line that is not in etcd's format, and returns whether it is about etcd. */
   boolean read(byte[] line, int from, int to, LogStreams streams, String source, long number) {
     note(line, from, to, streams, number);
     EventType type = type(line, from, to);
@@ -235,14 +220,14 @@ final class ForeignLines {
       return false;
     }
     int panic = type == EventType.DIED ? panic(line, from, to) : -1;
-    String host = panic >= 0 ? shape.member(line, from, panic) : host(line, from, to);
+    String host = panic >= 0 ? parts.member(line, from, panic) : host(line, from, to);
     if (!(panic >= 0 ? streams.program().mayBeEtcd() : streams.program().mayBeHost())) {
       return false;
     }
     LogStream stream = streams.of(writers.apply(host));
     // Any Go program can panic, so count a panic only if the same program logged etcd lines
     // earlier.
-    if (stream == null || (panic >= 0 && !(stream.isMember() && stream.runsAs(shape.program())))) {
+    if (stream == null || (panic >= 0 && !(stream.isMember() && stream.runsAs(parts.program())))) {
       return false;
     }
     // Look for the timestamp only before a panic, whose text may contain any number, such as a page
@@ -272,14 +257,12 @@ final class ForeignLines {
     return true;
   }
 
-  /**
-   * Records a kernel disk error, or a fatal error from k3s, which embeds etcd.
-   */
+  /** Records a kernel disk error, or a fatal error from k3s, which embeds etcd. */
   private boolean add(
       HostError error, byte[] line, int from, LogStreams streams, String source, long number) {
     boolean kernel = error.type() == EventType.STORAGE_ERROR;
     int logfmt = Math.max(from, ByteSearch.find(line, from, error.header(), LOGFMT_TIME));
-    String host = kernel ? host(line, from, error.header()) : shape.member(line, from, logfmt);
+    String host = kernel ? host(line, from, error.header()) : parts.member(line, from, logfmt);
     LogStream stream = streams.of(writers.apply(host));
     if (stream == null) {
       return false;
@@ -300,7 +283,8 @@ final class ForeignLines {
   }
 
   /**
-   * Records a client's error about a full database. The event belongs to the cluster, not to a member.
+   * Records a client's error about a full database. The event belongs to the cluster, not to a
+   * member.
    */
   private void quota(byte[] line, int from, int to, LogStream cluster, String source, long number) {
     long klog = stamp.klog(line, from, to);
@@ -316,16 +300,15 @@ final class ForeignLines {
   }
 
   /**
-   * Returns the short container ID from a cgroup path such as {@code /kubepods/burstable/pod812/0f0f0f0f0f0f}.
+   * Returns the short container ID from a cgroup path such as {@code
+   * /kubepods/burstable/pod812/0f0f0f0f0f0f}.
    */
   private static String container(String group) {
     String id = group.substring(group.lastIndexOf('/') + 1);
     return id.length() > SHORT_ID ? id.substring(0, SHORT_ID) : id;
   }
 
-  /**
-   * Returns the index of a panic or a fatal Go runtime error, or -1 if there is none.
-   */
+  /** Returns the index of a panic or a fatal Go runtime error, or -1 if there is none. */
   private static int panic(byte[] line, int from, int to) {
     return ByteSearch.startsWith(line, from, to, FATAL)
         ? from
@@ -337,7 +320,7 @@ final class ForeignLines {
     int etcd = ByteSearch.find(line, from, to, ETCD);
     if ((panic == from || (panic > from && line[panic - 1] == ' '))
         // A panic that quotes an etcd error response comes from a client.
-        && !(etcd >= 0 && ByteSearch.find(line, panic, to, ANSWER) >= 0)) {
+        && !(etcd >= 0 && ByteSearch.find(line, panic, to, SERVER_ERROR) >= 0)) {
       return EventType.DIED;
     }
     if (etcd < 0) {
@@ -364,9 +347,7 @@ final class ForeignLines {
     return full ? EventType.QUOTA_REACHED : null;
   }
 
-  /**
-   * Returns the first timestamp in the line. Seconds since boot do not count as a timestamp.
-   */
+  /** Returns the first timestamp in the line. Seconds since boot do not count as a timestamp. */
   private long time(byte[] line, int from, int to) {
     int end = Math.min(to, from + PREFIX_BYTES);
     for (int at = from; at < end; at++) {
@@ -381,7 +362,8 @@ final class ForeignLines {
   }
 
   /**
-   * Applies the year that {@code dmesg -T} writes after the time, as in {@code [Tue Jan 25 10:36:07 2022]}.
+   * Applies the year that {@code dmesg -T} writes after the time, as in {@code [Tue Jan 25 10:36:07
+   * 2022]}.
    */
   private long dated(byte[] line, int at, long nanos) {
     int year = stamp.end() + 1;

@@ -3,15 +3,14 @@ package io.etcdprobe.watch.explain.log;
 /** Reads durations as Go prints them: {@code 1m2.5s}, {@code 123.4ms}, {@code 12µs}. */
 final class GoDuration {
 
-  /**
-   * The maximum length of a number. Go never prints more digits, and this many fit in a long.
-   */
+  /** The maximum length of a number. Go never prints more digits, and this many fit in a long. */
   private static final int LONGEST_NUMBER = 18;
 
   private GoDuration() {}
 
   /**
-   * Parses a duration and returns it in seconds, or NaN if it is invalid. A number without a unit means seconds, because zap may log durations that way.
+   * Parses a duration and returns it in seconds, or NaN if it is invalid. A number without a unit
+   * means seconds, because zap may log durations that way.
    */
   static double seconds(byte[] bytes, int from, int to) {
     double seconds = 0;
@@ -52,9 +51,7 @@ final class GoDuration {
     return any ? seconds : Double.NaN;
   }
 
-  /**
-   * Returns whether a byte can be part of a unit, including the UTF-8 bytes of µ.
-   */
+  /** Returns whether a byte can be part of a unit, including the UTF-8 bytes of µ. */
   private static boolean letter(byte one) {
     return one < 0 || (one >= 'a' && one <= 'z');
   }

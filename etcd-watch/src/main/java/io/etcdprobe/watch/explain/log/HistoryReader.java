@@ -50,19 +50,22 @@ import org.apache.commons.io.input.ProxyInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads any mix of saved logs and metrics from files and directories, and explains the incidents in them. Not thread-safe.
+ * Reads any mix of saved logs and metrics from files and directories, and explains the incidents in
+ * them. Not thread-safe.
  */
 public final class HistoryReader {
 
   /**
-   * The maximum number of files per directory tree. A must-gather of a large cluster has tens of thousands.
+   * The maximum number of files per directory tree. A must-gather of a large cluster has tens of
+   * thousands.
    */
   static final int MAX_FILES = 200_000;
 
-  private static final int DEEPEST = 40;
+  private static final int MAX_DIRECTORY_DEPTH = 40;
 
   /**
-   * The minimum size of a log that is read in parallel. A smaller log takes less than 50ms, or 500ms if it is compressed.
+   * The minimum size of a log that is read in parallel. A smaller log takes less than 50ms, or
+   * 500ms if it is compressed.
    */
   private static final long LARGE_BYTES = 4_000_000;
 
@@ -71,13 +74,12 @@ public final class HistoryReader {
   private static final String NO_ETCD = "has no etcd log in its ";
   private static final String COLLECT = "Collect it from a node that runs etcd";
 
-  /**
-   * Limits the nesting depth, because an archive may contain itself.
-   */
-  private static final int MOST_ARCHIVES = 4;
+  /** Limits the nesting depth, because an archive may contain itself. */
+  private static final int MAX_ARCHIVE_DEPTH = 4;
 
   /**
-   * Input that covers less than 10 minutes may be an excerpt, because users typically copy a few minutes around a problem.
+   * Input that covers less than 10 minutes may be an excerpt, because users typically copy a few
+   * minutes around a problem.
    */
   private static final long EXCERPT_NANOS = 600_000_000_000L;
 
@@ -87,7 +89,8 @@ public final class HistoryReader {
    * @param zone the time zone for timestamps that have none
    * @param fromNanos data before this time, in nanoseconds since the epoch, is ignored
    * @param toNanos data after this time is ignored
-   * @param timing the cluster's heartbeat interval and election timeout; null to take them from the sources
+   * @param timing the cluster's heartbeat interval and election timeout; null to take them from the
+   *     sources
    */
   public record Given(ZoneId zone, long fromNanos, long toNanos, @Nullable ElectionTiming timing) {}
 
@@ -99,33 +102,26 @@ public final class HistoryReader {
   private final List<SourceFacts> sources = new ArrayList<>();
   private final MetricsSources metrics = new MetricsSources();
 
-  /**
-   * The first file in a directory that contains an etcd client error.
-   */
+  /** The first file in a directory that contains an etcd client error. */
   private @Nullable SourceFacts client;
 
   private volatile boolean truncated;
 
-  /**
-   * The number of files in directories and archives that contain no etcd data.
-   */
-  private int passed;
+  /** The number of files in directories and archives that contain no etcd data. */
+  private int skipped;
 
   /**
-   * The number of skipped files that could not be read. The next field has the first such file and the reason.
+   * The number of skipped files that could not be read. The next field has the first such file and
+   * the reason.
    */
   private int unread;
 
   private String firstUnread = "";
 
-  /**
-   * The archive nesting depth of the current file.
-   */
+  /** The archive nesting depth of the current file. */
   private int archives;
 
-  /**
-   * Creates a reader without progress reporting.
-   */
+  /** Creates a reader without progress reporting. */
   public HistoryReader(Given given) {
     this(given, _ -> {});
   }
@@ -133,7 +129,8 @@ public final class HistoryReader {
   /**
    * Creates a reader that reports its progress.
    *
-   * @param progress receives the size of each read from a file or stream, in bytes; may be called on any thread
+   * @param progress receives the size of each read from a file or stream, in bytes; may be called
+   *     on any thread
    */
   public HistoryReader(Given given, LongConsumer progress) {
     this(given, progress, LARGE_BYTES);
@@ -152,7 +149,9 @@ public final class HistoryReader {
   }
 
   /**
-   * Reads files and directories, processing large logs in parallel. Symbolic links that point outside a directory are not followed, because their targets may be files that the directory's owner cannot read.
+   * Reads files and directories, processing large logs in parallel. Symbolic links that point
+   * outside a directory are not followed, because their targets may be files that the directory's
+   * owner cannot read.
    *
    * @throws IOException if a path does not exist or cannot be opened
    */
@@ -188,7 +187,7 @@ public final class HistoryReader {
       }
       Path root = path.toRealPath();
       List<Path> entries;
-      try (Stream<Path> walk = Files.walk(root, DEEPEST)) {
+      try (Stream<Path> walk = Files.walk(root, MAX_DIRECTORY_DEPTH)) {
         entries =
             walk.filter(each -> !Files.isDirectory(each, NOFOLLOW_LINKS))
                 .limit(MAX_FILES)
@@ -219,7 +218,7 @@ public final class HistoryReader {
                   + (out == 1 ? "a link that leads" : out + " links that lead")
                   + " outside it (not followed). Pass link targets separately"));
     }
-    int before = passed;
+    int before = skipped;
     int listed = sources.size();
     for (InputFile file : listing.files) {
       SourceFacts facts;
@@ -228,24 +227,25 @@ public final class HistoryReader {
       } catch (IOException unreadable) {
         facts = SourceFacts.unread(file.name(), "cannot be read");
       }
-      among(facts);
+      addNested(facts);
     }
-    if (passed > before) {
-      add(others(path.toString(), passed - before, listed));
+    if (skipped > before) {
+      add(others(path.toString(), skipped - before, listed));
     }
   }
 
   /**
-   * Records one file from a directory or archive. Files without etcd data, usually the majority, are only counted.
+   * Records one file from a directory or archive. Files without etcd data, usually the majority,
+   * are only counted.
    */
-  private void among(@Nullable SourceFacts facts) {
+  private void addNested(@Nullable SourceFacts facts) {
     if (facts == null) {
       return;
     }
     if (facts.useful()) {
       sources.add(facts);
     } else {
-      passed++;
+      skipped++;
       String problem = facts.problem();
       if (problem != null
           && !problem.startsWith(NO_ETCD)
@@ -272,7 +272,8 @@ public final class HistoryReader {
   }
 
   /**
-   * Adds the source for a path that the user gave, noting the first file in it that could not be read.
+   * Adds the source for a path that the user gave, noting the first file in it that could not be
+   * read.
    */
   private void add(@Nullable SourceFacts facts) {
     if (facts == null) {
@@ -286,19 +287,20 @@ public final class HistoryReader {
   }
 
   /**
-   * Reads an archive and returns a summary of its remaining files or its error. Returns null if every file was already added as a source.
+   * Reads an archive and returns a summary of its remaining files or its error. Returns null if
+   * every file was already added as a source.
    */
   private @Nullable SourceFacts archive(
       FileType type, BufferedInputStream in, String name, String path) {
-    if (archives == MOST_ARCHIVES) {
+    if (archives == MAX_ARCHIVE_DEPTH) {
       return SourceFacts.unread(name, "is nested too deeply in other archives. Unpack it first");
     }
-    int before = passed;
+    int before = skipped;
     int listed = sources.size();
     archives++;
     try {
       BiConsumer<String, InputStream> files =
-          (file, content) -> among(content(content, file, path + '/' + file));
+          (file, content) -> addNested(content(content, file, path + '/' + file));
       if (type == FileType.ZIP) {
         Archives.readZip(in, files);
       } else {
@@ -310,13 +312,14 @@ public final class HistoryReader {
     } finally {
       archives--;
     }
-    return passed == before && sources.size() > listed
+    return skipped == before && sources.size() > listed
         ? null
-        : others(name, passed - before, listed);
+        : others(name, skipped - before, listed);
   }
 
   /**
-   * Returns whether the path is a symbolic link that points outside the directory. Targets inside the directory are read directly.
+   * Returns whether the path is a symbolic link that points outside the directory. Targets inside
+   * the directory are read directly.
    */
   private static boolean leadsOut(Path each, Path folder) {
     try {
@@ -336,9 +339,7 @@ public final class HistoryReader {
     }
   }
 
-  /**
-   * Reads a file if it is a log, and otherwise returns empty. May be called on any thread.
-   */
+  /** Reads a file if it is a log, and otherwise returns empty. May be called on any thread. */
   private Optional<SourceFacts> readAhead(LogReader reader, InputFile file) {
     try (InputStream raw = Files.newInputStream(file.path())) {
       BufferedInputStream in = open(counted(raw), Decompression.XZ_DEFAULT_KIB);
@@ -385,7 +386,7 @@ public final class HistoryReader {
     }
     return switch (content) {
       case METRICS -> metrics.pages(in, name, path);
-      case QUERY -> metrics.answer(in, name, path);
+      case QUERY -> metrics.queryResponse(in, name, path);
       case LINES -> log(logs, in, name, path);
       case TAR, ZIP -> archive(content, in, name, path);
       case PACKED ->
@@ -412,15 +413,14 @@ public final class HistoryReader {
    * Reads the metrics for the requested time range from a Prometheus server.
    *
    * @param selector additional label matchers, such as {@code cluster="prod"}; empty for none
-   * @throws SourceException if the server does not return a valid response; the message is one line for the user
+   * @throws SourceException if the server does not return a valid response; the message is one line
+   *     for the user
    */
   public void read(PrometheusServer server, String selector) throws SourceException {
     sources.add(metrics.server(server, selector, given.fromNanos(), given.toNanos()));
   }
 
-  /**
-   * Analyzes everything that was read. Call this method only once.
-   */
+  /** Analyzes everything that was read. Call this method only once. */
   public Explanation explain(String toolVersion) {
     if (client != null && sources.stream().noneMatch(SourceFacts::useful)) {
       sources.add(client);
@@ -499,7 +499,8 @@ public final class HistoryReader {
   }
 
   /**
-   * Returns the members whose metrics include fdatasync latency, or lack it if {@code measured} is false.
+   * Returns the members whose metrics include fdatasync latency, or lack it if {@code measured} is
+   * false.
    */
   private static Set<String> names(
       List<Scraped> scraped, MemberDirectory directory, boolean measured) {
@@ -509,9 +510,7 @@ public final class HistoryReader {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  /**
-   * Returns the length of the time range that spans all sources, in nanoseconds.
-   */
+  /** Returns the length of the time range that spans all sources, in nanoseconds. */
   private static double nanos(List<SourceSummary> summaries) {
     return summaries.stream()
         .map(SourceSummary::time)
@@ -521,7 +520,8 @@ public final class HistoryReader {
   }
 
   /**
-   * Returns whether any member's data covers the requested time and shows that the cluster was working.
+   * Returns whether any member's data covers the requested time and shows that the cluster was
+   * working.
    */
   private Working working(List<SourceSummary> summaries) {
     List<SourceSummary> covering =

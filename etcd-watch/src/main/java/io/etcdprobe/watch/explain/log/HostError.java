@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 record HostError(EventType type, int header, String quote) {
 
-  /**
-   * The maximum length of a prefix with the time, host and program.
-   */
+  /** The maximum length of a prefix with the time, host and program. */
   private static final int HEADER_BYTES = 130;
 
   private static final SearchText FATAL = SearchText.of(" level=fatal msg=\"");

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log line of a Kubernetes component, in klog format or from its etcd client. One instance is reused for all lines, and a line is decoded only on demand.
+ * A log line of a Kubernetes component, in klog format or from its etcd client. One instance is
+ * reused for all lines, and a line is decoded only on demand.
  */
 final class KubernetesLine {
 

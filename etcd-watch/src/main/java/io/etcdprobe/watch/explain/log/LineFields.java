@@ -7,29 +7,24 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Extracts text, names and durations from the line that a {@link LineParts} parsed last.
- */
+/** Extracts text, names and durations from the line that a {@link LineParts} parsed last. */
 final class LineFields {
 
   private static final int LONGEST_QUOTE = 280;
 
   /**
-   * A shortened error keeps this many leading characters. The rest of the quote is the end of the error, which gives the reason.
+   * A shortened error keeps this many leading characters. The rest of the quote is the end of the
+   * error, which gives the reason.
    */
   private static final int QUOTED_HEAD = 100;
 
   /** etcd 3.5 and later log any error at startup with this message, even without discovery. */
   private static final String AT_STARTUP = "discovery failed";
 
-  /**
-   * The end of a size field's name. It starts with a rare byte to make the search fast.
-   */
+  /** The end of a size field's name. It starts with a rare byte to make the search fast. */
   private static final SearchText SIZE = SearchText.of("ze\":");
 
-  /**
-   * A sentinel character that appears in no message.
-   */
+  /** A sentinel character that appears in no message. */
   private static final char LAST = '\0';
 
   private static final SearchText CALLER = SearchText.of("\"caller\":\"");
@@ -40,45 +35,42 @@ final class LineFields {
   private static final SearchText RESULT = SearchText.of("\" with result \"");
   private static final SearchText RESPONSE = SearchText.of("\"response\":\"");
 
-  private final LineParts shape;
+  private final LineParts parts;
   private final Map<String, SearchText> texts = new HashMap<>();
   private final Map<String, SearchText> fields = new HashMap<>();
 
-  LineFields(LineParts shape) {
-    this.shape = shape;
+  LineFields(LineParts parts) {
+    this.parts = parts;
   }
 
-  /**
-   * Returns whether the message or the fields after it contain the text.
-   */
+  /** Returns whether the message or the fields after it contain the text. */
   boolean contains(String text) {
-    return find(shape.message(), shape.end(), texts.computeIfAbsent(text, SearchText::of)) >= 0;
+    return find(parts.message(), parts.end(), texts.computeIfAbsent(text, SearchText::of)) >= 0;
   }
 
-  /**
-   * Returns whether the slow request in this line is a read or a login, which changes no data.
-   */
+  /** Returns whether the slow request in this line is a read or a login, which changes no data. */
   boolean readOnly() {
-    return find(shape.message(), shape.end(), READ_ONLY) >= 0
-        || find(shape.message(), shape.end(), LOGIN) >= 0;
+    return find(parts.message(), parts.end(), READ_ONLY) >= 0
+        || find(parts.message(), parts.end(), LOGIN) >= 0;
   }
 
   private int find(int from, int to, SearchText text) {
-    return ByteSearch.find(shape.bytes(), from, to, text);
+    return ByteSearch.find(parts.bytes(), from, to, text);
   }
 
   /**
    * Returns a duration in seconds, or NaN if there is none.
    *
    * @param field the name of the zap field
-   * @param before the text that precedes the value in a capnslog message; null if capnslog does not log it
+   * @param before the text that precedes the value in a capnslog message; null if capnslog does not
+   *     log it
    */
   double seconds(String field, @Nullable String before) {
-    byte[] bytes = shape.bytes();
-    int from = shape.json() ? value(field) : after(before);
+    byte[] bytes = parts.bytes();
+    int from = parts.json() ? value(field) : after(before);
     int to = from;
     while (from >= 0
-        && to < shape.end()
+        && to < parts.end()
         && (bytes[to] <= '9'
             ? bytes[to] >= '0' || bytes[to] == '.' || bytes[to] < 0
             : bytes[to] >= 'a')) {
@@ -91,17 +83,18 @@ final class LineFields {
    * Returns a name, address or ID from the line, or an empty string if there is none.
    *
    * @param field the name of the zap field; null if the value is in the message
-   * @param before the text that precedes the value in the message; null if the message does not contain it
+   * @param before the text that precedes the value in the message; null if the message does not
+   *     contain it
    */
   String word(@Nullable String field, @Nullable String before) {
-    int from = shape.json() && field != null ? value(field) : after(before);
+    int from = parts.json() && field != null ? value(field) : after(before);
     if (from < 0) {
       return "";
     }
-    byte[] bytes = shape.bytes();
+    byte[] bytes = parts.bytes();
     int to = from;
     boolean bracket = false;
-    while (to < shape.end() && (isPart(bytes[to]) || (bracket && bytes[to] == ']'))) {
+    while (to < parts.end() && (isPart(bytes[to]) || (bracket && bytes[to] == ']'))) {
       // Keep the brackets of an IPv6 address such as [::1]:2380.
       bracket = bytes[to] == '[' || (bracket && bytes[to] != ']');
       to++;
@@ -115,13 +108,14 @@ final class LineFields {
   }
 
   /**
-   * Returns the sum of {@code request size} and {@code response size}, in bytes. A size of -1 counts as 0.
+   * Returns the sum of {@code request size} and {@code response size}, in bytes. A size of -1
+   * counts as 0.
    */
   long sizes() {
-    byte[] bytes = shape.bytes();
-    int end = shape.end();
+    byte[] bytes = parts.bytes();
+    int end = parts.end();
     long sum = 0;
-    for (int at = find(shape.messageEnd(), end, SIZE); at >= 0; at = find(at, end, SIZE)) {
+    for (int at = find(parts.messageEnd(), end, SIZE); at >= 0; at = find(at, end, SIZE)) {
       at += SIZE.length();
       long size = 0;
       while (at < end && (ByteSearch.digit(bytes[at]) || bytes[at] == ' ' || bytes[at] == '"')) {
@@ -133,40 +127,34 @@ final class LineFields {
     return sum;
   }
 
-  /**
-   * Returns the word after the last occurrence of a text in the message, or an empty string.
-   */
+  /** Returns the word after the last occurrence of a text in the message, or an empty string. */
   String lastWord(String before) {
     SearchText wanted = texts.computeIfAbsent(before, SearchText::of);
     int last = -1;
-    for (int at = find(shape.message(), shape.messageEnd(), wanted);
+    for (int at = find(parts.message(), parts.messageEnd(), wanted);
         at >= 0;
-        at = find(at + 1, shape.messageEnd(), wanted)) {
+        at = find(at + 1, parts.messageEnd(), wanted)) {
       last = at + wanted.length();
     }
     int to = Math.max(0, last);
-    while (to < shape.messageEnd() && isPart(shape.bytes()[to]) && shape.bytes()[to] != ':') {
+    while (to < parts.messageEnd() && isPart(parts.bytes()[to]) && parts.bytes()[to] != ':') {
       to++;
     }
-    return last < 0 ? "" : ByteSearch.text(shape.bytes(), last, to);
+    return last < 0 ? "" : ByteSearch.text(parts.bytes(), last, to);
   }
 
-  /**
-   * Returns whether a byte can be part of a word.
-   */
+  /** Returns whether a byte can be part of a word. */
   private static boolean isPart(byte one) {
     return one > ' ' && one != '"' && one != ',' && one != ')' && one != ']' && one != '\\';
   }
 
-  /**
-   * Returns the index after a text in the message or the fields, or -1 if it is not found.
-   */
+  /** Returns the index after a text in the message or the fields, or -1 if it is not found. */
   private int after(@Nullable String text) {
     if (text == null) {
       return -1;
     }
     SearchText wanted = texts.computeIfAbsent(text, SearchText::of);
-    int at = find(shape.message(), shape.end(), wanted);
+    int at = find(parts.message(), parts.end(), wanted);
     return at < 0 ? -1 : at + wanted.length();
   }
 
@@ -175,54 +163,48 @@ final class LineFields {
    */
   private int value(String name) {
     SearchText wanted = fields.computeIfAbsent(name, field -> SearchText.of("\"" + field + "\":"));
-    int at = find(shape.messageEnd(), shape.end(), wanted);
+    int at = find(parts.messageEnd(), parts.end(), wanted);
     if (at < 0) {
       // Other tools may have reordered the fields.
-      at = find(shape.time(), shape.message(), wanted);
+      at = find(parts.time(), parts.message(), wanted);
     }
     if (at < 0) {
       return -1;
     }
-    byte[] bytes = shape.bytes();
+    byte[] bytes = parts.bytes();
     at += wanted.length();
     // If the value is an array, use its first element.
-    while (at < shape.end() && (bytes[at] == ' ' || bytes[at] == '[')) {
+    while (at < parts.end() && (bytes[at] == ' ' || bytes[at] == '[')) {
       at++;
     }
-    return at < shape.end() && bytes[at] == '"' ? at + 1 : at;
+    return at < parts.end() && bytes[at] == '"' ? at + 1 : at;
   }
 
-  /**
-   * Returns the line's message and its error field, shortened for quoting.
-   */
+  /** Returns the line's message and its error field, shortened for quoting. */
   String quote() {
-    String message = ByteSearch.text(shape.bytes(), shape.message(), shape.messageEnd());
-    String error = shape.json() ? field(ERROR) : "";
+    String message = ByteSearch.text(parts.bytes(), parts.message(), parts.messageEnd());
+    String error = parts.json() ? field(ERROR) : "";
     if (error.isEmpty()) {
       return plain(message);
     }
     return plain(message.equals(AT_STARTUP) ? error : message + ": " + error);
   }
 
-  /**
-   * Returns the member ID that starts a Raft message, or an empty string for any other message.
-   */
+  /** Returns the member ID that starts a Raft message, or an empty string for any other message. */
   String raftId() {
-    byte[] bytes = shape.bytes();
-    int from = shape.message();
+    byte[] bytes = parts.bytes();
+    int from = parts.message();
     int end = from;
-    while (end < shape.messageEnd() && ByteSearch.hex(bytes[end])) {
+    while (end < parts.messageEnd() && ByteSearch.hex(bytes[end])) {
       end++;
     }
-    boolean id = end > from && end - from <= 16 && end < shape.messageEnd() && bytes[end] == ' ';
+    boolean id = end > from && end - from <= 16 && end < parts.messageEnd() && bytes[end] == ' ';
     return id ? ByteSearch.text(bytes, from, end) : "";
   }
 
-  /**
-   * Returns the error in the line. In etcd 3.4 the error may come after a long request.
-   */
+  /** Returns the error in the line. In etcd 3.4 the error may come after a long request. */
   String failure() {
-    String reason = shape.json() ? "" : between(", err is ", LAST);
+    String reason = parts.json() ? "" : between(", err is ", LAST);
     return reason.isEmpty() ? quote() : plain(reason);
   }
 
@@ -232,30 +214,28 @@ final class LineFields {
    * @param seconds the duration of the request
    */
   Optional<SlowRequestGroup> slowRequest(double seconds) {
-    SlowRequest request = new SlowRequest(shape.bytes());
-    if (shape.json()) {
+    SlowRequest request = new SlowRequest(parts.bytes());
+    if (parts.json()) {
       read(request, REQUEST);
       read(request, RESPONSE);
     } else {
-      int response = find(shape.message(), shape.messageEnd(), RESULT);
+      int response = find(parts.message(), parts.messageEnd(), RESULT);
       if (response >= 0) {
-        request.read(shape.message(), response);
-        request.read(response, shape.messageEnd());
+        request.read(parts.message(), response);
+        request.read(response, parts.messageEnd());
       }
     }
     return request.group(seconds);
   }
 
   private void read(SlowRequest request, SearchText field) {
-    int at = find(shape.messageEnd(), shape.end(), field);
+    int at = find(parts.messageEnd(), parts.end(), field);
     if (at >= 0) {
-      request.read(at + field.length(), shape.end());
+      request.read(at + field.length(), parts.end());
     }
   }
 
-  /**
-   * Prepares an error for quoting by removing escapes and shortening the middle of a long text.
-   */
+  /** Prepares an error for quoting by removing escapes and shortening the middle of a long text. */
   static String plain(String text) {
     String plain = text.replace("\\\"", "'").replace("\\t", " ").replace("\\n", " ").strip();
     int members = plain.indexOf("{ClusterID:");
@@ -271,83 +251,82 @@ final class LineFields {
             + plain.substring(plain.length() - (LONGEST_QUOTE - QUOTED_HEAD));
   }
 
-  /**
-   * Returns only the error part of the line, or the whole message if it has no error part.
-   */
+  /** Returns only the error part of the line, or the whole message if it has no error part. */
   String error() {
-    String error = shape.json() ? field(ERROR) : between("(error ", LAST);
+    String error = parts.json() ? field(ERROR) : between("(error ", LAST);
     int names = error.indexOf(", ServerName");
     String all = names < 0 ? error : error.substring(0, names);
     return all.isEmpty() ? quote() : plain(all);
   }
 
-  /**
-   * Returns the value of a zap string field, or an empty string if the field is missing.
-   */
+  /** Returns the value of a zap string field, or an empty string if the field is missing. */
   String field(String name) {
     return field(SearchText.of("\"" + name + "\":\""));
   }
 
   private String field(SearchText begin) {
-    int at = ByteSearch.find(shape.bytes(), shape.messageEnd(), shape.end(), begin);
+    int at = ByteSearch.find(parts.bytes(), parts.messageEnd(), parts.end(), begin);
     if (at < 0) {
       return "";
     }
     int from = at + begin.length();
     int to = from;
-    while (to < shape.end() && shape.bytes()[to] != '"') {
-      to += shape.bytes()[to] == '\\' ? 2 : 1;
+    while (to < parts.end() && parts.bytes()[to] != '"') {
+      to += parts.bytes()[to] == '\\' ? 2 : 1;
     }
-    return ByteSearch.text(shape.bytes(), from, Math.min(to, shape.end()));
+    return ByteSearch.text(parts.bytes(), from, Math.min(to, parts.end()));
   }
 
   /**
-   * Returns the message text after {@code before}, up to the character {@code after} or the end. Returns an empty string if {@code before} is not found.
+   * Returns the message text after {@code before}, up to the character {@code after} or the end.
+   * Returns an empty string if {@code before} is not found.
    */
   String between(String before, char after) {
     SearchText begin = SearchText.of(before);
-    int at = ByteSearch.find(shape.bytes(), shape.message(), shape.messageEnd(), begin);
+    int at = ByteSearch.find(parts.bytes(), parts.message(), parts.messageEnd(), begin);
     if (at < 0) {
       return "";
     }
     int from = at + begin.length();
-    int to = ByteSearch.find(shape.bytes(), from, shape.messageEnd(), (byte) after);
-    return ByteSearch.text(shape.bytes(), from, to < 0 ? shape.messageEnd() : to);
+    int to = ByteSearch.find(parts.bytes(), from, parts.messageEnd(), (byte) after);
+    return ByteSearch.text(parts.bytes(), from, to < 0 ? parts.messageEnd() : to);
   }
 
   /**
-   * Returns the directory of zap's caller or capnslog's package, or an empty string if the line has neither.
+   * Returns the directory of zap's caller or capnslog's package, or an empty string if the line has
+   * neither.
    */
   String writer() {
-    byte[] bytes = shape.bytes();
-    if (shape.json()) {
-      if (bytes[shape.message() - 1] == '\t') {
+    byte[] bytes = parts.bytes();
+    if (parts.json()) {
+      if (bytes[parts.message() - 1] == '\t') {
         return console();
       }
-      int before = ByteSearch.find(bytes, shape.time(), shape.message(), CALLER);
-      int at = before < 0 ? find(shape.messageEnd(), shape.end(), CALLER) : before;
+      int before = ByteSearch.find(bytes, parts.time(), parts.message(), CALLER);
+      int at = before < 0 ? find(parts.messageEnd(), parts.end(), CALLER) : before;
       int from = at + CALLER.length();
-      int to = at < 0 ? -1 : ByteSearch.find(bytes, from, shape.end(), (byte) '/');
+      int to = at < 0 ? -1 : ByteSearch.find(bytes, from, parts.end(), (byte) '/');
       return to < 0 ? "" : ByteSearch.text(bytes, from, to);
     }
-    int to = shape.message() - 2;
+    int to = parts.message() - 2;
     int from = to;
-    while (from > shape.time() && bytes[from - 1] != ' ') {
+    while (from > parts.time() && bytes[from - 1] != ' ') {
       from--;
     }
     return from < to ? ByteSearch.text(bytes, from, to) : "";
   }
 
   /**
-   * Returns the directory of the source file before the message, such as {@code wal} in {@code wal/wal.go:1}.
+   * Returns the directory of the source file before the message, such as {@code wal} in {@code
+   * wal/wal.go:1}.
    */
   private String console() {
-    int end = shape.message() - 1;
+    int end = parts.message() - 1;
     int from = end;
-    while (from > shape.time() && shape.bytes()[from - 1] != '\t') {
+    while (from > parts.time() && parts.bytes()[from - 1] != '\t') {
       from--;
     }
-    int to = ByteSearch.find(shape.bytes(), from, end, (byte) '/');
-    return to < 0 ? "" : ByteSearch.text(shape.bytes(), from, to);
+    int to = ByteSearch.find(parts.bytes(), from, end, (byte) '/');
+    return to < 0 ? "" : ByteSearch.text(parts.bytes(), from, to);
   }
 }

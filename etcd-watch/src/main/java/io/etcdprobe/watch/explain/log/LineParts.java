@@ -3,78 +3,59 @@ package io.etcdprobe.watch.explain.log;
 import io.etcdprobe.watch.explain.input.LinePrefix;
 
 /**
- * Splits an etcd log line into member, timestamp, level and message. Supports the capnslog, zap JSON and zap console formats, with an optional prefix from another program. {@link LineFields} reads the message.
+ * Splits an etcd log line into member, timestamp, level and message. Supports the capnslog, zap
+ * JSON and zap console formats, with an optional prefix from another program. {@link LineFields}
+ * reads the message.
  */
 final class LineParts {
 
-  /**
-   * The start of a zap JSON line.
-   */
+  /** The start of a zap JSON line. */
   private static final SearchText ZAP = SearchText.of("{\"level\":\"");
 
   private static final SearchText TIME = SearchText.of("\",\"ts\":");
   private static final SearchText MESSAGE = SearchText.of("\"msg\":\"");
 
-  /**
-   * Marks a line from the etcd client library, which programs such as kube-apiserver embed.
-   */
+  /** Marks a line from the etcd client library, which programs such as kube-apiserver embed. */
   private static final SearchText CLIENT = SearchText.of("\"logger\":\"etcd-client\"");
 
-  /**
-   * Marks a line from the etcd 3.4 client library.
-   */
+  /** Marks a line from the etcd 3.4 client library. */
   private static final SearchText OLD_CLIENT = SearchText.of("\"caller\":\"clientv3/");
 
-  /**
-   * A fast pre-check for both client markers. Few other lines contain this word.
-   */
+  /** A fast pre-check for both client markers. Few other lines contain this word. */
   private static final SearchText ANY_CLIENT = SearchText.of("client");
 
   /**
-   * The length of the longest timestamp with its delimiters: {@code 2026-12-01T06:30:00.123456789+03:00",}.
+   * The length of the longest timestamp with its delimiters: {@code
+   * 2026-12-01T06:30:00.123456789+03:00",}.
    */
   private static final int LONGEST_TIME_BYTES = 37;
 
   private static final SearchText BAR = SearchText.of(" | ");
 
-  /**
-   * The capnslog separator as it is escaped in a Markdown table.
-   */
+  /** The capnslog separator as it is escaped in a Markdown table. */
   private static final SearchText ESCAPED_BAR = SearchText.of("\\| ");
 
   private static final SearchText COLON = SearchText.of(": ");
 
-  /**
-   * The start of a Raft library line in a capnslog log.
-   */
+  /** The start of a Raft library line in a capnslog log. */
   private static final SearchText RAFT = SearchText.of("raft");
 
-  /**
-   * The length of the timestamp in {@code 2026/12/01 06:30:00 INFO: }.
-   */
+  /** The length of the timestamp in {@code 2026/12/01 06:30:00 INFO: }. */
   private static final int RAFT_TIME_BYTES = 19;
 
   private static final SearchText CALLER = SearchText.of(".go:");
   private static final SearchText LOGRUS = SearchText.of(" level=");
 
-  /**
-   * The maximum length of a prefix that another program adds.
-   */
+  /** The maximum length of a prefix that another program adds. */
   private static final int PREFIX_BYTES = 600;
 
-  /**
-   * The length of {@code 2026-12-01 06:30:00}.
-   */
+  /** The length of {@code 2026-12-01 06:30:00}. */
   private static final int SECOND_BYTES = 19;
 
-  /**
-   * The length of {@code 2026-12-01 06:30:00.123456}.
-   */
+  /** The length of {@code 2026-12-01 06:30:00.123456}. */
   private static final int STAMP_BYTES = 26;
 
-  /**
-   * The length of a capnslog timestamp followed by a level such as {@code W}.
-   */
+  /** The length of a capnslog timestamp followed by a level such as {@code W}. */
   private static final int CAPNSLOG_BYTES = 28;
 
   private final LogTimestamp stamp;
@@ -95,17 +76,16 @@ final class LineParts {
     this.stamp = stamp;
   }
 
-  /**
-   * Resets the state for a new file, whose lines may have a different prefix.
-   */
+  /** Resets the state for a new file, whose lines may have a different prefix. */
   void forget() {
     prefixBytes = 0;
-    stamp.forget();
-    prefix.forget();
+    stamp.reset();
+    prefix.reset();
   }
 
   /**
-   * Parses a line and returns whether it is in an etcd log format. If so, the other methods return its parts.
+   * Parses a line and returns whether it is in an etcd log format. If so, the other methods return
+   * its parts.
    */
   boolean of(byte[] line, int from, int to) {
     bytes = line;
@@ -145,7 +125,8 @@ final class LineParts {
   }
 
   /**
-   * Returns the index of the first JSON object in a line that is not in zap format, or -1 if there is none.
+   * Returns the index of the first JSON object in a line that is not in zap format, or -1 if there
+   * is none.
    */
   static int json(byte[] line, int from, int to) {
     int at = ByteSearch.find(line, from, Math.min(to, from + PREFIX_BYTES), (byte) '{');
@@ -196,9 +177,7 @@ final class LineParts {
             || ByteSearch.find(bytes, time, to, OLD_CLIENT) >= 0);
   }
 
-  /**
-   * Parses the capnslog format: {@code 2026-12-01 06:30:00.123456 W | etcdserver: message}.
-   */
+  /** Parses the capnslog format: {@code 2026-12-01 06:30:00.123456 W | etcdserver: message}. */
   private boolean capnslog(int from, int bar) {
     int stampEnd = bytes[bar - 3] == ']' ? beforeBracket(bar - 3) : bar - 2;
     time = stampEnd - STAMP_BYTES;
@@ -218,7 +197,8 @@ final class LineParts {
   }
 
   /**
-   * Returns the index before the source location that {@code --debug} adds ahead of the level, as in {@code [pkg_logger.go:114] W}.
+   * Returns the index before the source location that {@code --debug} adds ahead of the level, as
+   * in {@code [pkg_logger.go:114] W}.
    */
   private int beforeBracket(int bracket) {
     int at = bracket;
@@ -229,7 +209,8 @@ final class LineParts {
   }
 
   /**
-   * Parses the Raft format that etcd 3.4 mixes with capnslog lines: {@code raft2026/12/01 06:30:00 INFO: message}.
+   * Parses the Raft format that etcd 3.4 mixes with capnslog lines: {@code raft2026/12/01 06:30:00
+   * INFO: message}.
    */
   private boolean raft(int from) {
     int colon = ByteSearch.find(bytes, from, Math.min(end, from + 30), COLON);
@@ -246,7 +227,8 @@ final class LineParts {
   }
 
   /**
-   * Parses zap's tab-separated console format: {@code TIME LEVEL [LOGGER] FILE.go:LINE MESSAGE {FIELDS}}.
+   * Parses zap's tab-separated console format: {@code TIME LEVEL [LOGGER] FILE.go:LINE MESSAGE
+   * {FIELDS}}.
    */
   private boolean console(int from) {
     int tab = ByteSearch.find(bytes, from, Math.min(end, from + PREFIX_BYTES), (byte) '\t');
@@ -278,7 +260,9 @@ final class LineParts {
   }
 
   /**
-   * Parses a journald line such as {@code Aug 27 16:59:14 HOST etcd[14786]: message}, where capnslog omits its own timestamp and package. Other output of the process looks the same, so only known messages count.
+   * Parses a journald line such as {@code Aug 27 16:59:14 HOST etcd[14786]: message}, where
+   * capnslog omits its own timestamp and package. Other output of the process looks the same, so
+   * only known messages count.
    */
   boolean ofJournal(byte[] line, int from, int to) {
     bytes = line;
@@ -311,7 +295,8 @@ final class LineParts {
   }
 
   /**
-   * Returns whether the text has a klog or logrus header. Kubernetes and its operators use these loggers, so any etcd text after such a header is only quoted.
+   * Returns whether the text has a klog or logrus header. Kubernetes and its operators use these
+   * loggers, so any etcd text after such a header is only quoted.
    */
   static boolean hasClientHeader(byte[] line, int from, int to) {
     int file = ByteSearch.find(line, from, to, CALLER);
@@ -338,9 +323,7 @@ final class LineParts {
     return true;
   }
 
-  /**
-   * Returns the member or host in the prefix, or an empty string if there is none.
-   */
+  /** Returns the member or host in the prefix, or an empty string if there is none. */
   String member() {
     return prefix.member();
   }
@@ -353,9 +336,7 @@ final class LineParts {
     return prefix.member();
   }
 
-  /**
-   * Returns the program named in the last prefix, or an empty string if there is none.
-   */
+  /** Returns the program named in the last prefix, or an empty string if there is none. */
   String program() {
     return prefix.program();
   }
@@ -386,23 +367,17 @@ final class LineParts {
     return stamp.parse(text, 0, stored.length());
   }
 
-  /**
-   * Returns the index of the timestamp.
-   */
+  /** Returns the index of the timestamp. */
   int time() {
     return time;
   }
 
-  /**
-   * Returns the end index of the line, including its fields.
-   */
+  /** Returns the end index of the line, including its fields. */
   int end() {
     return end;
   }
 
-  /**
-   * Returns whether the line is in a zap format, which has named fields.
-   */
+  /** Returns whether the line is in a zap format, which has named fields. */
   boolean json() {
     return json;
   }
@@ -414,44 +389,32 @@ final class LineParts {
     return coarse;
   }
 
-  /**
-   * Returns whether the timestamp includes a time zone.
-   */
+  /** Returns whether the timestamp includes a time zone. */
   boolean zoned() {
     return stamp.zoned();
   }
 
-  /**
-   * Returns whether etcd itself wrote the line that {@link #ofJournal} parsed.
-   */
+  /** Returns whether etcd itself wrote the line that {@link #ofJournal} parsed. */
   boolean ofEtcd() {
     return ofEtcd;
   }
 
-  /**
-   * Returns whether the level is error or above.
-   */
-  boolean grave() {
+  /** Returns whether the level is error or above. */
+  boolean isErrorOrAbove() {
     return level == 'e' || fatal();
   }
 
-  /**
-   * Returns whether the level is warning or unknown.
-   */
+  /** Returns whether the level is warning or unknown. */
   boolean mayFail() {
     return level == 'w' || level == 0;
   }
 
-  /**
-   * Returns whether the level is info, debug or unknown.
-   */
-  boolean informs() {
-    return !grave() && level != 'w' && level != 'n';
+  /** Returns whether the level is info, debug or unknown. */
+  boolean isInfoOrBelow() {
+    return !isErrorOrAbove() && level != 'w' && level != 'n';
   }
 
-  /**
-   * Returns whether the level is panic, fatal or critical, which means that the process exited.
-   */
+  /** Returns whether the level is panic, fatal or critical, which means that the process exited. */
   boolean fatal() {
     return level == 'f' || level == 'p' || level == 'c';
   }

@@ -21,16 +21,15 @@ final class LineSplitter {
   static final int BLOCK_BYTES = 1 << 18;
 
   /**
-   * Padding after each block, because searches read eight bytes at a time and may pass the end of a line.
+   * Padding after each block, because searches read eight bytes at a time and may pass the end of a
+   * line.
    */
   static final int SLACK = 16;
 
   private final Block[] blocks = {new Block(), new Block()};
 
-  /**
-   * Receives lines without their line terminator.
-   */
-  interface Taker {
+  /** Receives lines without their line terminator. */
+  interface LineHandler {
 
     /**
      * Handles one line.
@@ -44,9 +43,10 @@ final class LineSplitter {
   /**
    * Reads the stream to its end and leaves it open. No thread uses the stream after this call.
    *
-   * @throws IOException if the stream fails. All complete lines before the failure are delivered first.
+   * @throws IOException if the stream fails. All complete lines before the failure are delivered
+   *     first.
    */
-  void read(InputStream in, Taker taker) throws IOException {
+  void read(InputStream in, LineHandler handler) throws IOException {
     // The executor starts its thread at the first task, so a short file needs none.
     try (ExecutorService reader =
         Executors.newSingleThreadExecutor(
@@ -58,10 +58,10 @@ final class LineSplitter {
         Block spare = blocks[turn];
         CompletableFuture<Block> next =
             CompletableFuture.supplyAsync(() -> spare.fill(in, current), reader);
-        number = current.pass(taker, number);
+        number = current.pass(handler, number);
         block = next.join();
       }
-      block.pass(taker, number);
+      block.pass(handler, number);
     }
   }
 
@@ -139,11 +139,12 @@ final class LineSplitter {
     }
 
     /**
-     * Passes the lines to the handler, numbered from {@code before + 1}, and returns the last number.
+     * Passes the lines to the handler, numbered from {@code before + 1}, and returns the last
+     * number.
      */
-    private long pass(Taker taker, long before) throws IOException {
+    private long pass(LineHandler handler, long before) throws IOException {
       for (int i = 0; i < lines; i++) {
-        taker.line(bytes, i == 0 ? first : ends[i - 1] + 1, ends[i], before + i + 1);
+        handler.line(bytes, i == 0 ? first : ends[i - 1] + 1, ends[i], before + i + 1);
       }
       if (failure != null) {
         throw failure;

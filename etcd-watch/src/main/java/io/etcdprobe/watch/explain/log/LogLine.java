@@ -11,7 +11,8 @@ import java.util.Optional;
  *
  * @param writer receives the events from this line
  * @param at the line's time, in nanoseconds since the epoch
- * @param latest equal to {@code at}, or the end of that second if the timestamp has only whole seconds
+ * @param latest equal to {@code at}, or the end of that second if the timestamp has only whole
+ *     seconds
  * @param source the file name to show to the user
  * @param number the line number in the file
  */
@@ -21,31 +22,23 @@ record LogLine(LogStream writer, long at, long latest, String source, long numbe
     about(type, "");
   }
 
-  /**
-   * Adds an event about a peer. The peer is empty if the line does not name it.
-   */
+  /** Adds an event about a peer. The peer is empty if the line does not name it. */
   void about(EventType type, String peer) {
     took(type, peer, Double.NaN);
   }
 
-  /**
-   * Adds an event with a duration in seconds, which is NaN if the line has none.
-   */
+  /** Adds an event with a duration in seconds, which is NaN if the line has none. */
   void took(EventType type, String peer, double seconds) {
     writer.add(type, peer, this, seconds, Origin.line(source, number), List.of());
   }
 
-  /**
-   * Adds an event that quotes the error text from the line.
-   */
+  /** Adds an event that quotes the error text from the line. */
   void quoted(EventType type, String peer, String quote) {
     Origin origin = new Origin(source, number, null, quote.isEmpty() ? null : quote);
     writer.add(type, peer, this, Double.NaN, origin, List.of());
   }
 
-  /**
-   * Adds a request event with its duration in seconds and what it read or wrote.
-   */
+  /** Adds a request event with its duration in seconds and what it read or wrote. */
   void request(EventType type, double seconds, Optional<SlowRequestGroup> request) {
     writer.add(
         type,

@@ -25,29 +25,27 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads etcd logs line by line, in any order, and skips unrelated lines. The buffer has a fixed size regardless of the log's length. Longer lines are truncated, but etcd's own lines always fit. Not thread-safe.
+ * Reads etcd logs line by line, in any order, and skips unrelated lines. The buffer has a fixed
+ * size regardless of the log's length. Longer lines are truncated, but etcd's own lines always fit.
+ * Not thread-safe.
  */
 public final class LogReader {
 
-  /**
-   * The maximum error of a timestamp that has only whole seconds.
-   */
+  /** The maximum error of a timestamp that has only whole seconds. */
   private static final long COARSE_NANOS = 999_999_999;
 
   private static final SearchText LOGFMT = SearchText.of(LogfmtLine.FIELD);
   private static final SearchText LOGFMT_MESSAGE = SearchText.of("msg=");
   private static final SearchText TIME = SearchText.of("time=\"");
 
-  /**
-   * Messages that contain the ID of the member's cluster.
-   */
+  /** Messages that contain the ID of the member's cluster. */
   private static final Set<KnownMessage> WITH_CLUSTER =
       Set.of(KnownMessage.MEMBER, KnownMessage.PEER_ADDED, KnownMessage.SERVES);
 
   private final EventStore eventStore;
   private final MessageIndex phrases = new MessageIndex();
-  private final LineParts shape;
-  private final LineFields words;
+  private final LineParts parts;
+  private final LineFields fields;
   private final LogStreams streams;
   private final LineSplitter lines = new LineSplitter();
   private final PeerNames peers = new PeerNames();
@@ -68,19 +66,19 @@ public final class LogReader {
           this::stored);
 
   /**
-   * The log store's metadata for the current line, or {@link StoredLine#NONE} if it is not from a log store.
+   * The log store's metadata for the current line, or {@link StoredLine#NONE} if it is not from a
+   * log store.
    */
   private StoredLine store = StoredLine.NONE;
 
-  /**
-   * The member named in the prefix before the current JSON record.
-   */
-  private String around = "";
+  /** The member named in the prefix before the current JSON record. */
+  private String prefixMember = "";
 
   /**
-   * Whether the file's first JSON record has been checked for a member name next to etcd's fields. The next field holds the result.
+   * Whether the file's first JSON record has been checked for a member name next to etcd's fields.
+   * The next field holds the result.
    */
-  private boolean looked;
+  private boolean firstRecordChecked;
 
   private boolean labelled;
   private String source = "";
@@ -89,10 +87,8 @@ public final class LogReader {
   private long omitted;
   private boolean timeless;
 
-  /**
-   * The number of lines in etcd's format. They count only if a member wrote them.
-   */
-  private long formed;
+  /** The number of lines in etcd's format. They count only if a member wrote them. */
+  private long etcdFormatLines;
 
   private boolean fromMember;
 
@@ -101,20 +97,21 @@ public final class LogReader {
    *
    * @param eventStore receives the events, with each member identified by the key of its log
    * @param zone the time zone for timestamps that have none, such as capnslog's
-   * @param fromNanos lines before this time, in nanoseconds since the epoch, are used only to identify members
+   * @param fromNanos lines before this time, in nanoseconds since the epoch, are used only to
+   *     identify members
    * @param toNanos lines after this time are used only to identify members
    */
   public LogReader(EventStore eventStore, ZoneId zone, long fromNanos, long toNanos) {
     this.eventStore = eventStore;
     this.streams = new LogStreams(eventStore, fromNanos, toNanos);
     LogTimestamp stamp = new LogTimestamp(zone);
-    this.shape = new LineParts(stamp);
-    this.words = new LineFields(shape);
+    this.parts = new LineParts(stamp);
+    this.fields = new LineFields(parts);
     this.own = new ProbeRecords(eventStore, fromNanos, toNanos);
-    this.events = new MessageEvents(shape, peers, clients);
-    this.foreign = new ForeignLines(stamp, shape, this::writer, fromNanos, toNanos);
+    this.events = new MessageEvents(parts, peers, clients);
+    this.foreign = new ForeignLines(stamp, parts, this::writer, fromNanos, toNanos);
     this.controlPlane = new ControlPlaneLines(stamp, fromNanos, toNanos);
-    this.raft = new RaftEvents(shape, peers, fromNanos, toNanos);
+    this.raft = new RaftEvents(parts, peers, fromNanos, toNanos);
   }
 
   /**
@@ -132,32 +129,32 @@ public final class LogReader {
     understood = 0;
     omitted = 0;
     timeless = false;
-    errors.forget();
-    heading.forget();
-    looked = false;
+    errors.reset();
+    heading.reset();
+    firstRecordChecked = false;
     labelled = false;
-    formed = 0;
+    etcdFormatLines = 0;
     fromMember = false;
     number = 0;
-    shape.forget();
-    foreign.forget();
-    records.forget();
+    parts.forget();
+    foreign.reset();
+    records.reset();
     String head = FileType.head(in);
     controlPlane.file(file, head);
-    if (JsonExport.begins(head)) {
+    if (JsonExport.matches(head)) {
       JsonExport export = new JsonExport(this::stored);
       try {
         export.read(in);
       } finally {
         omitted = export.omitted();
       }
-    } else if (CsvExport.begins(head)) {
+    } else if (CsvExport.matches(head)) {
       new CsvExport(this::stored).read(in, head);
-    } else if (GluedLines.begins(head)) {
+    } else if (GluedLines.matches(head)) {
       GluedLines glued = new GluedLines(this::whole);
       lines.read(in, (bytes, from, to, line) -> glued.line(ByteSearch.text(bytes, from, to), line));
       glued.end();
-    } else if (WrappedLines.begins(head)) {
+    } else if (WrappedLines.matches(head)) {
       WrappedLines wrapped = WrappedLines.of(head, this::whole);
       lines.read(
           in, (bytes, from, to, line) -> wrapped.line(ByteSearch.text(bytes, from, to), line));
@@ -167,9 +164,9 @@ public final class LogReader {
       omitted = records.omitted();
     }
     understood += foreign.end(source) ? 1 : 0;
-    if (formed == 0
+    if (etcdFormatLines == 0
         && understood == 0
-        && (number <= UntimedLines.MOST || UntimedLines.isUsage(head))
+        && (number <= UntimedLines.MAX_LINES || UntimedLines.isUsage(head))
         && streams.program().mayBeEtcd()) {
       long all = number;
       new UntimedLines(phrases)
@@ -183,9 +180,7 @@ public final class LogReader {
     }
   }
 
-  /**
-   * Returns a description of what the last log lacks, or null if nothing is missing.
-   */
+  /** Returns a description of what the last log lacks, or null if nothing is missing. */
   public @Nullable String problem() {
     if (streams.mixed()) {
       return "mixes lines of several members, and many do not name their member. Pass each member's"
@@ -213,36 +208,32 @@ public final class LogReader {
     return streams.member(key, names);
   }
 
-  /**
-   * Returns the number of lines in the last log that came from etcd or etcd-probe.
-   */
+  /** Returns the number of lines in the last log that came from etcd or etcd-probe. */
   public long understood() {
-    return understood + (fromMember ? formed : 0);
+    return understood + (fromMember ? etcdFormatLines : 0);
   }
 
   /**
-   * Returns the first etcd client error in the last log. Returns null if there is none or the log has etcd's own lines.
+   * Returns the first etcd client error in the last log. Returns null if there is none or the log
+   * has etcd's own lines.
    */
   public @Nullable ClientLogError client() {
     return understood() == 0 ? foreign.client() : null;
   }
 
-  /**
-   * Returns the first error in the last log that produced no event, or null if there is none.
-   */
+  /** Returns the first error in the last log that produced no event, or null if there is none. */
   public @Nullable LoggedError error() {
     return understood() == 0 ? null : errors.first();
   }
 
-  /**
-   * Returns the number of lines in the last log.
-   */
+  /** Returns the number of lines in the last log. */
   public long lines() {
     return number;
   }
 
   /**
-   * Returns whether another reader can {@linkplain #merge merge} this one. This is false once an etcd-probe record has been read, because those records are matched across files during reading.
+   * Returns whether another reader can {@linkplain #merge merge} this one. This is false once an
+   * etcd-probe record has been read, because those records are matched across files during reading.
    */
   boolean canBeMerged() {
     return own.summaries().isEmpty();
@@ -260,9 +251,7 @@ public final class LogReader {
     controlPlane.merge(later.controlPlane);
   }
 
-  /**
-   * Assigns the logs to members. Call this once, after all logs are read.
-   */
+  /** Assigns the logs to members. Call this once, after all logs are read. */
   MemberLogs finish() {
     raft.finish(eventStore);
     return new MemberLogs(streams.logs(), peers, eventStore);
@@ -273,9 +262,7 @@ public final class LogReader {
     return own.summaries();
   }
 
-  /**
-   * Returns the peer names and addresses that the members logged.
-   */
+  /** Returns the peer names and addresses that the members logged. */
   public PeerNames peers() {
     return peers;
   }
@@ -285,16 +272,12 @@ public final class LogReader {
     return controlPlane;
   }
 
-  /**
-   * Returns the counts of slow requests by client.
-   */
+  /** Returns the counts of slow requests by client. */
   ClientCounter clients() {
     return clients;
   }
 
-  /**
-   * Returns whether elections would be visible in the logs, which requires lines at level info.
-   */
+  /** Returns whether elections would be visible in the logs, which requires lines at level info. */
   public boolean showElections() {
     return streams.showElections() || own.showsElections();
   }
@@ -302,8 +285,8 @@ public final class LogReader {
   private void line(byte[] buffer, int from, int to, long line) throws IOException {
     number = line;
     store = StoredLine.NONE;
-    if (!looked && from < to && buffer[from] == '{') {
-      looked = true;
+    if (!firstRecordChecked && from < to && buffer[from] == '{') {
+      firstRecordChecked = true;
       labelled = !JsonExport.member(buffer, from, to).isEmpty();
     }
     boolean aside = labelled && from < to && buffer[from] == '{';
@@ -311,35 +294,34 @@ public final class LogReader {
       int at = LineParts.json(buffer, from, to);
       // JSON after klog's header is part of a message, such as gRPC's connection errors.
       if (at >= 0 && !LineParts.hasClientHeader(buffer, from, at)) {
-        around = shape.member(buffer, from, at);
+        prefixMember = parts.member(buffer, from, at);
         records.line(buffer, at, to, line);
-        around = "";
+        prefixMember = "";
       } else if (ByteSearch.find(buffer, from, to, LOGFMT) >= 0
           && ByteSearch.find(buffer, from, to, LOGFMT_MESSAGE) >= 0) {
-        around =
-            shape.member(buffer, from, Math.max(from, ByteSearch.find(buffer, from, to, TIME)));
+        prefixMember =
+            parts.member(buffer, from, Math.max(from, ByteSearch.find(buffer, from, to, TIME)));
         stored(LogfmtLine.of(ByteSearch.text(buffer, from, to), line));
-        around = "";
-      } else if (!foreign(buffer, from, to) && MemberHeading.maybe(buffer, from, to)) {
+        prefixMember = "";
+      } else if (!foreign(buffer, from, to) && MemberHeading.mayBeHeading(buffer, from, to)) {
         heading.line(ByteSearch.text(buffer, from, to), line);
         streams.section(heading.program());
       }
     }
   }
 
-  /**
-   * Processes a line that was extracted from a log store export.
-   */
+  /** Processes a line that was extracted from a log store export. */
   private void stored(StoredLine line) {
     number = line.number();
-    store = line.member().isEmpty() ? line.of(around) : line;
+    store = line.member().isEmpty() ? line.of(prefixMember) : line;
     if (!any(line.text()) && line.ofEtcd() && mayBeBareMessage(line.text())) {
       any(line.time() + " etcd: " + line.text());
     }
   }
 
   /**
-   * Returns whether the text may be an etcd 3.4 message that was sent to the journal without a header.
+   * Returns whether the text may be an etcd 3.4 message that was sent to the journal without a
+   * header.
    */
   private static boolean mayBeBareMessage(String text) {
     byte[] bytes = ByteSearch.ascii(text + " ".repeat(LineSplitter.SLACK));
@@ -347,9 +329,7 @@ public final class LogReader {
         && !LineParts.hasClientHeader(bytes, 0, bytes.length - LineSplitter.SLACK);
   }
 
-  /**
-   * Processes a line that was rejoined after wrapping.
-   */
+  /** Processes a line that was rejoined after wrapping. */
   private void whole(String text, long line) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     line(Arrays.copyOf(bytes, bytes.length + LineSplitter.SLACK), 0, bytes.length, line);
@@ -372,24 +352,26 @@ public final class LogReader {
   }
 
   /**
-   * Processes a line and returns whether etcd or etcd-probe wrote it. A complete line in etcd's format counts unless the source is known not to be a member. A message without a header counts only if the source may be etcd.
+   * Processes a line and returns whether etcd or etcd-probe wrote it. A complete line in etcd's
+   * format counts unless the source is known not to be a member. A message without a header counts
+   * only if the source may be etcd.
    */
   private boolean line(byte[] buffer, int from, int to) {
     Program program = streams.program();
     if (program == Program.OTHER) {
       return false;
     }
-    if (!shape.of(buffer, from, to)) {
+    if (!parts.of(buffer, from, to)) {
       if (own.line(buffer, from, to, source, number)) {
         understood++;
         return true;
       }
-      if (!program.mayBeEtcd() || !shape.ofJournal(buffer, from, to)) {
+      if (!program.mayBeEtcd() || !parts.ofJournal(buffer, from, to)) {
         return false;
       }
-      if (phrases.of(buffer, shape.message(), shape.messageEnd()) == null
-          && words.raftId().length() < LogStreams.ID_DIGITS) {
-        return passed(buffer, from, to);
+      if (phrases.of(buffer, parts.message(), parts.messageEnd()) == null
+          && fields.raftId().length() < LogStreams.ID_DIGITS) {
+        return unknownJournalLine(buffer, from, to);
       }
     }
     event(from);
@@ -397,20 +379,22 @@ public final class LogReader {
   }
 
   /**
-   * Processes a journald line with an unknown message. Its timestamp may be in a different time zone than etcd's own, so it does not extend the time range that the log covers.
+   * Processes a journald line with an unknown message. Its timestamp may be in a different time
+   * zone than etcd's own, so it does not extend the time range that the log covers.
    */
-  private boolean passed(byte[] buffer, int from, int to) {
-    if (shape.ofEtcd()) {
+  private boolean unknownJournalLine(byte[] buffer, int from, int to) {
+    if (parts.ofEtcd()) {
       understood++;
-      if (foreign.asked(buffer, from, to)) {
-        errors.take(shape, words, number);
+      if (foreign.inTimeRange(buffer, from, to)) {
+        errors.take(parts, fields, number);
       }
     }
-    return shape.ofEtcd();
+    return parts.ofEtcd();
   }
 
   /**
-   * Returns the line's member from the log store metadata, prefix or heading, or an empty string if unknown.
+   * Returns the line's member from the log store metadata, prefix or heading, or an empty string if
+   * unknown.
    *
    * @param prefix the member named in the line's prefix; empty if none
    */
@@ -420,74 +404,74 @@ public final class LogReader {
   }
 
   private void event(int from) {
-    formed++;
-    LogStream stream = streams.of(writer(shape.member()));
-    long at = shape.nanos(store.time());
+    etcdFormatLines++;
+    LogStream stream = streams.of(writer(parts.member()));
+    long at = parts.nanos(store.time());
     if (stream == null || at == LogTimestamp.NONE) {
       return;
     }
-    KnownMessage phrase = phrases.of(shape.bytes(), shape.message(), shape.messageEnd());
-    if (!stream.isMember() && shape.json() && !EtcdPackages.mayContain(words.writer())) {
+    KnownMessage phrase = phrases.of(parts.bytes(), parts.message(), parts.messageEnd());
+    if (!stream.isMember() && parts.json() && !EtcdPackages.mayContain(fields.writer())) {
       // Other programs log some of the same messages, such as "failed to start".
       phrase = null;
     }
-    String raftId = phrase == null ? words.raftId() : "";
+    String raftId = phrase == null ? fields.raftId() : "";
     if (raftId.length() < LogStreams.ID_DIGITS && !stream.isMember()) {
       // Ignore short IDs. Words such as "add" are also hexadecimal, and other Raft users number
       // their members from 1.
       raftId = "";
     }
-    stream = phrase == null ? streams.withId(stream, raftId) : whose(stream, phrase);
+    stream = phrase == null ? streams.withId(stream, raftId) : namedStream(stream, phrase);
     streams.at(stream, at);
     peers.writer(stream.key());
-    stream.seen(at, shape.zoned());
-    stream.program(shape.program());
-    if (shape.zoned() && stream.needsPrefixOffset(at)) {
+    stream.seen(at, parts.zoned());
+    stream.program(parts.program());
+    if (parts.zoned() && stream.needsPrefixOffset(at)) {
       stream.prefixOffset(at, foreign.prefixOffset(from, at));
     }
     long added = stream.added();
-    long latest = shape.coarse() ? at + COARSE_NANOS : at;
+    long latest = parts.coarse() ? at + COARSE_NANOS : at;
     if (phrase != null) {
       stream.known();
       if (stream.cluster().isEmpty() && WITH_CLUSTER.contains(phrase)) {
-        stream.cluster(words.word("cluster-id", " cluster "));
+        stream.cluster(fields.word("cluster-id", " cluster "));
       }
       events.read(phrase, new LogLine(stream, at, latest, source, number));
     } else if (!raftId.isEmpty()) {
       raft.read(new LogLine(stream, at, latest, source, number), raftId);
     }
-    if (!stream.isMember() && EtcdPackages.contains(words.writer())) {
+    if (!stream.isMember() && EtcdPackages.contains(fields.writer())) {
       stream.known();
     }
     if (stream.isMember()) {
       fromMember = true;
       stream.runsEtcd();
     }
-    if (shape.informs()) {
+    if (parts.isInfoOrBelow()) {
       stream.informed();
     }
-    if (shape.grave() && stream.isMember()) {
-      events.grave(phrase, new LogLine(stream, at, latest, source, number));
+    if (parts.isErrorOrAbove() && stream.isMember()) {
+      events.readError(phrase, new LogLine(stream, at, latest, source, number));
     }
-    if (stream.added() == added && stream.asked(at) && stream.isMember()) {
-      errors.take(shape, words, number);
+    if (stream.added() == added && stream.inTimeRange(at) && stream.isMember()) {
+      errors.take(parts, fields, number);
     }
   }
 
   /**
    * Returns the stream of the member named in the message, or the given stream if it names none.
    */
-  private LogStream whose(LogStream stream, KnownMessage phrase) {
+  private LogStream namedStream(LogStream stream, KnownMessage phrase) {
     return switch (phrase) {
-      case STARTED -> streams.withName(stream, words.word("name", null));
-      case NAME -> streams.withName(stream, words.word(null, "name = "));
-      case MEMBER -> streams.begun(stream, words.word("local-member-id", "starting member "));
-      case STREAM_LOST, ROUTINE -> streams.withId(stream, words.word("local-member-id", null));
+      case STARTED -> streams.withName(stream, fields.word("name", null));
+      case NAME -> streams.withName(stream, fields.word(null, "name = "));
+      case MEMBER -> streams.begun(stream, fields.word("local-member-id", "starting member "));
+      case STREAM_LOST, ROUTINE -> streams.withId(stream, fields.word("local-member-id", null));
       case SERVES, NOT_PUBLISHED ->
           streams.withName(
-              streams.withId(stream, words.word("local-member-id", null)),
-              words.word(null, "{Name:"));
-      case NODE -> streams.withId(stream, words.word(null, "raft.node: "));
+              streams.withId(stream, fields.word("local-member-id", null)),
+              fields.word(null, "{Name:"));
+      case NODE -> streams.withId(stream, fields.word(null, "raft.node: "));
       default -> stream;
     };
   }

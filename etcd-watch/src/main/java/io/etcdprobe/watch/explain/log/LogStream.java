@@ -14,49 +14,43 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tracks the log lines of one member in one source.
- */
+/** Tracks the log lines of one member in one source. */
 final class LogStream {
 
   /**
-   * A log that ends within this time before the requested range still counts, because a killed member logs no final line.
+   * A log that ends within this time before the requested range still counts, because a killed
+   * member logs no final line.
    */
   private static final long JUST_BEFORE_NANOS = 60_000_000_000L;
 
   /**
-   * The longest downtime that is assumed before a start. Longer downtime is detected from the peers' logs.
+   * The longest downtime that is assumed before a start. Longer downtime is detected from the
+   * peers' logs.
    */
   private static final long UNSEEN_NANOS = 60_000_000_000L;
 
-  /**
-   * All lines about one process exit are logged within this time.
-   */
+  /** All lines about one process exit are logged within this time. */
   private static final long END_NANOS = 1_000_000_000L;
 
-  /**
-   * A member starts at most one election per election timeout, which is at least 1s.
-   */
+  /** A member starts at most one election per election timeout, which is at least 1s. */
   private static final long ELECTION_NANOS = 900_000_000L;
 
   /**
-   * How long a peer must be rejected before it is reported. It retries every 100ms (rafthttp/stream.go), and members normally learn about it within seconds.
+   * How long a peer must be rejected before it is reported. It retries every 100ms
+   * (rafthttp/stream.go), and members normally learn about it within seconds.
    */
   private static final long REFUSING_NANOS = 20_000_000_000L;
 
-  /**
-   * The interval after which the time offset of line prefixes is measured again.
-   */
+  /** The interval after which the time offset of line prefixes is measured again. */
   private static final long OFFSET_NANOS = 600_000_000_000L;
 
   /**
-   * The number of slow requests whose keys are always parsed. This corresponds to about 15 MB of log.
+   * The number of slow requests whose keys are always parsed. This corresponds to about 15 MB of
+   * log.
    */
   static final int REQUESTS_WITH_KEYS = 50_000;
 
-  /**
-   * An incident ends after one minute without problems.
-   */
+  /** An incident ends after one minute without problems. */
   private static final long AFTER_TROUBLE_NANOS = 60_000_000_000L;
 
   private final String key;
@@ -111,10 +105,8 @@ final class LogStream {
     this.toNanos = toNanos;
   }
 
-  /**
-   * Returns whether a time is within the requested range.
-   */
-  boolean asked(long at) {
+  /** Returns whether a time is within the requested range. */
+  boolean inTimeRange(long at) {
     return at >= fromNanos && at <= toNanos;
   }
 
@@ -125,52 +117,38 @@ final class LogStream {
     return nearbyKey;
   }
 
-  /**
-   * Returns the number of events that this stream's lines have produced.
-   */
+  /** Returns the number of events that this stream's lines have produced. */
   long added() {
     return added;
   }
 
-  /**
-   * Returns the key of this stream's events in the {@link EventStore}.
-   */
+  /** Returns the key of this stream's events in the {@link EventStore}. */
   String key() {
     return key;
   }
 
-  /**
-   * Records that the log has a line at level info, the level at which elections are logged.
-   */
+  /** Records that the log has a line at level info, the level at which elections are logged. */
   void informed() {
     informed = true;
   }
 
-  /**
-   * Returns whether an election in the requested time range would be visible in this log.
-   */
+  /** Returns whether an election in the requested time range would be visible in this log. */
   boolean showsElections() {
     return informed && present && isMember();
   }
 
-  /**
-   * Records that the log has a line that only etcd writes.
-   */
+  /** Records that the log has a line that only etcd writes. */
   void known() {
     ofEtcd = true;
   }
 
-  /**
-   * Records a line, such as a kernel message, that shows etcd running on this host.
-   */
+  /** Records a line, such as a kernel message, that shows etcd running on this host. */
   void runsEtcd() {
     ofEtcd = true;
     running = true;
   }
 
-  /**
-   * Returns whether a line shows that etcd runs on this host. A disk error alone does not.
-   */
+  /** Returns whether a line shows that etcd runs on this host. A disk error alone does not. */
   boolean running() {
     return running;
   }
@@ -183,42 +161,42 @@ final class LogStream {
   }
 
   /**
-   * Sets the key for the events of the next line. This is the member's own key if the line names the member, and otherwise a key chosen by {@link LogStreams}.
+   * Sets the key for the events of the next line. This is the member's own key if the line names
+   * the member, and otherwise a key chosen by {@link LogStreams}.
    */
   void writer(String next) {
     writer = next;
   }
 
-  /**
-   * Returns the key for the events of the current line.
-   */
+  /** Returns the key for the events of the current line. */
   String lineKey() {
     return writer;
   }
 
-  /**
-   * Records the program name from the line prefix, which is empty if there is none.
-   */
+  /** Records the program name from the line prefix, which is empty if there is none. */
   void program(String name) {
     program = name;
   }
 
   /**
-   * Returns whether a line with this program name in its prefix may come from this member's process. An empty name always matches.
+   * Returns whether a line with this program name in its prefix may come from this member's
+   * process. An empty name always matches.
    */
   boolean runsAs(String name) {
     return name.isEmpty() || name.equals(program);
   }
 
   /**
-   * Returns how many nanoseconds the prefix timestamps, which use the host's time zone, are ahead of etcd's own.
+   * Returns how many nanoseconds the prefix timestamps, which use the host's time zone, are ahead
+   * of etcd's own.
    */
   long prefixOffset() {
     return prefixOffset;
   }
 
   /**
-   * Returns whether the offset must be measured again, because daylight saving time may have changed it.
+   * Returns whether the offset must be measured again, because daylight saving time may have
+   * changed it.
    */
   boolean needsPrefixOffset(long at) {
     return Math.abs(at - prefixOffsetAt) > OFFSET_NANOS;
@@ -229,37 +207,31 @@ final class LogStream {
     prefixOffset = nanos;
   }
 
-  /**
-   * Returns the time of the last line, in nanoseconds since the epoch.
-   */
+  /** Returns the time of the last line, in nanoseconds since the epoch. */
   long latest() {
     return lives.latest();
   }
 
-  /**
-   * Returns whether the member has started but has no leader yet.
-   */
+  /** Returns whether the member has started but has no leader yet. */
   boolean starting() {
     return starting;
   }
 
-  /**
-   * Records a line that a member logs only when the cluster has a leader.
-   */
+  /** Records a line that a member logs only when the cluster has a leader. */
   void worked(long at) {
     starting = false;
-    worked |= asked(at);
+    worked |= inTimeRange(at);
   }
 
-  /**
-   * Records the Raft term in which the member became a follower.
-   */
+  /** Records the Raft term in which the member became a follower. */
   void term(String term) {
     firstTerm = term.equals("1");
   }
 
   /**
-   * Records that the member opened a database at this revision, and returns whether it was restored from a snapshot. The first leader has term 2, so data in term 1 can only come from a restore, which resets the term. An empty database has revision 1.
+   * Records that the member opened a database at this revision, and returns whether it was restored
+   * from a snapshot. The first leader has term 2, so data in term 1 can only come from a restore,
+   * which resets the term. An empty database has revision 1.
    */
   boolean opensRestored(String revision) {
     boolean restored = firstTerm && !revision.isEmpty() && !revision.equals("1");
@@ -268,16 +240,12 @@ final class LogStream {
     return restored;
   }
 
-  /**
-   * Returns whether the most recently opened database was restored at this revision.
-   */
+  /** Returns whether the most recently opened database was restored at this revision. */
   boolean restoredAt(String revision) {
     return revision.equals(restoredRevision);
   }
 
-  /**
-   * Records that the member is campaigning, and returns whether this is a new election.
-   */
+  /** Records that the member is campaigning, and returns whether this is a new election. */
   boolean campaigns(long at) {
     boolean another = Math.abs(at - campaign) >= ELECTION_NANOS;
     campaign = another ? at : campaign;
@@ -285,7 +253,8 @@ final class LogStream {
   }
 
   /**
-   * Records that the member rejected an unknown peer. Returns whether the rejections have lasted longer than is normal after a start or membership change.
+   * Records that the member rejected an unknown peer. Returns whether the rejections have lasted
+   * longer than is normal after a start or membership change.
    */
   boolean keepsRefusing(long at) {
     firstRefusal = Math.abs(at - lastRefusal) > REFUSING_NANOS ? at : firstRefusal;
@@ -304,7 +273,8 @@ final class LogStream {
   }
 
   /**
-   * Returns whether the member won the election with only its own vote, and resets the recorded votes.
+   * Returns whether the member won the election with only its own vote, and resets the recorded
+   * votes.
    */
   boolean votesAlone() {
     boolean alone = ownVote && !otherVotes;
@@ -313,39 +283,29 @@ final class LogStream {
     return alone;
   }
 
-  /**
-   * Returns the cluster ID, or an empty string if no line contains it.
-   */
+  /** Returns the cluster ID, or an empty string if no line contains it. */
   String cluster() {
     return cluster;
   }
 
-  /**
-   * Records a word as the cluster ID if it looks like one.
-   */
+  /** Records a word as the cluster ID if it looks like one. */
   void cluster(String word) {
     if (word.length() >= LogStreams.ID_DIGITS && word.chars().allMatch(HexFormat::isHexDigit)) {
       cluster = word;
     }
   }
 
-  /**
-   * Returns whether this stream's member has this ID or has no known ID yet.
-   */
+  /** Returns whether this stream's member has this ID or has no known ID yet. */
   boolean hasId(String other) {
     return id.isEmpty() || id.equals(other);
   }
 
-  /**
-   * Returns whether this stream's member has this name or has no known name yet.
-   */
+  /** Returns whether this stream's member has this name or has no known name yet. */
   boolean hasName(String other) {
     return name.isEmpty() || name.equals(other);
   }
 
-  /**
-   * Returns whether this stream's member has this ID or name.
-   */
+  /** Returns whether this stream's member has this ID or name. */
   boolean is(String other) {
     return id.equals(other) || name.equals(other);
   }
@@ -356,9 +316,7 @@ final class LogStream {
     }
   }
 
-  /**
-   * Returns the member name, or an empty string if it is unknown.
-   */
+  /** Returns the member name, or an empty string if it is unknown. */
   String name() {
     return name;
   }
@@ -369,9 +327,7 @@ final class LogStream {
     }
   }
 
-  /**
-   * Records the member's heartbeat interval and election timeout. An unknown value is NaN.
-   */
+  /** Records the member's heartbeat interval and election timeout. An unknown value is NaN. */
   void timing(double heartbeatSeconds, double electionSeconds) {
     try {
       timing =
@@ -391,22 +347,18 @@ final class LogStream {
     present |= at <= toNanos && at + JUST_BEFORE_NANOS >= fromNanos;
   }
 
-  /**
-   * Records the first log lines of a new process.
-   */
+  /** Records the first log lines of a new process. */
   void opened(long at) {
     lives.began(at);
   }
 
-  /**
-   * Records a process start. The previous process exited at some time after its last line.
-   */
+  /** Records a process start. The previous process exited at some time after its last line. */
   void started(LogLine line) {
     long at = line.at();
     long before = lives.began(at);
     starting = true;
     died = Long.MIN_VALUE / 2;
-    if (asked(at)) {
+    if (inTimeRange(at)) {
       long since = Math.max(before, at - UNSEEN_NANOS);
       Origin origin = Origin.line(line.source(), line.number());
       events.add(
@@ -433,7 +385,7 @@ final class LogStream {
       return;
     }
     died = type == EventType.DIED ? line.at() : died;
-    if (asked(line.at())) {
+    if (inTimeRange(line.at())) {
       Event event =
           Event.of(type, writer, peer, line.at(), line.latest(), 1, seconds, seconds, origin);
       trouble = event.trouble() ? line.at() : trouble;
@@ -442,20 +394,20 @@ final class LogStream {
   }
 
   /**
-   * Returns whether the keys of a slow request are worth parsing, which costs more than the rest of its line. Keys are shown only in incidents, so in a very long log they are parsed only for very slow requests and in the minute after a problem.
+   * Returns whether the keys of a slow request are worth parsing, which costs more than the rest of
+   * its line. Keys are shown only in incidents, so in a very long log they are parsed only for very
+   * slow requests and in the minute after a problem.
    *
    * @param seconds the duration of the request
    */
   boolean needsKeys(long at, double seconds) {
-    return asked(at)
+    return inTimeRange(at)
         && (++slowRequests <= REQUESTS_WITH_KEYS
-            || seconds >= Event.FELT_SECONDS
+            || seconds >= Event.NOTICEABLE_SECONDS
             || Math.abs(at - trouble) <= AFTER_TROUBLE_NANOS);
   }
 
-  /**
-   * Returns what the lines and their prefixes show about this stream's member.
-   */
+  /** Returns what the lines and their prefixes show about this stream's member. */
   SourceSummary summary() {
     return new SourceSummary(
         key,

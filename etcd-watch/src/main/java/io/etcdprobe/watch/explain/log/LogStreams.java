@@ -15,33 +15,24 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Determines which member wrote each line, across all logs.
- */
+/** Determines which member wrote each line, across all logs. */
 final class LogStreams {
 
-  /**
-   * The event key suffix for lines that name no member but are near lines that do.
-   */
+  /** The event key suffix for lines that name no member but are near lines that do. */
   static final String NEARBY = " (nearby)";
 
-  /**
-   * The event key suffix for lines at the start of a section that name no member.
-   */
+  /** The event key suffix for lines at the start of a section that name no member. */
   private static final String SECTION = " (section)";
 
-  /**
-   * The timestamps of one member may be out of order by up to this time.
-   */
+  /** The timestamps of one member may be out of order by up to this time. */
   private static final long BACK_NANOS = 1_000_000_000L;
 
-  /**
-   * The maximum number of members across all files.
-   */
-  private static final int MOST = 256;
+  /** The maximum number of members across all files. */
+  private static final int MAX_STREAMS = 256;
 
   /**
-   * The minimum length of an ID, which usually has 16 hex digits. This rules out hexadecimal words such as "added".
+   * The minimum length of an ID, which usually has 16 hex digits. This rules out hexadecimal words
+   * such as "added".
    */
   static final int ID_DIGITS = 10;
 
@@ -60,22 +51,16 @@ final class LogStreams {
    */
   private final Map<String, LogStream> latest = new HashMap<>();
 
-  /**
-   * The members that wrote to this file before the current member.
-   */
+  /** The members that wrote to this file before the current member. */
   private final Set<LogStream> left = new HashSet<>();
 
   /** Logs in which the lines of several members alternate, and no prefix names the member. */
   private final Set<String> mixed = new HashSet<>();
 
-  /**
-   * Maps each section that starts with unattributed lines to the first member named in it.
-   */
+  /** Maps each section that starts with unattributed lines to the first member named in it. */
   private final Map<String, String> sections = new HashMap<>();
 
-  /**
-   * The key of the current section, or empty once a line has named its member.
-   */
+  /** The key of the current section, or empty once a line has named its member. */
   private String open = "";
 
   private long latestNanos;
@@ -111,9 +96,7 @@ final class LogStreams {
     latestNanos = 0;
   }
 
-  /**
-   * Adds the members from other logs, which must have been read completely.
-   */
+  /** Adds the members from other logs, which must have been read completely. */
   void merge(LogStreams other) {
     streams.putAll(other.streams);
     files.putAll(other.files);
@@ -121,9 +104,7 @@ final class LogStreams {
     sections.putAll(other.sections);
   }
 
-  /**
-   * Starts a section of the file, under a heading that may name its program.
-   */
+  /** Starts a section of the file, under a heading that may name its program. */
   void section(Program program) {
     section = program;
   }
@@ -134,14 +115,16 @@ final class LogStreams {
   }
 
   /**
-   * Returns the stream for client messages about the cluster as a whole. It does not represent a member.
+   * Returns the stream for client messages about the cluster as a whole. It does not represent a
+   * member.
    */
   LogStream cluster() {
     return cluster;
   }
 
   /**
-   * Returns the stream for a line, based on the file name and the line's prefix. Returns null if there are too many streams.
+   * Returns the stream for a line, based on the file name and the line's prefix. Returns null if
+   * there are too many streams.
    */
   @Nullable LogStream of(String prefix) {
     // A container's log has only one writer, so ignore the prefix, which may be part of a truncated
@@ -157,7 +140,7 @@ final class LogStreams {
     if (stream == null) {
       stream = stream(log, origin.isEmpty() || origin.equals("localhost") ? name.label() : origin);
     }
-    return stream == null ? null : taken(origin, stream);
+    return stream == null ? null : select(origin, stream);
   }
 
   private String log(String origin) {
@@ -166,7 +149,7 @@ final class LogStreams {
 
   private @Nullable LogStream stream(String key, String label) {
     LogStream stream = streams.get(key);
-    if (stream == null && streams.size() < MOST) {
+    if (stream == null && streams.size() < MAX_STREAMS) {
       stream = new LogStream(key, label, events, fromNanos, toNanos);
       streams.put(key, stream);
       files.put(key, name);
@@ -174,16 +157,14 @@ final class LogStreams {
     return stream;
   }
 
-  private LogStream taken(String origin, LogStream stream) {
+  private LogStream select(String origin, LogStream stream) {
     latest.put(log(origin), stream);
     current = stream;
     currentOrigin = origin;
     return stream;
   }
 
-  /**
-   * Returns the stream of a member that starts with this ID. A replaced member keeps its name.
-   */
+  /** Returns the stream of a member that starts with this ID. A replaced member keeps its name. */
   LogStream begun(LogStream stream, String id) {
     LogStream begun = withId(stream, id);
     if (begun.hasName("")) {
@@ -192,9 +173,7 @@ final class LogStreams {
     return begun;
   }
 
-  /**
-   * Returns the stream of the member with this ID, which may differ from the given stream.
-   */
+  /** Returns the stream of the member with this ID, which may differ from the given stream. */
   LogStream withId(LogStream stream, String id) {
     identified |= !id.isEmpty();
     if (id.length() < ID_DIGITS || stream.hasId(id)) {
@@ -203,17 +182,13 @@ final class LogStreams {
     return other(stream, id);
   }
 
-  /**
-   * Returns the stream of the member with this name, which may differ from the given stream.
-   */
+  /** Returns the stream of the member with this name, which may differ from the given stream. */
   LogStream withName(LogStream stream, String member) {
     identified |= !member.isEmpty();
     return member.isEmpty() || stream.hasName(member) ? stream : other(stream, member);
   }
 
-  /**
-   * Switches to another member whose lines are mixed into or appended to the same log.
-   */
+  /** Switches to another member whose lines are mixed into or appended to the same log. */
   private LogStream other(LogStream stream, String member) {
     String log = log(currentOrigin);
     String label = name.program() == Program.ETCD ? name.label() : "";
@@ -230,11 +205,12 @@ final class LogStreams {
     if (left.contains(other)) {
       mixed.add(log);
     }
-    return taken(currentOrigin, other);
+    return select(currentOrigin, other);
   }
 
   /**
-   * Sets the event key for a member's next line. If the line names no member and its time jumps backward, it starts a new section, because another member's log may start there.
+   * Sets the event key for a member's next line. If the line names no member and its time jumps
+   * backward, it starts a new section, because another member's log may start there.
    */
   void at(LogStream stream, long at) {
     if (identified && !open.isEmpty()) {
@@ -243,7 +219,7 @@ final class LogStreams {
     } else if (!identified
         && currentOrigin.isEmpty()
         && latestNanos - at > BACK_NANOS
-        && sections.size() < MOST) {
+        && sections.size() < MAX_STREAMS) {
       open = name.key() + " section " + sections.size() + SECTION;
       sections.put(open, "");
     }
@@ -286,23 +262,17 @@ final class LogStreams {
     return mixed.stream().anyMatch(log -> isIn(log, key));
   }
 
-  /**
-   * Returns whether a key belongs to the log or to a member in it.
-   */
+  /** Returns whether a key belongs to the log or to a member in it. */
   private static boolean isIn(String log, String key) {
     return key.equals(log) || key.startsWith(log + " ");
   }
 
-  /**
-   * Returns whether the lines of several members alternate in the last file.
-   */
+  /** Returns whether the lines of several members alternate in the last file. */
   boolean mixed() {
     return mixed.stream().anyMatch(log -> isIn(name.key(), log));
   }
 
-  /**
-   * Returns whether an election would be visible in any log.
-   */
+  /** Returns whether an election would be visible in any log. */
   boolean showElections() {
     return streams.values().stream().anyMatch(LogStream::showsElections);
   }

@@ -11,19 +11,17 @@ import org.jspecify.annotations.Nullable;
  * Parses the timestamps of log lines:
  *
  * <ul>
- * <li>{@code 2026-12-01T06:30:00.123Z} and {@code 2026-12-01T06:30:00.123+0300}
- * <li>{@code 2026-12-01 06:30:00.123456} and {@code 2026/12/01 06:30:00}, without a zone
- * <li>{@code Dec 1 06:30:00}, without a year
- * <li>{@code 1764570600.123}, seconds since the epoch
+ *   <li>{@code 2026-12-01T06:30:00.123Z} and {@code 2026-12-01T06:30:00.123+0300}
+ *   <li>{@code 2026-12-01 06:30:00.123456} and {@code 2026/12/01 06:30:00}, without a zone
+ *   <li>{@code Dec 1 06:30:00}, without a year
+ *   <li>{@code 1764570600.123}, seconds since the epoch
  * </ul>
  *
  * <p>The last minute is cached, because most lines are in the same minute as the previous line.
  */
 final class LogTimestamp {
 
-  /**
-   * The result of {@link #parse} when there is no timestamp.
-   */
+  /** The result of {@link #parse} when there is no timestamp. */
   static final long NONE = Long.MIN_VALUE;
 
   private static final int MINUTE_BYTES = 16;
@@ -32,34 +30,24 @@ final class LogTimestamp {
 
   private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
 
-  /**
-   * The length of a journal timestamp such as {@code Dec 21 06:30:00}.
-   */
+  /** The length of a journal timestamp such as {@code Dec 21 06:30:00}. */
   private static final int JOURNAL_BYTES = 15;
 
-  /**
-   * The length of a klog header such as {@code W1201 06:30:00}.
-   */
+  /** The length of a klog header such as {@code W1201 06:30:00}. */
   private static final int KLOG_BYTES = 14;
 
   /** The zone in the output of {@code journalctl -o short-full}. */
   private static final SearchText UTC = SearchText.of(" UTC");
 
-  /**
-   * The maximum number of years between two leap years.
-   */
+  /** The maximum number of years between two leap years. */
   private static final int LEAP_YEARS = 8;
 
   private final ZoneId zone;
 
-  /**
-   * The latest plausible time. It is one day from now, because clocks may be wrong.
-   */
+  /** The latest plausible time. It is one day from now, because clocks may be wrong. */
   private final LocalDateTime latest;
 
-  /**
-   * The last timestamp in the current file that had a year.
-   */
+  /** The last timestamp in the current file that had a year. */
   private @Nullable LocalDateTime dated;
 
   private long firstHalf;
@@ -67,9 +55,7 @@ final class LogTimestamp {
   private long minuteNanos;
   private long zonedMinuteNanos;
 
-  /**
-   * The index after the last parsed timestamp.
-   */
+  /** The index after the last parsed timestamp. */
   private int end;
 
   private boolean zoned;
@@ -92,9 +78,7 @@ final class LogTimestamp {
     return end;
   }
 
-  /**
-   * Returns whether the last parsed timestamp had a time zone.
-   */
+  /** Returns whether the last parsed timestamp had a time zone. */
   boolean zoned() {
     return zoned;
   }
@@ -116,9 +100,7 @@ final class LogTimestamp {
         : epoch(bytes, from, to);
   }
 
-  /**
-   * Returns whether a timestamp may start at this index, such as in a syslog line.
-   */
+  /** Returns whether a timestamp may start at this index, such as in a syslog line. */
   static boolean begins(byte[] bytes, int at, int to) {
     return to - at >= JOURNAL_BYTES
         && (ByteSearch.digit(bytes[at])
@@ -178,7 +160,9 @@ final class LogTimestamp {
   }
 
   /**
-   * Parses the klog timestamp at the start of a Kubernetes log line, such as {@code W1201 06:30:00.123}. Returns nanoseconds since the epoch, truncated to whole seconds, or {@link #NONE}.
+   * Parses the klog timestamp at the start of a Kubernetes log line, such as {@code W1201
+   * 06:30:00.123}. Returns nanoseconds since the epoch, truncated to whole seconds, or {@link
+   * #NONE}.
    */
   long klog(byte[] bytes, int from, int to) {
     return to - from < KLOG_BYTES
@@ -190,9 +174,7 @@ final class LogTimestamp {
         : latest(two(bytes, from + 1), two(bytes, from + 3), bytes, from + 6);
   }
 
-  /**
-   * Parses a journal timestamp such as {@code Dec 1 06:30:00}.
-   */
+  /** Parses a journal timestamp such as {@code Dec 1 06:30:00}. */
   private long journal(byte[] bytes, int from, int to) {
     int month =
         to - from < JOURNAL_BYTES ? -1 : MONTHS.indexOf(ByteSearch.text(bytes, from, from + 3));
@@ -204,7 +186,8 @@ final class LogTimestamp {
   }
 
   /**
-   * Converts a timestamp without a year to nanoseconds since the epoch. Uses the year nearest to the file's last dated line, or else the latest year, but never a future time.
+   * Converts a timestamp without a year to nanoseconds since the epoch. Uses the year nearest to
+   * the file's last dated line, or else the latest year, but never a future time.
    *
    * @param at the index of the hour in {@code 06:30:00}
    */
@@ -236,18 +219,14 @@ final class LogTimestamp {
     return (time.atZone(zone).toEpochSecond() + second) * 1_000_000_000L;
   }
 
-  /**
-   * Returns the year that puts the month closest to the given time.
-   */
+  /** Returns the year that puts the month closest to the given time. */
   private static int nearest(LocalDateTime time, int month) {
     int months = month - time.getMonthValue();
     return time.getYear() + (months > 6 ? -1 : months < -6 ? 1 : 0);
   }
 
-  /**
-   * Resets the state for a new file, which may be from a different year.
-   */
-  void forget() {
+  /** Resets the state for a new file, which may be from a different year. */
+  void reset() {
     dated = null;
   }
 
@@ -287,9 +266,7 @@ final class LogTimestamp {
     return YearMonth.of(year, month).lengthOfMonth();
   }
 
-  /**
-   * Parses two decimal digits, or returns -1 if they are not digits.
-   */
+  /** Parses two decimal digits, or returns -1 if they are not digits. */
   private static int two(byte[] bytes, int at) {
     int tens = bytes[at] - '0';
     int ones = bytes[at + 1] - '0';
@@ -297,7 +274,8 @@ final class LogTimestamp {
   }
 
   /**
-   * Parses a Unix timestamp. The first ten digits are seconds, which covers 2001 to 2286. Further digits are a fraction of a second, as Loki and journald write it.
+   * Parses a Unix timestamp. The first ten digits are seconds, which covers 2001 to 2286. Further
+   * digits are a fraction of a second, as Loki and journald write it.
    */
   private long epoch(byte[] bytes, int from, int to) {
     int at = from;

@@ -24,7 +24,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Selects the relevant logs and assigns unidentified logs to members, after all files have been read. The result does not depend on the order of the files.
+ * Selects the relevant logs and assigns unidentified logs to members, after all files have been
+ * read. The result does not depend on the order of the files.
  */
 final class MemberLogs {
 
@@ -36,7 +37,8 @@ final class MemberLogs {
   /**
    * The lines of one writer in one log.
    *
-   * @param summary the log's summary; its label is empty if neither a prefix nor the path names the writer
+   * @param summary the log's summary; its label is empty if neither a prefix nor the path names the
+   *     writer
    * @param cluster the cluster ID; empty if no line contains it
    * @param running whether etcd wrote a line, or a line names its process
    * @param events the number of events that the lines produced
@@ -116,7 +118,8 @@ final class MemberLogs {
   }
 
   /**
-   * Returns whether an unlabeled log shares its file name with another, as in {@code a/etcd.log} and {@code b/etcd.log}.
+   * Returns whether an unlabeled log shares its file name with another, as in {@code a/etcd.log}
+   * and {@code b/etcd.log}.
    */
   private boolean sharesFileName(Log log) {
     return log.summary.label().isEmpty()
@@ -197,7 +200,8 @@ final class MemberLogs {
   }
 
   /**
-   * Returns whether one cluster replaced the other. This happens because a restore changes the cluster ID.
+   * Returns whether one cluster replaced the other. This happens because a restore changes the
+   * cluster ID.
    */
   private static boolean related(List<Log> one, List<Log> other) {
     TimeRange time = time(other);
@@ -227,9 +231,7 @@ final class MemberLogs {
     return log.anonymous() && (log.file.program() == Program.KERNEL || !log.running);
   }
 
-  /**
-   * Labels each unidentified log, or treats it as a continuation of the previous numbered file.
-   */
+  /** Labels each unidentified log, or treats it as a continuation of the previous numbered file. */
   private void joinPieces() {
     List<Log> sorted =
         logs.stream()
@@ -268,7 +270,8 @@ final class MemberLogs {
   }
 
   /**
-   * Returns what each log shows about its member. Only an identified member may lack a label. A single unnamed member is labeled {@link MemberCoverage#THIS}.
+   * Returns what each log shows about its member. Only an identified member may lack a label. A
+   * single unnamed member is labeled {@link MemberCoverage#THIS}.
    */
   List<SourceSummary> summaries() {
     boolean alone = all(logs, log -> log.summary.label() + log.summary.id()).size() == 1;
@@ -282,16 +285,12 @@ final class MemberLogs {
         .toList();
   }
 
-  /**
-   * Returns one-line notes that tell the user which logs were joined or left out.
-   */
+  /** Returns one-line notes that tell the user which logs were joined or left out. */
   List<SourceFacts> notes() {
     return List.copyOf(notes);
   }
 
-  /**
-   * Returns whether the events with this key are excluded from the analysis.
-   */
+  /** Returns whether the events with this key are excluded from the analysis. */
   boolean leftOut(String key) {
     return leftOut.contains(key);
   }

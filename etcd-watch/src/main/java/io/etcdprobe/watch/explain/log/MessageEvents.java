@@ -10,26 +10,27 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts etcd log messages to events. Not thread-safe.
- */
+/** Converts etcd log messages to events. Not thread-safe. */
 final class MessageEvents {
 
-  private static final int MOST_MEMBERS = 30;
+  private static final int MAX_MEMBERS = 30;
   private static final int LONGEST_ADDRESS = 64;
 
   /**
-   * The latency at which etcd logs a warning (v3rpc/interceptor.go). At level debug it logs every request.
+   * The latency at which etcd logs a warning (v3rpc/interceptor.go). At level debug it logs every
+   * request.
    */
   private static final double SLOW_SECONDS = 0.3;
 
   /**
-   * A write without consensus fails after this time plus two election timeouts (etcdserver/config.go, ReqTimeout). Shorter delays are logged in a separate message.
+   * A write without consensus fails after this time plus two election timeouts
+   * (etcdserver/config.go, ReqTimeout). Shorter delays are logged in a separate message.
    */
   private static final double TIMED_OUT_SECONDS = 5;
 
   /**
-   * The gRPC methods that write. Slow reads have their own message, and other methods are slow by design.
+   * The gRPC methods that write. Slow reads have their own message, and other methods are slow by
+   * design.
    */
   private static final List<String> WRITES =
       List.of(
@@ -38,9 +39,7 @@ final class MessageEvents {
           "etcdserverpb.KV/DeleteRange",
           "etcdserverpb.Lease/");
 
-  /**
-   * Error texts from Go and the kernel that explain why a peer was unreachable.
-   */
+  /** Error texts from Go and the kernel that explain why a peer was unreachable. */
   private static final List<String> REASONS =
       List.of(
           "i/o timeout",
@@ -55,34 +54,30 @@ final class MessageEvents {
   private static final String NO_SPACE = "no space left on device";
   private static final String NO_DESCRIPTOR = "too many open files";
 
-  /**
-   * The errors that a TLS client gets from a port without TLS.
-   */
+  /** The errors that a TLS client gets from a port without TLS. */
   private static final List<String> WITHOUT_TLS =
       List.of("HTTP response to HTTPS client", "malformed HTTP response");
 
-  private final LineParts shape;
-  private final LineFields words;
+  private final LineParts parts;
+  private final LineFields fields;
   private final PeerNames peers;
   private final ClientCounter clients;
 
   /**
    * Creates a converter.
    *
-   * @param shape the parsed parts of the current line
+   * @param parts the parsed parts of the current line
    * @param peers receives the names and addresses of other members
    * @param clients receives the clients of slow requests
    */
-  MessageEvents(LineParts shape, PeerNames peers, ClientCounter clients) {
-    this.shape = shape;
-    this.words = new LineFields(shape);
+  MessageEvents(LineParts parts, PeerNames peers, ClientCounter clients) {
+    this.parts = parts;
+    this.fields = new LineFields(parts);
     this.peers = peers;
     this.clients = clients;
   }
 
-  /**
-   * Adds the events for a line with a known message.
-   */
+  /** Adds the events for a line with a known message. */
   void read(KnownMessage message, LogLine line) {
     LogStream writer = line.writer();
     switch (message) {
@@ -91,29 +86,29 @@ final class MessageEvents {
       case REQUEST -> request(line);
       case READ_INDEX -> took(line, EventType.SLOW_READ_INDEX, "retry-timeout", null);
       case STREAM_LOST -> {
-        writer.id(words.word("local-member-id", null));
-        lost(line, words.word("remote-peer-id", "with peer "));
+        writer.id(fields.word("local-member-id", null));
+        lost(line, fields.word("remote-peer-id", "with peer "));
       }
       case PEER_INACTIVE -> about(line, EventType.PEER_INACTIVE, "peer-id", null);
       case PEER_ACTIVE -> about(line, EventType.PEER_ACTIVE, "peer-id", null);
       case PEER, CONNECTION -> {
         String before = message == KnownMessage.PEER ? "peer " : "connection with ";
-        if (words.contains(" became inactive")) {
+        if (fields.contains(" became inactive")) {
           about(line, EventType.PEER_INACTIVE, null, before);
-        } else if (words.contains(" became active")) {
+        } else if (fields.contains(" became active")) {
           about(line, EventType.PEER_ACTIVE, null, before);
         }
       }
       case UNREACHABLE -> about(line, EventType.UNREACHABLE, "remote-peer-id", "for peer ");
       case PEER_URL -> {
         peers.address(
-            words.word("remote-member-id", "of member "), words.word("address", "peerURL("));
+            fields.word("remote-member-id", "of member "), fields.word("address", "peerURL("));
         about(line, EventType.UNREACHABLE, "remote-member-id", "of member ");
       }
       case PEER_DIALLED -> about(line, EventType.UNREACHABLE, null, "failed to dial ");
       case PEER_READ -> {
-        if (words.contains(" on stream ")) {
-          lost(line, words.word(null, "failed to read "));
+        if (fields.contains(" on stream ")) {
+          lost(line, fields.word(null, "failed to read "));
         }
       }
       case REJECTED -> rejected(line);
@@ -140,35 +135,35 @@ final class MessageEvents {
       }
       case UNKNOWN_PEER -> {
         if (writer.keepsRefusing(line.at())) {
-          line.about(EventType.UNKNOWN_PEER, words.word("remote-peer-id-from", "find member "));
+          line.about(EventType.UNKNOWN_PEER, fields.word("remote-peer-id-from", "find member "));
         }
       }
       case NO_LEADER -> line.add(EventType.REQUEST_WITHOUT_LEADER);
-      case DAMAGED -> line.quoted(EventType.DATA_DAMAGED, "", words.quote());
-      case ENDS -> line.quoted(EventType.DIED, "", words.quote());
+      case DAMAGED -> line.quoted(EventType.DATA_DAMAGED, "", fields.quote());
+      case ENDS -> line.quoted(EventType.DIED, "", fields.quote());
       case MAY_END -> {
         // Lines marked as fatal are handled with the other error-level lines.
-        if (!shape.fatal() && KnownErrors.isMessageOf(Writer.ETCD, words.quote())) {
-          line.quoted(EventType.DIED, "", words.quote());
+        if (!parts.fatal() && KnownErrors.isMessageOf(Writer.ETCD, fields.quote())) {
+          line.quoted(EventType.DIED, "", fields.quote());
         }
       }
       case ACCEPT -> addIf(line, EventType.DESCRIPTORS_EXHAUSTED, NO_DESCRIPTOR);
-      case NAME_LOOKUP -> line.quoted(EventType.NAME_UNRESOLVED, "", words.error());
+      case NAME_LOOKUP -> line.quoted(EventType.NAME_UNRESOLVED, "", fields.error());
       case DATABASE_LOCKED -> addIf(line, EventType.DATABASE_LOCKED, "flocked", ">10 seconds");
-      case CHANGE_REFUSED -> line.quoted(EventType.CHANGE_REFUSED, "", words.quote());
+      case CHANGE_REFUSED -> line.quoted(EventType.CHANGE_REFUSED, "", fields.quote());
       case REQUEST_STATS -> requestStats(line);
       case CLOCK ->
           line.took(
               EventType.CLOCK_DIFFERENCE,
-              words.word("remote-peer-id", "against peer "),
-              words.seconds("clock-drift", "too high ["));
+              fields.word("remote-peer-id", "against peer "),
+              fields.seconds("clock-drift", "too high ["));
       case QUEUE_FULL -> about(line, dropped(), "remote-peer-id", "message to ");
       case SNAPSHOT_SENT -> about(line, EventType.SNAPSHOT_SENT, "remote-peer-id", null);
       case SNAPSHOT_FAILED -> about(line, EventType.SNAPSHOT_FAILED, "remote-peer-id", null);
       case SNAPSHOT -> {
-        if (words.contains("failed to be sent")) {
+        if (fields.contains("failed to be sent")) {
           about(line, EventType.SNAPSHOT_FAILED, null, "to: ");
-        } else if (words.contains("sent out successfully")) {
+        } else if (fields.contains("sent out successfully")) {
           about(line, EventType.SNAPSHOT_SENT, null, "to: ");
         }
       }
@@ -176,8 +171,8 @@ final class MessageEvents {
       case SNAPSHOT_SAVED -> line.add(EventType.SNAPSHOT_SAVED);
       case ALARM -> {
         addIf(line, EventType.QUOTA_REACHED, "NOSPACE");
-        if (words.contains("CORRUPT")) {
-          line.quoted(EventType.DATA_DAMAGED, "", words.quote());
+        if (fields.contains("CORRUPT")) {
+          line.quoted(EventType.DATA_DAMAGED, "", fields.quote());
         }
       }
       case QUOTA ->
@@ -193,60 +188,56 @@ final class MessageEvents {
         writer.worked(line.at());
       }
       case PEER_ADDED -> added(line);
-      case PEER_GONE -> peers.remove(words.word("removed-remote-peer-id", "removed member "));
+      case PEER_GONE -> peers.remove(fields.word("removed-remote-peer-id", "removed member "));
       case STARTED -> {
-        names(words.field("initial-cluster"));
-        writer.name(words.word("name", null));
+        names(fields.field("initial-cluster"));
+        writer.name(fields.word("name", null));
         writer.timing(
-            words.seconds("heartbeat-interval", null), words.seconds("election-timeout", null));
+            fields.seconds("heartbeat-interval", null), fields.seconds("election-timeout", null));
         writer.started(line);
       }
       case REVISION -> {
-        String revision = words.digits("current-rev");
+        String revision = fields.digits("current-rev");
         if (writer.opensRestored(revision)) {
           line.quoted(EventType.RESTORED, "", "revision " + revision);
         }
       }
       case COMPACTION_RESUMED -> {
-        if (writer.restoredAt(words.digits("scheduled-compact-revision"))) {
+        if (writer.restoredAt(fields.digits("scheduled-compact-revision"))) {
           line.add(EventType.REVISION_BUMPED);
         }
       }
       case MEMBER -> {
-        writer.id(words.word("local-member-id", "starting member "));
-        if (!words.contains("restarting ")) {
+        writer.id(fields.word("local-member-id", "starting member "));
+        if (!fields.contains("restarting ")) {
           line.add(EventType.STARTED_EMPTY);
         }
       }
       case NAME -> {
-        writer.name(words.word(null, "name = "));
+        writer.name(fields.word(null, "name = "));
         writer.opened(line.at());
       }
-      case ROUTINE -> writer.id(words.word("local-member-id", null));
+      case ROUTINE -> writer.id(fields.word("local-member-id", null));
       case ANONYMOUS_ROUTINE -> {}
       case STOPPED -> line.add(EventType.STOPPED);
       case NODE -> node(line);
     }
   }
 
-  /**
-   * Records the ID and name that a member publishes after it starts.
-   */
+  /** Records the ID and name that a member publishes after it starts. */
   private void published(LogStream writer) {
-    writer.id(words.word("local-member-id", null));
-    writer.name(words.word(null, "{Name:"));
+    writer.id(fields.word("local-member-id", null));
+    writer.name(fields.word(null, "{Name:"));
   }
 
   private void took(LogLine line, EventType type, String field, @Nullable String before) {
-    line.took(type, "", words.seconds(field, before));
+    line.took(type, "", fields.seconds(field, before));
   }
 
-  /**
-   * Adds an event if the line contains any of these texts.
-   */
+  /** Adds an event if the line contains any of these texts. */
   private void addIf(LogLine line, EventType type, String... texts) {
     for (String text : texts) {
-      if (words.contains(text)) {
+      if (fields.contains(text)) {
         line.add(type);
         return;
       }
@@ -254,36 +245,37 @@ final class MessageEvents {
   }
 
   private String either(String field, String before, String otherField, String otherBefore) {
-    String word = words.word(field, before);
-    return word.isEmpty() ? words.word(otherField, otherBefore) : word;
+    String word = fields.word(field, before);
+    return word.isEmpty() ? fields.word(otherField, otherBefore) : word;
   }
 
   /**
-   * Adds a slow request. A read waits for the leader, while any other request is already committed and was slow to apply.
+   * Adds a slow request. A read waits for the leader, while any other request is already committed
+   * and was slow to apply.
    */
   private void request(LogLine line) {
-    double took = words.seconds("took", "took too long (");
-    took = Double.isNaN(took) ? words.seconds("took", "took too long [") : took;
+    double took = fields.seconds("took", "took too long (");
+    took = Double.isNaN(took) ? fields.seconds("took", "took too long [") : took;
     if (!Double.isNaN(took)) {
       line.request(
-          words.readOnly() ? EventType.SLOW_REQUEST : EventType.SLOW_APPLY,
+          fields.readOnly() ? EventType.SLOW_REQUEST : EventType.SLOW_APPLY,
           took,
-          line.writer().needsKeys(line.at(), took) ? words.slowRequest(took) : Optional.empty());
+          line.writer().needsKeys(line.at(), took) ? fields.slowRequest(took) : Optional.empty());
     }
   }
 
   private void requestStats(LogLine line) {
-    double took = words.seconds("time spent", null);
-    if (took >= TIMED_OUT_SECONDS && WRITES.stream().anyMatch(words::contains)) {
+    double took = fields.seconds("time spent", null);
+    if (took >= TIMED_OUT_SECONDS && WRITES.stream().anyMatch(fields::contains)) {
       line.took(EventType.SLOW_REQUEST, "", took);
     }
     if (took >= SLOW_SECONDS
-        && line.writer().asked(line.at())
-        && (words.contains("/etcdserverpb.KV/") || words.contains("/etcdserverpb.Lease/"))) {
-      String remote = words.word("remote", null);
+        && line.writer().inTimeRange(line.at())
+        && (fields.contains("/etcdserverpb.KV/") || fields.contains("/etcdserverpb.Lease/"))) {
+      String remote = fields.word("remote", null);
       int port = remote.lastIndexOf(':');
       if (port > 0 && port <= LONGEST_ADDRESS) {
-        long bytes = words.sizes();
+        long bytes = fields.sizes();
         clients.add(
             line.at(),
             new ClientRequests(remote.substring(0, port), line.writer().lineKey(), 1, bytes));
@@ -293,14 +285,14 @@ final class MessageEvents {
 
   private void about(
       LogLine line, EventType type, @Nullable String field, @Nullable String before) {
-    about(line, type, words.word(field, before));
+    about(line, type, fields.word(field, before));
   }
 
   private void about(LogLine line, EventType type, String peer) {
     peers.peer(peer);
-    if (words.contains(NO_DESCRIPTOR)) {
+    if (fields.contains(NO_DESCRIPTOR)) {
       // Lines at level error or above get this event elsewhere.
-      if (!shape.grave()) {
+      if (!parts.isErrorOrAbove()) {
         line.add(EventType.DESCRIPTORS_EXHAUSTED);
       }
       return;
@@ -308,103 +300,104 @@ final class MessageEvents {
     // "tls: internal error" means that the peer has no certificate to present, not that it rejected
     // one.
     boolean refused =
-        words.contains("remote error: tls: ") && !words.contains("tls: internal error");
-    if (refused || words.contains("x509: ") || WITHOUT_TLS.stream().anyMatch(words::contains)) {
-      line.quoted(EventType.CERTIFICATE_REFUSED, peer, words.error());
+        fields.contains("remote error: tls: ") && !fields.contains("tls: internal error");
+    if (refused || fields.contains("x509: ") || WITHOUT_TLS.stream().anyMatch(fields::contains)) {
+      line.quoted(EventType.CERTIFICATE_REFUSED, peer, fields.error());
       return;
     }
-    if (words.contains(" failed to find local node ")) {
+    if (fields.contains(" failed to find local node ")) {
       // A member that is shutting down returns this error while its port is still open.
       line.quoted(EventType.CONNECTION_CLOSED, peer, "EOF");
     }
     line.quoted(type, peer, reason(type));
-    if (words.contains("connection refused")) {
+    if (fields.contains("connection refused")) {
       line.about(EventType.REFUSED, peer);
     }
-    if (words.contains("dial tcp ")) {
-      peers.address(peer, words.word(null, "dial tcp "));
+    if (fields.contains("dial tcp ")) {
+      peers.address(peer, fields.word(null, "dial tcp "));
     }
   }
 
   /**
-   * Returns the event type for a full send buffer. It does not indicate a slow link if the peer is inactive.
+   * Returns the event type for a full send buffer. It does not indicate a slow link if the peer is
+   * inactive.
    */
   private EventType dropped() {
-    if (!words.contains("\"remote-peer-active\":false")) {
+    if (!fields.contains("\"remote-peer-active\":false")) {
       return EventType.QUEUE_FULL;
     }
-    return words.contains("\"MsgHeartbeat\"") ? EventType.HEARTBEAT_DROPPED : EventType.UNREACHABLE;
+    return fields.contains("\"MsgHeartbeat\"")
+        ? EventType.HEARTBEAT_DROPPED
+        : EventType.UNREACHABLE;
   }
 
   private String reason(EventType type) {
     return switch (type) {
-      case UNREACHABLE -> REASONS.stream().filter(words::contains).findFirst().orElse("");
+      case UNREACHABLE -> REASONS.stream().filter(fields::contains).findFirst().orElse("");
       case OTHER_CLUSTER -> "cluster ID mismatch";
       default -> "";
     };
   }
 
-  /**
-   * Records a lost stream, unless the member closed the connection itself while shutting down.
-   */
+  /** Records a lost stream, unless the member closed the connection itself while shutting down. */
   private void lost(LogLine line, String peer) {
-    if (words.contains("EOF")) {
+    if (fields.contains("EOF")) {
       peers.peer(peer);
       line.quoted(
           EventType.CONNECTION_CLOSED,
           peer,
-          words.contains("unexpected EOF") ? "unexpected EOF" : "EOF");
-    } else if (!words.contains("context canceled")) {
+          fields.contains("unexpected EOF") ? "unexpected EOF" : "EOF");
+    } else if (!fields.contains("context canceled")) {
       about(line, EventType.STREAM_LOST, peer);
     }
   }
 
   /**
-   * Handles a rejected connection on a TLS port. Port probes and clients without a certificate are ignored, because they are common and are not a cluster problem.
+   * Handles a rejected connection on a TLS port. Port probes and clients without a certificate are
+   * ignored, because they are common and are not a cluster problem.
    */
   private void rejected(LogLine line) {
-    boolean remote = words.contains("remote error: tls: ");
+    boolean remote = fields.contains("remote error: tls: ");
     boolean ofMembers =
-        words.contains("x509: ")
-            || words.contains("does not match any of DNSNames")
-            || (remote && words.contains("peer endpoint"));
-    boolean plain = words.contains("first record does not look like a TLS handshake");
-    if (!ofMembers && !plain && !(remote && words.contains("certificate"))) {
+        fields.contains("x509: ")
+            || fields.contains("does not match any of DNSNames")
+            || (remote && fields.contains("peer endpoint"));
+    boolean plain = fields.contains("first record does not look like a TLS handshake");
+    if (!ofMembers && !plain && !(remote && fields.contains("certificate"))) {
       return;
     }
-    String from = words.word("remote-addr", "from \"");
+    String from = fields.word("remote-addr", "from \"");
     int port = from.lastIndexOf(':');
     String host = port < 0 ? from : from.substring(0, port);
     if (ofMembers) {
-      line.quoted(EventType.CERTIFICATE_REFUSED, host, words.error());
+      line.quoted(EventType.CERTIFICATE_REFUSED, host, fields.error());
     } else if (!host.startsWith("127.") && !host.equals("[::1]")) {
       // Ignore loopback, because some versions reject etcd's own gateway at every start.
-      line.quoted(EventType.DISTRUSTED, host, words.error());
+      line.quoted(EventType.DISTRUSTED, host, fields.error());
     }
   }
 
   /**
-   * Handles {@code added member ID [URL] to cluster ID} and the equivalent message after a restart with existing data. A starting member logs this again for every member that was added earlier.
+   * Handles {@code added member ID [URL] to cluster ID} and the equivalent message after a restart
+   * with existing data. A starting member logs this again for every member that was added earlier.
    */
   private void added(LogLine line) {
-    String id = words.word("added-peer-id", "added member ");
+    String id = fields.word("added-peer-id", "added member ");
     if (id.isEmpty()) {
       peers.address(
-          words.word("recovered-remote-peer-id", null),
-          words.word("recovered-remote-peer-urls", null));
+          fields.word("recovered-remote-peer-id", null),
+          fields.word("recovered-remote-peer-urls", null));
       return;
     }
-    peers.address(id, words.word("added-peer-peer-urls", "["));
+    peers.address(id, fields.word("added-peer-peer-urls", "["));
     if (!line.writer().starting()) {
       line.about(EventType.MEMBER_ADDED, id);
     }
   }
 
-  /**
-   * Records the member names from a list such as {@code m1=https://10.0.0.1:2380,m2=...}.
-   */
+  /** Records the member names from a list such as {@code m1=https://10.0.0.1:2380,m2=...}. */
   private void names(String cluster) {
-    for (String member : cluster.split(",", MOST_MEMBERS)) {
+    for (String member : cluster.split(",", MAX_MEMBERS)) {
       int equals = member.indexOf('=');
       if (equals > 0) {
         peers.name(member.substring(0, equals), member.substring(equals + 1));
@@ -413,31 +406,33 @@ final class MessageEvents {
   }
 
   /**
-   * Handles {@code raft.node: ID elected leader ID at term N} and the messages for a changed or lost leader.
+   * Handles {@code raft.node: ID elected leader ID at term N} and the messages for a changed or
+   * lost leader.
    */
   private void node(LogLine line) {
-    line.writer().id(words.word(null, "raft.node: "));
-    if (words.contains(" elected leader ")) {
+    line.writer().id(fields.word(null, "raft.node: "));
+    if (fields.contains(" elected leader ")) {
       line.writer().worked(line.at());
       about(line, EventType.LEADER_FOUND, null, "elected leader ");
-    } else if (words.contains(" changed leader ")) {
+    } else if (fields.contains(" changed leader ")) {
       about(line, EventType.LEADER_LOST, null, "changed leader from ");
       about(line, EventType.LEADER_FOUND, null, " to ");
-    } else if (words.contains(" lost leader ")) {
+    } else if (fields.contains(" lost leader ")) {
       about(line, EventType.LEADER_LOST, null, "lost leader ");
     }
   }
 
   /**
-   * Handles a line at level error or above, which may report an exit, a full volume or too many open files.
+   * Handles a line at level error or above, which may report an exit, a full volume or too many
+   * open files.
    */
-  void grave(@Nullable KnownMessage message, LogLine line) {
+  void readError(@Nullable KnownMessage message, LogLine line) {
     if (message != KnownMessage.NO_SEGMENT) {
       addIf(line, EventType.VOLUME_FULL, NO_SPACE);
     }
     addIf(line, EventType.DESCRIPTORS_EXHAUSTED, NO_DESCRIPTOR);
-    if (shape.fatal() && message != KnownMessage.ENDS) {
-      line.quoted(EventType.DIED, "", words.quote());
+    if (parts.fatal() && message != KnownMessage.ENDS) {
+      line.quoted(EventType.DIED, "", fields.quote());
     }
   }
 }

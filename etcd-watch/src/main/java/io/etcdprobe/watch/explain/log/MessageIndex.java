@@ -12,9 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageIndex {
 
-  /**
-   * The length of the hash key, which is the length of the shortest known message.
-   */
+  /** The length of the hash key, which is the length of the shortest known message. */
   private static final int KEY_BYTES = 5;
 
   private static final long KEY_MASK = (1L << (KEY_BYTES * Byte.SIZE)) - 1;

@@ -37,9 +37,7 @@ final class MetricsSources {
    */
   record Scraped(ScrapedTarget target, MetricsDump source) {
 
-    /**
-     * Returns whether this is the same member and covers most of the other's time range.
-     */
+    /** Returns whether this is the same member and covers most of the other's time range. */
     private boolean covers(Scraped other) {
       long common =
           Math.min(target.toNanos(), other.target.toNanos())
@@ -64,16 +62,15 @@ final class MetricsSources {
     }
 
     /**
-     * Returns whether the scrape job is not an etcd job. k3s exposes etcd's metrics on all of its ports.
+     * Returns whether the scrape job is not an etcd job. k3s exposes etcd's metrics on all of its
+     * ports.
      */
     private boolean isOfAnotherJob() {
       return !target.key().contains("etcd");
     }
   }
 
-  /**
-   * Reads metrics into a dump.
-   */
+  /** Reads metrics into a dump. */
   private interface Reader {
     void read(MetricsDump dump) throws SourceException, IOException;
   }
@@ -84,7 +81,8 @@ final class MetricsSources {
   private final List<MetricsDump> dumps = new ArrayList<>();
 
   /**
-   * The file names seen so far. Files of different members may have the same name in different directories or archives.
+   * The file names seen so far. Files of different members may have the same name in different
+   * directories or archives.
    */
   private final Set<String> names = new HashSet<>();
 
@@ -98,10 +96,8 @@ final class MetricsSources {
     return read(name, dump -> dump.read(in, source));
   }
 
-  /**
-   * Reads a saved Prometheus query response.
-   */
-  SourceFacts answer(InputStream in, String name, String path) {
+  /** Reads a saved Prometheus query response. */
+  SourceFacts queryResponse(InputStream in, String name, String path) {
     String source = names.add(name) ? name : path;
     return read(
         name,
@@ -129,7 +125,8 @@ final class MetricsSources {
    * Reads metrics from a Prometheus server for a time range, in nanoseconds since the epoch.
    *
    * @param selector additional label matchers, such as {@code cluster="prod"}; empty for none
-   * @throws SourceException if the server does not return a valid response; the message is one line for the user
+   * @throws SourceException if the server does not return a valid response; the message is one line
+   *     for the user
    */
   SourceFacts server(PrometheusServer server, String selector, long from, long to)
       throws SourceException {
@@ -186,7 +183,8 @@ final class MetricsSources {
   }
 
   /**
-   * Returns the scraped members without duplicates. If two servers or jobs scraped the same member, the data with the shortest scrape interval is used.
+   * Returns the scraped members without duplicates. If two servers or jobs scraped the same member,
+   * the data with the shortest scrape interval is used.
    */
   List<Scraped> members() {
     List<Scraped> members = new ArrayList<>();
@@ -209,7 +207,9 @@ final class MetricsSources {
   }
 
   /**
-   * Returns the highest scrape count of any other member in the same source and time range. Returns 0 if a gap there says nothing about this member, because another scraper reached it throughout or the source is incomplete.
+   * Returns the highest scrape count of any other member in the same source and time range. Returns
+   * 0 if a gap there says nothing about this member, because another scraper reached it throughout
+   * or the source is incomplete.
    */
   long scrapesOfOthers(Scraped member, long from, long to) {
     boolean answered =

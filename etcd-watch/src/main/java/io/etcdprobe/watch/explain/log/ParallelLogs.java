@@ -55,7 +55,8 @@ final class ParallelLogs implements AutoCloseable {
   private final Map<InputFile, SourceFacts> merged = new HashMap<>();
 
   /**
-   * The number of logs that are read concurrently. They share the memory budget of one {@link EventStore}.
+   * The number of logs that are read concurrently. They share the memory budget of one {@link
+   * EventStore}.
    */
   private final int shares;
 
@@ -65,7 +66,8 @@ final class ParallelLogs implements AutoCloseable {
    * @param files the files, in the order in which the caller will take them
    * @param minBytes the minimum size of a large log, before decompression
    * @param target receives the results
-   * @param read reads one file, on any thread; returns empty if the file cannot be opened or is not a log
+   * @param read reads one file, on any thread; returns empty if the file cannot be opened or is not
+   *     a log
    */
   ParallelLogs(
       List<InputFile> files,
@@ -91,7 +93,8 @@ final class ParallelLogs implements AutoCloseable {
   }
 
   /**
-   * Returns whether a log is large and consists of regular files, which unlike pipes can be read again.
+   * Returns whether a log is large and consists of regular files, which unlike pipes can be read
+   * again.
    */
   private static boolean isLarge(List<InputFile> log, long minBytes) {
     return log.stream().allMatch(file -> file.path.toFile().isFile())

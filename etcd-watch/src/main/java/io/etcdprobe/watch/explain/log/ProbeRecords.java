@@ -28,7 +28,8 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * Reads etcd-probe's own JSON lines: watch and sidecar reports, and sidecar events. Each record has a timestamp and the findings at that time.
+ * Reads etcd-probe's own JSON lines: watch and sidecar reports, and sidecar events. Each record has
+ * a timestamp and the findings at that time.
  */
 final class ProbeRecords {
 
@@ -37,28 +38,21 @@ final class ProbeRecords {
   private static final int MAX_MEMBERS = 256;
 
   /**
-   * The maximum number of characters quoted from the sentence about the processes that used the disk.
+   * The maximum number of characters quoted from the sentence about the processes that used the
+   * disk.
    */
   private static final int QUOTED = 400;
 
-  /**
-   * Limits the stored clusters and elections. Only garbage input has more.
-   */
-  private static final int MOST = 100_000;
+  /** Limits the stored clusters and elections. Only garbage input has more. */
+  private static final int MAX_ENTRIES = 100_000;
 
-  /**
-   * Reports from different watches within this time are treated as the same election.
-   */
+  /** Reports from different watches within this time are treated as the same election. */
   private static final long SAME_NANOS = 5_000_000_000L;
 
-  /**
-   * A watch confirms within this time that a leader change was a planned transfer.
-   */
+  /** A watch confirms within this time that a leader change was a planned transfer. */
   private static final long PROOF_NANOS = 30_000_000_000L;
 
-  /**
-   * A leader change, with the time of the first report that showed it.
-   */
+  /** A leader change, with the time of the first report that showed it. */
   private record Change(String from, String to, long at, Origin origin) {}
 
   private final EventStore events;
@@ -67,29 +61,19 @@ final class ProbeRecords {
   private boolean ledOnce;
   private int electionsKept;
 
-  /**
-   * The time range in which each member appears in the records.
-   */
+  /** The time range in which each member appears in the records. */
   private final Map<String, TimeRange> members = new LinkedHashMap<>();
 
-  /**
-   * The latest leader in the current file, by cluster name.
-   */
+  /** The latest leader in the current file, by cluster name. */
   private final Map<String, String> leaders = new HashMap<>();
 
-  /**
-   * The last leader change that is not known to be a planned transfer, by cluster.
-   */
+  /** The last leader change that is not known to be a planned transfer, by cluster. */
   private final Map<String, Change> changes = new HashMap<>();
 
-  /**
-   * The latest count of planned leader transfers, by cluster.
-   */
+  /** The latest count of planned leader transfers, by cluster. */
   private final Map<String, Long> moves = new HashMap<>();
 
-  /**
-   * The election times from all files, by cluster name and new leader.
-   */
+  /** The election times from all files, by cluster name and new leader. */
   private final Map<List<String>, NavigableSet<Long>> elections = new HashMap<>();
 
   ProbeRecords(EventStore events, long fromNanos, long toNanos) {
@@ -98,18 +82,14 @@ final class ProbeRecords {
     this.toNanos = toNanos;
   }
 
-  /**
-   * Resets the state for a new file, which comes from a different watch or a different time.
-   */
+  /** Resets the state for a new file, which comes from a different watch or a different time. */
   void file() {
     leaders.clear();
     changes.clear();
     moves.clear();
   }
 
-  /**
-   * Reads a line if it is an etcd-probe record, and returns whether it was.
-   */
+  /** Reads a line if it is an etcd-probe record, and returns whether it was. */
   boolean line(byte[] bytes, int from, int to, String source, long number) {
     int at = ByteSearch.find(bytes, from, Math.min(to, from + PREFIX_BYTES), BEGIN);
     if (at < 0) {
@@ -135,9 +115,7 @@ final class ProbeRecords {
     return ledOnce;
   }
 
-  /**
-   * Returns a summary for each member named in the reports.
-   */
+  /** Returns a summary for each member named in the reports. */
   List<SourceSummary> summaries() {
     List<SourceSummary> summaries = new ArrayList<>();
     members.forEach((member, time) ->
@@ -151,9 +129,7 @@ final class ProbeRecords {
     return member.equals(Finding.CLUSTER) ? member : "watched " + member;
   }
 
-  /**
-   * Reads a report with its findings, or an event, which is a single finding.
-   */
+  /** Reads a report with its findings, or an event, which is a single finding. */
   private void report(JsonNode report, long at, Origin origin) {
     if (text(report, "schema").startsWith("etcd-probe/protection/")) {
       protection(report, at, origin);
@@ -175,7 +151,7 @@ final class ProbeRecords {
       return;
     }
     ledOnce = true;
-    if (leaders.size() >= MOST) {
+    if (leaders.size() >= MAX_ENTRIES) {
       file();
     }
     String before = leaders.put(cluster, leader);
@@ -189,9 +165,7 @@ final class ProbeRecords {
     }
   }
 
-  /**
-   * Marks the last leader change as planned if the count of transfers has increased.
-   */
+  /** Marks the last leader change as planned if the count of transfers has increased. */
   private void moves(String cluster, long count, long at) {
     if (!leaders.containsKey(cluster)) {
       return;
@@ -203,9 +177,7 @@ final class ProbeRecords {
     }
   }
 
-  /**
-   * Reads a {@code --protect} event. Only a completed leader transfer is relevant.
-   */
+  /** Reads a {@code --protect} event. Only a completed leader transfer is relevant. */
   private void protection(JsonNode event, long at, Origin origin) {
     String from = text(event, "member");
     String to = text(event, "target");
@@ -236,10 +208,11 @@ final class ProbeRecords {
   }
 
   /**
-   * Adds an election unless another watch already reported it, and returns the time of the recorded election.
+   * Adds an election unless another watch already reported it, and returns the time of the recorded
+   * election.
    */
   private long firstSeen(String cluster, String leader, long at, Origin origin) {
-    if (electionsKept++ < MOST) {
+    if (electionsKept++ < MAX_ENTRIES) {
       NavigableSet<Long> known =
           elections.computeIfAbsent(List.of(cluster, leader), key -> new TreeSet<>());
       Long same = known.ceiling(at - SAME_NANOS);

@@ -6,28 +6,27 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Tracks the time ranges in which the successive processes of one member wrote log lines. Files may be read out of order.
+ * Tracks the time ranges in which the successive processes of one member wrote log lines. Files may
+ * be read out of order.
  */
 final class ProcessLifetimes {
 
   /**
-   * The maximum number of ranges. A log with more is too disordered to show when the member was down.
+   * The maximum number of ranges. A log with more is too disordered to show when the member was
+   * down.
    */
-  private static final int MOST = 4_000;
+  private static final int MAX_RANGES = 4_000;
 
   /**
-   * The tolerated backward jump in time. Timestamps with only whole seconds can appear earlier than the previous line.
+   * The tolerated backward jump in time. Timestamps with only whole seconds can appear earlier than
+   * the previous line.
    */
   private static final long BACK_NANOS = 2_000_000_000L;
 
-  /**
-   * A gap between lines that is longer than this may mean that the process exited.
-   */
+  /** A gap between lines that is longer than this may mean that the process exited. */
   private static final long PAUSE_NANOS = 300_000_000L;
 
-  /**
-   * The maximum time from a process's first line to its startup message.
-   */
+  /** The maximum time from a process's first line to its startup message. */
   private static final long OPENING_NANOS = 10_000_000_000L;
 
   /**
@@ -44,9 +43,7 @@ final class ProcessLifetimes {
   private long latest;
   private TimeRange pause = new TimeRange(0, 0);
 
-  /**
-   * Returns the time of the last line that was read, in nanoseconds since the epoch.
-   */
+  /** Returns the time of the last line that was read, in nanoseconds since the epoch. */
   long latest() {
     return latest;
   }
@@ -69,7 +66,8 @@ final class ProcessLifetimes {
    * Records a process start.
    *
    * @param at the time of the startup message
-   * @return the earliest time at which the previous process may have exited, which is its last line, or {@code at} if unknown
+   * @return the earliest time at which the previous process may have exited, which is its last
+   *     line, or {@code at} if unknown
    */
   long began(long at) {
     boolean paused = pause.toNanos() <= at && at - pause.toNanos() <= OPENING_NANOS;
@@ -84,18 +82,16 @@ final class ProcessLifetimes {
   }
 
   private void end(long last) {
-    if (lives.size() < MOST) {
+    if (lives.size() < MAX_RANGES) {
       lives.add(new Life(from, last, born));
     }
     born = false;
   }
 
-  /**
-   * Returns the time ranges in which no process was running.
-   */
+  /** Returns the time ranges in which no process was running. */
   List<TimeRange> absences() {
     List<TimeRange> absences = new ArrayList<>();
-    if (lives.size() == MOST) {
+    if (lives.size() == MAX_RANGES) {
       return absences;
     }
     List<Life> all = new ArrayList<>(lives);

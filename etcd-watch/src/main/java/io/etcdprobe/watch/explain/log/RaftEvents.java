@@ -4,19 +4,17 @@ import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.PeerNames;
 
-/**
- * Converts Raft's log messages about elections to events. Not thread-safe.
- */
+/** Converts Raft's log messages about elections to events. Not thread-safe. */
 final class RaftEvents {
 
-  private static final int MOST_VOTERS = 30;
+  private static final int MAX_VOTERS = 30;
 
   /**
    * Matches {@code sent MsgVote request to ID}, and {@code sent vote request to ID} up to etcd 3.1.
    */
-  private static final String ASKED = "ote request to ";
+  private static final String VOTE_REQUEST = "ote request to ";
 
-  private final LineFields words;
+  private final LineFields fields;
   private final PeerNames peers;
   private final long fromNanos;
   private final long toNanos;
@@ -25,13 +23,13 @@ final class RaftEvents {
   /**
    * Creates a converter for a time range.
    *
-   * @param shape the parsed parts of the current line
+   * @param parts the parsed parts of the current line
    * @param peers receives the IDs of other members
    * @param fromNanos vote requests before this time, in nanoseconds since the epoch, are ignored
    * @param toNanos vote requests after this time are ignored
    */
-  RaftEvents(LineParts shape, PeerNames peers, long fromNanos, long toNanos) {
-    this.words = new LineFields(shape);
+  RaftEvents(LineParts parts, PeerNames peers, long fromNanos, long toNanos) {
+    this.fields = new LineFields(parts);
     this.peers = peers;
     this.fromNanos = fromNanos;
     this.toNanos = toNanos;
@@ -49,46 +47,42 @@ final class RaftEvents {
     votes.addLate(events);
   }
 
-  /**
-   * Reads a Raft log line, which starts with the member ID.
-   */
+  /** Reads a Raft log line, which starts with the member ID. */
   void read(LogLine line, String id) {
     LogStream writer = line.writer();
-    if (words.contains(" is starting a new election")) {
+    if (fields.contains(" is starting a new election")) {
       campaign(line);
-    } else if (words.contains(" became leader at term ")) {
+    } else if (fields.contains(" became leader at term ")) {
       line.add(EventType.BECAME_LEADER);
       if (writer.votesAlone()) {
         line.add(EventType.LEADS_ALONE);
       }
-    } else if (words.contains(" stepped down to follower since quorum is not active")) {
+    } else if (fields.contains(" stepped down to follower since quorum is not active")) {
       line.add(EventType.QUORUM_INACTIVE);
-    } else if (words.contains(" no leader at term ")) {
+    } else if (fields.contains(" no leader at term ")) {
       line.add(EventType.REQUEST_WITHOUT_LEADER);
-    } else if (words.contains(" received MsgTimeoutNow from ")) {
-      line.about(EventType.HANDED_OVER, words.word(null, "MsgTimeoutNow from "));
-    } else if (words.contains(" starts to transfer leadership to ")) {
-      line.about(EventType.HANDING_OVER, words.word(null, "leadership to "));
-    } else if (words.contains(" received a MsgAppResp message with ")
-        || words.contains(" received a MsgHeartbeatResp message with ")) {
-      line.about(EventType.HIGHER_TERM, words.word(null, "higher term from "));
-    } else if (words.contains("VoteResp from ")) {
-      writer.vote(words.word(null, "VoteResp from ").equals(id));
-    } else if (words.contains("Vote ") || words.contains(ASKED)) {
+    } else if (fields.contains(" received MsgTimeoutNow from ")) {
+      line.about(EventType.HANDED_OVER, fields.word(null, "MsgTimeoutNow from "));
+    } else if (fields.contains(" starts to transfer leadership to ")) {
+      line.about(EventType.HANDING_OVER, fields.word(null, "leadership to "));
+    } else if (fields.contains(" received a MsgAppResp message with ")
+        || fields.contains(" received a MsgHeartbeatResp message with ")) {
+      line.about(EventType.HIGHER_TERM, fields.word(null, "higher term from "));
+    } else if (fields.contains("VoteResp from ")) {
+      writer.vote(fields.word(null, "VoteResp from ").equals(id));
+    } else if (fields.contains("Vote ") || fields.contains(VOTE_REQUEST)) {
       vote(line, id);
-    } else if (words.contains(" switched to configuration voters=(")) {
+    } else if (fields.contains(" switched to configuration voters=(")) {
       voters();
-    } else if (words.contains(" became follower at term ")) {
-      writer.term(words.word(null, "became follower at term "));
-    } else if (!words.contains(" became ") && !words.contains(" received ")) {
+    } else if (fields.contains(" became follower at term ")) {
+      writer.term(fields.word(null, "became follower at term "));
+    } else if (!fields.contains(" became ") && !fields.contains(" received ")) {
       return;
     }
     writer.id(id);
   }
 
-  /**
-   * Adds one event per election, although each election produces several lines.
-   */
+  /** Adds one event per election, although each election produces several lines. */
   private static void campaign(LogLine line) {
     if (line.writer().campaigns(line.at())) {
       line.add(EventType.CAMPAIGN);
@@ -96,10 +90,11 @@ final class RaftEvents {
   }
 
   /**
-   * Records the peers in {@code switched to configuration voters=(ID ID ID)}. The IDs are decimal up to etcd 3.6.
+   * Records the peers in {@code switched to configuration voters=(ID ID ID)}. The IDs are decimal
+   * up to etcd 3.6.
    */
   private void voters() {
-    for (String id : words.between("voters=(", ')').split(" ", MOST_VOTERS)) {
+    for (String id : fields.between("voters=(", ')').split(" ", MAX_VOTERS)) {
       try {
         boolean hexadecimal = id.chars().anyMatch(Character::isLetter);
         peers.peer(hexadecimal ? id : Long.toHexString(Long.parseUnsignedLong(id)));
@@ -110,30 +105,30 @@ final class RaftEvents {
   }
 
   private void vote(LogLine line, String member) {
-    String asked = words.word(null, ASKED);
+    String asked = fields.word(null, VOTE_REQUEST);
     if (!asked.isEmpty()) {
       peers.peer(asked);
       line.writer().vote(false);
       campaign(line);
-    } else if (words.contains("lease is not expired")) {
-      line.about(EventType.VOTE_IGNORED, words.word(null, "Vote from "));
+    } else if (fields.contains("lease is not expired")) {
+      line.about(EventType.VOTE_IGNORED, fields.word(null, "Vote from "));
     }
     if (line.latest() > line.at() || line.at() < fromNanos || line.at() > toNanos) {
       return;
     }
-    String kind = words.contains("MsgPreVote") ? "MsgPreVote" : "MsgVote";
-    if (words.contains(" sent " + kind + " request to ")) {
-      votes.sent(request(member, words.word(null, "request to "), kind, "at term "), line.at());
-    } else if (words.contains("received a MsgVote message with higher term from ")) {
-      votes.read(request(words.word(null, "term from "), member, kind, "[term: "), line);
-    } else if (words.contains(" cast MsgPreVote for ")) {
-      votes.read(request(words.word(null, "MsgPreVote for "), member, kind, "at term "), line);
-    } else if (words.contains(" MsgPreVote from ")) {
-      votes.read(request(words.word(null, "MsgPreVote from "), member, kind, "at term "), line);
+    String kind = fields.contains("MsgPreVote") ? "MsgPreVote" : "MsgVote";
+    if (fields.contains(" sent " + kind + " request to ")) {
+      votes.sent(request(member, fields.word(null, "request to "), kind, "at term "), line.at());
+    } else if (fields.contains("received a MsgVote message with higher term from ")) {
+      votes.read(request(fields.word(null, "term from "), member, kind, "[term: "), line);
+    } else if (fields.contains(" cast MsgPreVote for ")) {
+      votes.read(request(fields.word(null, "MsgPreVote for "), member, kind, "at term "), line);
+    } else if (fields.contains(" MsgPreVote from ")) {
+      votes.read(request(fields.word(null, "MsgPreVote from "), member, kind, "at term "), line);
     }
   }
 
   private VoteRequests.Request request(String from, String to, String kind, String beforeTerm) {
-    return new VoteRequests.Request(from, to, kind, words.lastWord(beforeTerm));
+    return new VoteRequests.Request(from, to, kind, fields.lastWord(beforeTerm));
   }
 }

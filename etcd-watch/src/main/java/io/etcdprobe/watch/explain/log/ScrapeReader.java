@@ -12,9 +12,7 @@ import io.etcdprobe.watch.explain.metrics.ScrapedTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts the scrapes of one member to events.
- */
+/** Converts the scrapes of one member to events. */
 final class ScrapeReader {
 
   private final HistoryReader.Given given;
@@ -43,7 +41,8 @@ final class ScrapeReader {
   }
 
   /**
-   * Reads a member's scrapes and returns a summary, or null if no scrape is in the requested time range.
+   * Reads a member's scrapes and returns a summary, or null if no scrape is in the requested time
+   * range.
    */
   @Nullable SourceSummary read(ScrapedTarget target, ScrapeEvents.Others others) {
     long step = Math.max(1, target.stepNanos());

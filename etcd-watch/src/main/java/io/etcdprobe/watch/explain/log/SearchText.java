@@ -1,8 +1,6 @@
 package io.etcdprobe.watch.explain.log;
 
-/**
- * A text prepared for fast byte searches. Its first eight bytes are compared in one operation.
- */
+/** A text prepared for fast byte searches. Its first eight bytes are compared in one operation. */
 final class SearchText {
 
   final byte[] bytes;
@@ -10,7 +8,8 @@ final class SearchText {
   final long mask;
 
   /**
-   * The index of the first of two bytes that a search checks at eight positions at once. The outer bytes are avoided because they are often quotes, which are common in JSON.
+   * The index of the first of two bytes that a search checks at eight positions at once. The outer
+   * bytes are avoided because they are often quotes, which are common in JSON.
    */
   final int firstIndex;
 
@@ -28,9 +27,7 @@ final class SearchText {
     this.secondPattern = ByteSearch.pattern(bytes[secondIndex]);
   }
 
-  /**
-   * Creates a search text from a non-empty ASCII string.
-   */
+  /** Creates a search text from a non-empty ASCII string. */
   static SearchText of(String text) {
     int more = Math.max(0, Long.BYTES - text.length());
     long mask = -1L >>> (more * Byte.SIZE);

@@ -9,12 +9,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads log store exports with one JSON record per line, which can have millions of records. For speed, only the first record of each member is parsed. Later records with the same member field are just searched for etcd's output. Not thread-safe.
+ * Reads log store exports with one JSON record per line, which can have millions of records. For
+ * speed, only the first record of each member is parsed. Later records with the same member field
+ * are just searched for etcd's output. Not thread-safe.
  */
 final class StoredJsonLines {
 
   /**
-   * The start of zap's JSON when it is escaped inside a JSON string, as Docker and journald write it.
+   * The start of zap's JSON when it is escaped inside a JSON string, as Docker and journald write
+   * it.
    */
   private static final SearchText WRAPPED = SearchText.of("{\\\"level\\\":\\\"");
 
@@ -23,31 +26,23 @@ final class StoredJsonLines {
   private static final SearchText LOGGER = SearchText.of("\"logger\":\"");
   private static final SearchText MESSAGE = SearchText.of("\"msg\":\"");
 
-  /**
-   * Search texts that start with rare bytes, which makes the search fast.
-   */
+  /** Search texts that start with rare bytes, which makes the search fast. */
   private static final SearchText FIELD = SearchText.of("msg");
 
   private static final SearchText BAR = SearchText.of("| ");
   private static final SearchText RAFT = SearchText.of("ft20");
   private static final SearchText PROGRAM = SearchText.of("cd\"");
 
-  /**
-   * The first two hex digits in the Unicode escape of an ASCII character.
-   */
+  /** The first two hex digits in the Unicode escape of an ASCII character. */
   private static final SearchText ASCII = SearchText.of("00");
 
   private static final byte[] BEGIN = ByteSearch.ascii("{");
   private static final byte[] COMMA = ByteSearch.ascii(",");
 
-  /**
-   * The maximum number of members that are remembered per file.
-   */
-  private static final int MOST = 16;
+  /** The maximum number of members that are remembered per file. */
+  private static final int MAX_MEMBERS = 16;
 
-  /**
-   * Receives the etcd log line from a record.
-   */
+  /** Receives the etcd log line from a record. */
   interface Reader {
 
     /**
@@ -58,21 +53,17 @@ final class StoredJsonLines {
     void line(byte[] bytes, int length, StoredLine store);
   }
 
-  /**
-   * A member and the field that names it, such as {@code "pod_name":"etcd-m1"}.
-   */
+  /** A member and the field that names it, such as {@code "pod_name":"etcd-m1"}. */
   private record Named(SearchText field, StoredLine store) {}
 
   private final Reader reader;
   private final JsonExport export;
   private final List<Named> members = new ArrayList<>();
 
-  /**
-   * Whether a record named no member, in which case the other records are assumed to name none.
-   */
+  /** Whether a record named no member, in which case the other records are assumed to name none. */
   private boolean unnamed;
 
-  private byte[] own = new byte[1 << 12];
+  private byte[] buffer = new byte[1 << 12];
   private int length;
   private long omittedBefore;
   private StoredLine last = StoredLine.NONE;
@@ -82,7 +73,7 @@ final class StoredJsonLines {
    *
    * @param parsed receives the lines of fully parsed records
    */
-  StoredJsonLines(Reader reader, StoredLine.Taker parsed) {
+  StoredJsonLines(Reader reader, StoredLine.Handler parsed) {
     this.reader = reader;
     this.export =
         new JsonExport(line -> {
@@ -91,48 +82,46 @@ final class StoredJsonLines {
         });
   }
 
-  /**
-   * Resets the state before a new file is read.
-   */
-  void forget() {
+  /** Resets the state before a new file is read. */
+  void reset() {
     members.clear();
     unnamed = false;
     omittedBefore = export.omitted();
   }
 
   /**
-   * Returns the number of records without a message. journalctl omits long messages unless it is run with --all.
+   * Returns the number of records without a message. journalctl omits long messages unless it is
+   * run with --all.
    */
   long omitted() {
     return export.omitted() - omittedBefore;
   }
 
-  /**
-   * Reads one line of a file as a JSON record.
-   */
+  /** Reads one line of a file as a JSON record. */
   void line(byte[] line, int from, int to, long number) throws IOException {
     StoredLine known = known(line, from, to);
     if (known != null && find(line, from, to)) {
-      Arrays.fill(own, length, length + LineSplitter.SLACK, (byte) 0);
-      reader.line(own, length, known);
+      Arrays.fill(buffer, length, length + LineSplitter.SLACK, (byte) 0);
+      reader.line(buffer, length, known);
       return;
     }
-    if (!maybe(line, from, to)) {
+    if (!mayContainEtcdLine(line, from, to)) {
       return;
     }
     last = StoredLine.NONE;
     export.line(line, from, to, number);
     if (last.member().isEmpty()) {
       unnamed |= !last.text().isEmpty();
-    } else if (known == null && members.size() < MOST) {
+    } else if (known == null && members.size() < MAX_MEMBERS) {
       learn(line, from, to);
     }
   }
 
   /**
-   * Returns whether a record may contain a zap, capnslog or Raft line, or names etcd. Other records are not worth parsing.
+   * Returns whether a record may contain a zap, capnslog or Raft line, or names etcd. Other records
+   * are not worth parsing.
    */
-  private static boolean maybe(byte[] line, int from, int to) {
+  private static boolean mayContainEtcdLine(byte[] line, int from, int to) {
     return ByteSearch.find(line, from, to, FIELD) >= 0
         || ByteSearch.find(line, from, to, BAR) >= 0
         || ByteSearch.find(line, from, to, RAFT) >= 0
@@ -151,9 +140,7 @@ final class StoredJsonLines {
     return members.isEmpty() && unnamed ? StoredLine.NONE : null;
   }
 
-  /**
-   * Remembers the field that names the member in this record.
-   */
+  /** Remembers the field that names the member in this record. */
   private void learn(byte[] line, int from, int to) {
     int value = ByteSearch.find(line, from, to, SearchText.of(":\"" + last.member() + "\""));
     int name = value - 2;
@@ -167,11 +154,12 @@ final class StoredJsonLines {
   }
 
   /**
-   * Copies the etcd line from a record to the buffer, in zap's field order. Returns whether there is exactly one line, since a record may hold a batch.
+   * Copies the etcd line from a record to the buffer, in zap's field order. Returns whether there
+   * is exactly one line, since a record may hold a batch.
    */
   private boolean find(byte[] line, int from, int to) {
-    if (own.length < 2 * (to - from) + LineSplitter.SLACK) {
-      own = new byte[3 * (to - from) + LineSplitter.SLACK];
+    if (buffer.length < 2 * (to - from) + LineSplitter.SLACK) {
+      buffer = new byte[3 * (to - from) + LineSplitter.SLACK];
     }
     length = 0;
     int wrapped = ByteSearch.find(line, from, to, WRAPPED);
@@ -190,9 +178,7 @@ final class StoredJsonLines {
     return true;
   }
 
-  /**
-   * Appends a field to the buffer, and returns false if the record does not have it.
-   */
+  /** Appends a field to the buffer, and returns false if the record does not have it. */
   private boolean add(byte[] line, int from, int to, SearchText field) {
     int at = ByteSearch.find(line, from, to, field);
     int end = at < 0 ? -1 : ByteSearch.closing(line, at + field.length(), to);
@@ -205,13 +191,11 @@ final class StoredJsonLines {
   }
 
   private void add(byte[] bytes, int from, int to) {
-    System.arraycopy(bytes, from, own, length, to - from);
+    System.arraycopy(bytes, from, buffer, length, to - from);
     length += to - from;
   }
 
-  /**
-   * Appends the unescaped JSON string at this index to the buffer, and returns its end index.
-   */
+  /** Appends the unescaped JSON string at this index to the buffer, and returns its end index. */
   private int unwrap(byte[] line, int from, int to) {
     int end = ByteSearch.closing(line, from, to);
     int at = from;
@@ -233,7 +217,7 @@ final class StoredJsonLines {
       } else if (one == 'n' || one == 't') {
         one = ' ';
       }
-      own[length++] = one;
+      buffer[length++] = one;
     }
     return end;
   }

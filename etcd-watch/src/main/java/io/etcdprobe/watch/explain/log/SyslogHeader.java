@@ -1,7 +1,9 @@
 package io.etcdprobe.watch.explain.log;
 
 /**
- * Parses the header that journald and syslog put before a line. The header is {@code Aug 27 16:59:14 HOST etcd[14786]: }, without the process ID on older systems, or {@code <30>1 2026-12-01T06:30:00.1Z HOST etcd 14786 - - } (RFC 5424).
+ * Parses the header that journald and syslog put before a line. The header is {@code Aug 27
+ * 16:59:14 HOST etcd[14786]: }, without the process ID on older systems, or {@code <30>1
+ * 2026-12-01T06:30:00.1Z HOST etcd 14786 - - } (RFC 5424).
  */
 final class SyslogHeader {
 
@@ -12,7 +14,8 @@ final class SyslogHeader {
   private SyslogHeader() {}
 
   /**
-   * Returns the index of the message after the header, or -1 if there is no header or it is from another program.
+   * Returns the index of the message after the header, or -1 if there is no header or it is from
+   * another program.
    */
   static int end(byte[] line, int from, int to) {
     for (int at = ByteSearch.find(line, from, to, ETCD);
@@ -28,14 +31,15 @@ final class SyslogHeader {
       if (line[from] == '<' && at + ETCD.length() == space) {
         int process = ByteSearch.find(line, space + 1, to, (byte) ' ');
         int type = process < 0 ? -1 : ByteSearch.find(line, process + 1, to, (byte) ' ');
-        return type < 0 ? -1 : behindData(line, type + 1, to);
+        return type < 0 ? -1 : skipStructuredData(line, type + 1, to);
       }
     }
     return -1;
   }
 
   /**
-   * Returns whether the word containing "etcd" at this index is the line's program name. It is not if it follows another program's tag or starts an error that a client quotes.
+   * Returns whether the word containing "etcd" at this index is the line's program name. It is not
+   * if it follows another program's tag or starts an error that a client quotes.
    */
   private static boolean isTag(byte[] line, int from, int at) {
     int time = time(line, from, at);
@@ -47,9 +51,7 @@ final class SyslogHeader {
         || (at - from > 1 && (ByteSearch.digit(line[at - 2]) || line[at - 2] == 'Z'));
   }
 
-  /**
-   * Returns whether the header is from etcd itself rather than a program with etcd in its name.
-   */
+  /** Returns whether the header is from etcd itself rather than a program with etcd in its name. */
   static boolean ofEtcd(byte[] line, int from, int message) {
     int at = ByteSearch.find(line, from, message, ETCD);
     int end = at + ETCD.length();
@@ -59,9 +61,10 @@ final class SyslogHeader {
   }
 
   /**
-   * Returns the index after the structured data, which is {@code -} or {@code [ID NAME="VALUE"]}, or -1.
+   * Returns the index after the structured data, which is {@code -} or {@code [ID NAME="VALUE"]},
+   * or -1.
    */
-  private static int behindData(byte[] line, int from, int to) {
+  private static int skipStructuredData(byte[] line, int from, int to) {
     int at = from;
     while (at < to && line[at] == '[') {
       at = ByteSearch.find(line, at, to, (byte) ']') + 1;
@@ -73,9 +76,7 @@ final class SyslogHeader {
     return space < 0 ? -1 : space + 1;
   }
 
-  /**
-   * Returns the index of the header's timestamp, or -1 if there is none.
-   */
+  /** Returns the index of the header's timestamp, or -1 if there is none. */
   static int time(byte[] line, int from, int to) {
     int at = from;
     while (!LogTimestamp.begins(line, at, to)) {

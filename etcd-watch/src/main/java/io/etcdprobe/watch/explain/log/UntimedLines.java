@@ -15,14 +15,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads etcd lines that lack their timestamp or their start, as is common in tickets. The position in the file replaces the timestamp ({@link LineOrder}).
+ * Reads etcd lines that lack their timestamp or their start, as is common in tickets. The position
+ * in the file replaces the timestamp ({@link LineOrder}).
  */
 final class UntimedLines {
 
-  /**
-   * Receives lines in which the file position replaces a missing timestamp.
-   */
-  interface Taker {
+  /** Receives lines in which the file position replaces a missing timestamp. */
+  interface LineHandler {
 
     /**
      * Handles one line.
@@ -33,10 +32,8 @@ final class UntimedLines {
     void line(String placed, long number, boolean timed);
   }
 
-  /**
-   * The maximum number of lines to read. Only short excerpts have their timestamps removed.
-   */
-  static final int MOST = 60;
+  /** The maximum number of lines to read. Only short excerpts have their timestamps removed. */
+  static final int MAX_LINES = 60;
 
   private static final String ZAP = "{\"level\":\"";
   private static final String TIME = "\"ts\":";
@@ -57,35 +54,28 @@ final class UntimedLines {
               KnownMessage.PEER_REMOVED,
               KnownMessage.NODE));
 
-  /**
-   * Matches the package name that capnslog writes after the timestamp.
-   */
+  /** Matches the package name that capnslog writes after the timestamp. */
   private static final Pattern PACKAGE = Pattern.compile("(?:etcd )?([a-z0-9/]{3,40}): (?=\\S)");
 
-  /**
-   * Matches the program name and process ID that journald writes after the timestamp and host.
-   */
+  /** Matches the program name and process ID that journald writes after the timestamp and host. */
   private static final Pattern PROGRAM = Pattern.compile("\\S{0,40}etcd\\S{0,20}\\[\\d+]: ");
 
-  /**
-   * Matches text that is specific to etcd in a Go flag error or a panic.
-   */
+  /** Matches text that is specific to etcd in a Go flag error or a panic. */
   private static final Pattern OWN_WORDS =
       Pattern.compile(
           "(for flag|not defined:) -((listen|advertise)-(client|peer)-urls|initial-|enable-v2)"
               + "|^panic: .*(raft log|walpb: )");
 
   /**
-   * Matches the timestamp in a zap line whose start was cut off. The next two constants match its package and message.
+   * Matches the timestamp in a zap line whose start was cut off. The next two constants match its
+   * package and message.
    */
   private static final Pattern CUT_TIME = Pattern.compile("\"(\\d{4}-\\d\\d-\\d\\dT[^\"]+)\",");
 
   private static final Pattern CUT_CALLER = Pattern.compile("\"(\\w+)/\\w+\\.go:\\d+\",$");
   private static final String MESSAGE = "\"msg\":\"";
 
-  /**
-   * Matches the capnslog level after a partial timestamp.
-   */
+  /** Matches the capnslog level after a partial timestamp. */
   private static final Pattern LEVEL = Pattern.compile("[\\d :.-]*([CEWNI]) \\| ");
 
   private final MessageIndex messages;
@@ -104,8 +94,8 @@ final class UntimedLines {
    *
    * @param head the start of the file
    */
-  void read(String head, Taker taker) {
-    List<String> lines = head.lines().limit(MOST).toList();
+  void read(String head, LineHandler handler) {
+    List<String> lines = head.lines().limit(MAX_LINES).toList();
     // containerd uses etcd's database library too.
     boolean etcdStack =
         (head.contains("go.etcd.io/") || head.contains("/coreos/etcd/"))
@@ -117,13 +107,14 @@ final class UntimedLines {
               ? place + " etcd: " + lines.getFirst()
               : placed(lines.get(i), place, etcdStack);
       if (!placed.isEmpty()) {
-        taker.line(placed, i + 1L, !placed.contains(place));
+        handler.line(placed, i + 1L, !placed.contains(place));
       }
     }
   }
 
   /**
-   * Returns the line with its file position as the timestamp, or an empty string if it is not from etcd.
+   * Returns the line with its file position as the timestamp, or an empty string if it is not from
+   * etcd.
    *
    * @param etcdStack whether the file has a Go stack trace through etcd's code
    */
@@ -165,7 +156,8 @@ final class UntimedLines {
   }
 
   /**
-   * Rebuilds a complete zap line from one whose start was cut off. Returns an empty string if it is not from etcd.
+   * Rebuilds a complete zap line from one whose start was cut off. Returns an empty string if it is
+   * not from etcd.
    *
    * @param before the remaining text before the message field
    * @param rest the line, starting at the message field

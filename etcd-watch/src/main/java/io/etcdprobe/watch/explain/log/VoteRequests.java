@@ -13,18 +13,15 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /**
- * Matches vote requests between the logs of the sender and the receiver. A paused member reads requests late, when it resumes, so the delay reveals a pause that was never logged.
+ * Matches vote requests between the logs of the sender and the receiver. A paused member reads
+ * requests late, when it resumes, so the delay reveals a pause that was never logged.
  */
 final class VoteRequests {
 
-  /**
-   * The maximum number of stored entries, enough for several hours of continuous elections.
-   */
-  private static final int MOST = 50_000;
+  /** The maximum number of stored entries, enough for several hours of continuous elections. */
+  private static final int MAX_ENTRIES = 50_000;
 
-  /**
-   * The delay at which a request counts as late. A healthy member reads it within milliseconds.
-   */
+  /** The delay at which a request counts as late. A healthy member reads it within milliseconds. */
   private static final long LATE_NANOS = 200_000_000;
 
   /**
@@ -44,20 +41,16 @@ final class VoteRequests {
   private final Map<Request, Times> requests = new HashMap<>();
   private int size;
 
-  /**
-   * Records that a request was sent at this time, in nanoseconds since the epoch.
-   */
+  /** Records that a request was sent at this time, in nanoseconds since the epoch. */
   void sent(Request request, long at) {
-    if (size++ < MOST) {
+    if (size++ < MAX_ENTRIES) {
       requests.computeIfAbsent(request, each -> new Times()).sent.add(at);
     }
   }
 
-  /**
-   * Records the line in which the receiver logged a request.
-   */
+  /** Records the line in which the receiver logged a request. */
   void read(Request request, LogLine line) {
-    if (size++ < MOST) {
+    if (size++ < MAX_ENTRIES) {
       requests.computeIfAbsent(request, each -> new Times()).read.add(line);
     }
   }
@@ -74,9 +67,7 @@ final class VoteRequests {
 
   private record Delay(long nanos, LogLine read) {}
 
-  /**
-   * Adds an event for each request that was read late.
-   */
+  /** Adds an event for each request that was read late. */
   void addLate(EventStore events) {
     Map<Path, List<Delay>> paths = new HashMap<>();
     requests.forEach((request, times) -> {
@@ -99,16 +90,17 @@ final class VoteRequests {
   }
 
   /**
-   * Returns how much of each delay on a link may be clock skew, or empty if that is unknown. The skew adds to every delay in one direction and subtracts from every delay in the other.
+   * Returns how much of each delay on a link may be clock skew, or empty if that is unknown. The
+   * skew adds to every delay in one direction and subtracts from every delay in the other.
    */
   private static OptionalLong skew(List<Delay> same, List<Delay> back) {
     return LongStream.concat(
-            same.size() > 1 ? LongStream.of(soonest(same)) : LongStream.empty(),
-            back.isEmpty() ? LongStream.empty() : LongStream.of(-soonest(back)))
+            same.size() > 1 ? LongStream.of(minDelay(same)) : LongStream.empty(),
+            back.isEmpty() ? LongStream.empty() : LongStream.of(-minDelay(back)))
         .max();
   }
 
-  private static long soonest(List<Delay> delays) {
+  private static long minDelay(List<Delay> delays) {
     return delays.stream().mapToLong(Delay::nanos).min().orElseThrow();
   }
 

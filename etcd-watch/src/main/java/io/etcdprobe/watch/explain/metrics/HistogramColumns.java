@@ -13,12 +13,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The series of one histogram in a dump. A Prometheus query for {@code ..._bucket} returns no sum or count, so this class derives the count and an upper limit for the sum from the buckets.
+ * The series of one histogram in a dump. A Prometheus query for {@code ..._bucket} returns no sum
+ * or count, so this class derives the count and an upper limit for the sum from the buckets.
  */
 final class HistogramColumns {
 
   /**
-   * If the last known bucket reaches this many seconds, the missing {@code +Inf} bucket is assumed to add nothing. etcd's buckets end at 8.192s, and slower calls are rare.
+   * If the last known bucket reaches this many seconds, the missing {@code +Inf} bucket is assumed
+   * to add nothing. etcd's buckets end at 8.192s, and slower calls are rare.
    */
   private static final double LATE_ENOUGH = 4;
 
@@ -31,30 +33,27 @@ final class HistogramColumns {
     if (series.part() == Part.BUCKET && series.le() != null) {
       try {
         buckets.put(SampleLine.number(series.le()), column);
-      } catch (MalformedException strange) {
+      } catch (MalformedException invalid) {
         // The invalid bound is reported later, when the page is built.
       }
     }
   }
 
   /**
-   * Returns whether the histogram has buckets but lacks the {@code +Inf} bucket, the sum or the count.
+   * Returns whether the histogram has buckets but lacks the {@code +Inf} bucket, the sum or the
+   * count.
    */
   boolean incomplete() {
     return !buckets.isEmpty()
-        && !(parts.contains(Part.SUM) && parts.contains(Part.COUNT) && !breaksOff());
+        && !(parts.contains(Part.SUM) && parts.contains(Part.COUNT) && !lacksInfBucket());
   }
 
-  /**
-   * Returns whether the {@code +Inf} bucket is missing, as in a partly copied metrics page.
-   */
-  private boolean breaksOff() {
+  /** Returns whether the {@code +Inf} bucket is missing, as in a partly copied metrics page. */
+  private boolean lacksInfBucket() {
     return !buckets.lastKey().isInfinite();
   }
 
-  /**
-   * Adds the missing series of one scrape to a page.
-   */
+  /** Adds the missing series of one scrape to a page. */
   void complete(int place, PageBuilder page) throws MalformedException, SourceException {
     double sum = 0;
     double before = 0;
@@ -73,7 +72,7 @@ final class HistogramColumns {
       last = bucket.getValue().series();
     }
     if (last != null) {
-      if (breaksOff() && lower >= LATE_ENOUGH) {
+      if (lacksInfBucket() && lower >= LATE_ENOUGH) {
         page.add(last.of("+Inf"), before);
       }
       if (!parts.contains(Part.SUM)) {

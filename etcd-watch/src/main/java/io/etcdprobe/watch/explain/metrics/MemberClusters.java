@@ -15,32 +15,31 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups the members from one source into clusters. A Prometheus server may scrape several clusters, which must be analyzed separately.
+ * Groups the members from one source into clusters. A Prometheus server may scrape several
+ * clusters, which must be analyzed separately.
  */
 public final class MemberClusters {
 
   /**
-   * Labels that can distinguish clusters, best first. They are used if no label has "cluster" in its name.
+   * Labels that can distinguish clusters, best first. They are used if no label has "cluster" in
+   * its name.
    */
   private static final List<String> PREFERRED = List.of("namespace", "job", "service");
 
   /**
-   * Two members belong to different clusters if both are the leader in this many scrapes, because a leader without followers steps down within one election timeout.
+   * Two members belong to different clusters if both are the leader in this many scrapes, because a
+   * leader without followers steps down within one election timeout.
    */
   private static final int BOTH_LEAD = 3;
 
-  /**
-   * Labels whose value is the ID of a member or its peer.
-   */
+  /** Labels whose value is the ID of a member or its peer. */
   private static final Set<String> IDENTIFIERS =
       Set.of("server_id", "To", "From", "Local", "Remote");
 
   private final List<List<ScrapedTarget>> clusters = new ArrayList<>();
   private final Map<ScrapedTarget, Set<String>> identifiers = new HashMap<>();
 
-  /**
-   * Groups the members of one source.
-   */
+  /** Groups the members of one source. */
   public MemberClusters(List<ScrapedTarget> members) {
     List<List<ScrapedTarget>> groups = new ArrayList<>();
     for (ScrapedTarget member : members) {
@@ -69,9 +68,7 @@ public final class MemberClusters {
     }
   }
 
-  /**
-   * Returns whether the targets are peers, share a peer, or are the same member.
-   */
+  /** Returns whether the targets are peers, share a peer, or are the same member. */
   private boolean linked(ScrapedTarget one, ScrapedTarget other) {
     boolean unknown = ids(one).isEmpty() && ids(other).isEmpty();
     return !labelledApart(one, other)
@@ -82,9 +79,7 @@ public final class MemberClusters {
     return identifiers.getOrDefault(member, Set.of());
   }
 
-  /**
-   * Returns whether the targets have different values for a label such as {@code cluster}.
-   */
+  /** Returns whether the targets have different values for a label such as {@code cluster}. */
   private static boolean labelledApart(ScrapedTarget one, ScrapedTarget other) {
     return one.labels().entrySet().stream()
         .filter(label -> isCluster(label.getKey()))
@@ -99,9 +94,7 @@ public final class MemberClusters {
     return label.toLowerCase(Locale.ROOT).contains("cluster");
   }
 
-  /**
-   * Returns whether two unconnected groups definitely belong to different clusters.
-   */
+  /** Returns whether two unconnected groups definitely belong to different clusters. */
   private boolean apart(List<ScrapedTarget> cluster, List<ScrapedTarget> group) {
     return (knowsPeers(cluster) && knowsPeers(group))
         || cluster.stream()
@@ -132,7 +125,8 @@ public final class MemberClusters {
   }
 
   /**
-   * Returns a PromQL label matcher for each cluster, such as {@code cluster="prod"}. Returns at most one if all members are in one cluster.
+   * Returns a PromQL label matcher for each cluster, such as {@code cluster="prod"}. Returns at
+   * most one if all members are in one cluster.
    */
   public List<String> matchers() {
     Set<String> names =
@@ -149,17 +143,13 @@ public final class MemberClusters {
         .orElseGet(() -> matchers("instance", "=~"));
   }
 
-  /**
-   * Returns whether each cluster has exactly one value, and no two clusters share it.
-   */
+  /** Returns whether each cluster has exactly one value, and no two clusters share it. */
   private static boolean distinguishes(List<Set<String>> values) {
     return values.stream().allMatch(each -> each.size() == 1)
         && new HashSet<>(values).size() == values.size();
   }
 
-  /**
-   * Returns the values of a label in each cluster.
-   */
+  /** Returns the values of a label in each cluster. */
   private List<Set<String>> values(String name) {
     return clusters.stream()
         .map(cluster ->

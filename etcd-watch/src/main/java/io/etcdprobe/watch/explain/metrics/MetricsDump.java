@@ -25,13 +25,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads saved metrics and keeps only the series needed for a diagnosis. Accepts timestamped OpenMetrics samples in any order from {@code promtool tsdb dump-openmetrics}, concatenated metrics pages of one member, and series from Prometheus. Not thread-safe.
+ * Reads saved metrics and keeps only the series needed for a diagnosis. Accepts timestamped
+ * OpenMetrics samples in any order from {@code promtool tsdb dump-openmetrics}, concatenated
+ * metrics pages of one member, and series from Prometheus. Not thread-safe.
  */
 public final class MetricsDump {
 
-  /**
-   * The placeholder time for a page that was saved without a timestamp.
-   */
+  /** The placeholder time for a page that was saved without a timestamp. */
   public static final long NO_TIME = 0;
 
   /**
@@ -41,42 +41,37 @@ public final class MetricsDump {
 
   static final int MAX_TARGETS = 500;
 
-  /**
-   * The series limit. A member with six peers has about 300 relevant series.
-   */
+  /** The series limit. A member with six peers has about 300 relevant series. */
   static final int MAX_SERIES = 100_000;
 
-  /**
-   * The limit on tracked processes. A large cluster has many, of which only a few are etcd.
-   */
+  /** The limit on tracked processes. A large cluster has many, of which only a few are etcd. */
   static final int MAX_PROCESSES = 50_000;
 
-  /**
-   * Labels that etcd itself sets. All other labels identify the scrape target.
-   */
+  /** Labels that etcd itself sets. All other labels identify the scrape target. */
   private static final Set<String> ETCD_LABELS =
       Set.of("le", "To", "From", "Local", "Remote", "server_id", "server_version");
 
   /**
-   * The metric with the time of Go's last garbage collection, which is at most two minutes before the scrape.
+   * The metric with the time of Go's last garbage collection, which is at most two minutes before
+   * the scrape.
    */
   private static final String LAST_COLLECTION = "go_memstats_last_gc_time_seconds";
 
   /**
-   * Timestamps above this value are milliseconds, as in the older text format. OpenMetrics uses seconds.
+   * Timestamps above this value are milliseconds, as in the older text format. OpenMetrics uses
+   * seconds.
    */
   private static final double MILLIS_FROM = 1e11;
 
   /**
-   * The upper limit for timestamps, in seconds. It is far in the future but still fits in a long as nanoseconds.
+   * The upper limit for timestamps, in seconds. It is far in the future but still fits in a long as
+   * nanoseconds.
    */
   private static final double LAST_SECOND = 7e9;
 
   private static final long SECOND = 1_000_000_000L;
 
-  /**
-   * Receives the samples of one series.
-   */
+  /** Receives the samples of one series. */
   public interface Samples {
 
     /**
@@ -115,8 +110,10 @@ public final class MetricsDump {
   /**
    * Reads a dump to its end and leaves the stream open.
    *
-   * @param name the source name to show to the user, also used as the target name for pages without labels
-   * @throws SourceException if the dump is invalid or too large; the message is one line for the user
+   * @param name the source name to show to the user, also used as the target name for pages without
+   *     labels
+   * @throws SourceException if the dump is invalid or too large; the message is one line for the
+   *     user
    * @throws IOException if the stream fails
    */
   public void read(InputStream in, String name) throws SourceException, IOException {
@@ -129,7 +126,7 @@ public final class MetricsDump {
       try {
         line(lines.bytes(), lines.length());
       } catch (MalformedException malformed) {
-        if (lines.terminated() && !lines.cut()) {
+        if (lines.terminated() && !lines.truncated()) {
           throw new SourceException(
               Kind.GARBAGE, "line " + lines.number() + " " + malformed.getMessage(), malformed);
         }
@@ -138,37 +135,27 @@ public final class MetricsDump {
     untimed.end();
   }
 
-  /**
-   * Returns whether any page has no timestamp and its time cannot be estimated.
-   */
+  /** Returns whether any page has no timestamp and its time cannot be estimated. */
   public boolean timeless() {
     return untimed.timeless();
   }
 
-  /**
-   * Returns whether the time of any page was estimated because it had no timestamp.
-   */
+  /** Returns whether the time of any page was estimated because it had no timestamp. */
   public boolean estimated() {
     return untimed.estimated();
   }
 
-  /**
-   * Records that the source returned incomplete data, and why.
-   */
+  /** Records that the source returned incomplete data, and why. */
   public void partial(String why) {
     partial = why;
   }
 
-  /**
-   * Returns why the source returned incomplete data, or null if the data is complete.
-   */
+  /** Returns why the source returned incomplete data, or null if the data is complete. */
   public @Nullable String partial() {
     return partial;
   }
 
-  /**
-   * Returns the scraped members, in the order in which they first appeared.
-   */
+  /** Returns the scraped members, in the order in which they first appeared. */
   public List<ScrapedTarget> targets() {
     boolean identified = targets.values().stream().anyMatch(each -> each.has(EtcdMetric.SERVER_ID));
     return targets.values().stream().filter(each -> each.isMember(identified)).toList();
@@ -196,9 +183,7 @@ public final class MetricsDump {
     }
   }
 
-  /**
-   * Returns the index where the metric name and labels end.
-   */
+  /** Returns the index where the metric name and labels end. */
   private static int end(byte[] bytes, int length) {
     boolean quoted = false;
     boolean labels = false;
@@ -221,7 +206,8 @@ public final class MetricsDump {
   }
 
   /**
-   * Returns whether the line is an HTTP header or status line, which {@code curl -i} writes before a page.
+   * Returns whether the line is an HTTP header or status line, which {@code curl -i} writes before
+   * a page.
    */
   private static boolean isHeader(byte[] bytes, int length) {
     int at = 0;
@@ -269,7 +255,8 @@ public final class MetricsDump {
    *
    * @param from the source name to show to the user
    * @return null if the series is not needed
-   * @throws SourceException if there are too many series or members; the message is one line for the user
+   * @throws SourceException if there are too many series or members; the message is one line for
+   *     the user
    */
   public @Nullable Samples series(String from, String name, Map<String, String> labels)
       throws SourceException {
@@ -283,13 +270,13 @@ public final class MetricsDump {
    * @param nanos the scrape time, in nanoseconds since the epoch
    * @throws SourceException if there are too many samples; the message is one line for the user
    */
-  public void add(Samples taker, long nanos, double value) throws SourceException {
+  public void add(Samples handler, long nanos, double value) throws SourceException {
     if (++samples > MAX_SAMPLES) {
       throw new SourceException(
           Kind.TOO_LARGE,
           "has more than 8 million etcd samples. Use a shorter time range or one cluster");
     }
-    taker.add(nanos, value);
+    handler.add(nanos, value);
   }
 
   private @Nullable Samples series(String name, Map<String, String> labels) throws SourceException {
@@ -325,10 +312,8 @@ public final class MetricsDump {
     return target.column(Series.of(family, new SampleLine(name, etcds, Double.NaN)));
   }
 
-  /**
-   * Parses the part of a line after the labels: {@code VALUE [TIME] [# EXEMPLAR]}.
-   */
-  private void sample(Samples taker, String rest) throws MalformedException, SourceException {
+  /** Parses the part of a line after the labels: {@code VALUE [TIME] [# EXEMPLAR]}. */
+  private void sample(Samples handler, String rest) throws MalformedException, SourceException {
     int from = 1;
     int space = rest.indexOf(' ', from);
     double value = SampleLine.number(rest.substring(from, space < 0 ? rest.length() : space));
@@ -338,15 +323,13 @@ public final class MetricsDump {
       nanos = nanos(SampleLine.number(rest.substring(space + 1, end < 0 ? rest.length() : end)));
     }
     if (nanos == UntimedPage.UNKNOWN) {
-      untimed.add(taker, value);
+      untimed.add(handler, value);
     } else {
-      add(taker, nanos, value);
+      add(handler, nanos, value);
     }
   }
 
-  /**
-   * Parses a native histogram line: {@code SERIES {count:34, sum:0.128, (0.001,0.002]:7} TIME}.
-   */
+  /** Parses a native histogram line: {@code SERIES {count:34, sum:0.128, (0.001,0.002]:7} TIME}. */
   private void histogram(String line) throws MalformedException, SourceException {
     int begin = line.indexOf(" {count:");
     int end = line.lastIndexOf('}');
@@ -370,7 +353,8 @@ public final class MetricsDump {
    *
    * @param from the source name to show to the user
    * @return null if the series is not needed
-   * @throws SourceException if there are too many series or members; the message is one line for the user
+   * @throws SourceException if there are too many series or members; the message is one line for
+   *     the user
    */
   public @Nullable NativeSeries histograms(String from, String name, Map<String, String> labels)
       throws SourceException {

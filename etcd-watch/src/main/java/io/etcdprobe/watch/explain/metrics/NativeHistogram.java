@@ -8,7 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A Prometheus native histogram, as written by its API and {@code promtool tsdb dump}. Both omit empty buckets.
+ * A Prometheus native histogram, as written by its API and {@code promtool tsdb dump}. Both omit
+ * empty buckets.
  *
  * @param count the total number of observations
  * @param sum the sum of all observations, in the metric's unit
@@ -28,16 +29,12 @@ public record NativeHistogram(double count, double sum, List<Bucket> buckets) {
    */
   public record Bucket(double lower, double upper, double count) {}
 
-  /**
-   * Makes an immutable copy of the list.
-   */
+  /** Makes an immutable copy of the list. */
   public NativeHistogram {
     buckets = List.copyOf(buckets);
   }
 
-  /**
-   * Parses text such as {@code {count:34, sum:0.128, [-Inf,0.001]:11, (0.001,0.002]:7}}.
-   */
+  /** Parses text such as {@code {count:34, sum:0.128, [-Inf,0.001]:11, (0.001,0.002]:7}}. */
   static NativeHistogram parse(String text) throws MalformedException {
     double count = Double.NaN;
     double sum = 0;
@@ -63,7 +60,8 @@ public record NativeHistogram(double count, double sum, List<Bucket> buckets) {
   }
 
   /**
-   * Returns the number of observations at or below the bound. A bucket that spans the bound is counted in full.
+   * Returns the number of observations at or below the bound. A bucket that spans the bound is
+   * counted in full.
    */
   double atMost(double bound) {
     return bound == Double.POSITIVE_INFINITY

@@ -8,7 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a series of native histograms to etcd's classic buckets. A Prometheus server with {@code convert_classic_histograms_to_nhcb} stores exactly these bounds.
+ * Converts a series of native histograms to etcd's classic buckets. A Prometheus server with {@code
+ * convert_classic_histograms_to_nhcb} stores exactly these bounds.
  */
 public final class NativeSeries {
 
@@ -40,9 +41,7 @@ public final class NativeSeries {
     this.count = count;
   }
 
-  /**
-   * Creates the series, or returns null if the metric family is not needed.
-   */
+  /** Creates the series, or returns null if the metric family is not needed. */
   static @Nullable NativeSeries of(
       MetricsDump dump, String source, String family, Map<String, String> labels)
       throws SourceException {

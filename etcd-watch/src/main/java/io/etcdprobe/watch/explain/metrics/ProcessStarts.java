@@ -4,27 +4,27 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tracks a process's start time across scrapes. Only changes are stored, because every process exports this metric, not only etcd.
+ * Tracks a process's start time across scrapes. Only changes are stored, because every process
+ * exports this metric, not only etcd.
  */
 final class ProcessStarts implements MetricsDump.Samples {
 
-  /**
-   * The maximum number of changes, enough for one restart per minute for a day.
-   */
-  private static final int MOST = 2_000;
+  /** The maximum number of changes, enough for one restart per minute for a day. */
+  private static final int MAX_CHANGES = 2_000;
 
   private final TreeMap<Long, Double> changes = new TreeMap<>();
 
   @Override
   public void add(long nanos, double value) {
     Map.Entry<Long, Double> before = changes.floorEntry(nanos);
-    if ((before == null || before.getValue() != value) && changes.size() < MOST) {
+    if ((before == null || before.getValue() != value) && changes.size() < MAX_CHANGES) {
       changes.put(nanos, value);
     }
   }
 
   /**
-   * Returns the start time of the process that ran at this time, in seconds since the epoch, or NaN if unknown.
+   * Returns the start time of the process that ran at this time, in seconds since the epoch, or NaN
+   * if unknown.
    */
   double at(long nanos) {
     Map.Entry<Long, Double> latest = changes.floorEntry(nanos);

@@ -17,22 +17,20 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /**
- * Explains why a Prometheus server or its proxy returned no samples, and what the user can do. Recognizes the errors of Prometheus, Thanos, Mimir, Cortex, VictoriaMetrics, and Amazon's and Google's managed services.
+ * Explains why a Prometheus server or its proxy returned no samples, and what the user can do.
+ * Recognizes the errors of Prometheus, Thanos, Mimir, Cortex, VictoriaMetrics, and Amazon's and
+ * Google's managed services.
  */
 final class PrometheusFault {
 
-  private static final int MOST_CAUSES = 16;
+  private static final int MAX_CAUSES = 16;
 
-  /**
-   * Matches errors for a query that is too large. A smaller query may succeed.
-   */
-  private static final Pattern TOO_MUCH =
+  /** Matches errors for a query that is too large. A smaller query may succeed. */
+  private static final Pattern QUERY_TOO_LARGE =
       Pattern.compile(
           "(?i)too (many|much|large|long)|exceed|more than|max number|timed? ?out|deadline");
 
-  /**
-   * Matches the "no org id" error of Mimir, Cortex and Loki.
-   */
+  /** Matches the "no org id" error of Mimir, Cortex and Loki. */
   private static final Pattern TENANT = Pattern.compile("(?i)org ?id");
 
   private static final Pattern AMAZON =
@@ -40,10 +38,8 @@ final class PrometheusFault {
 
   private static final Pattern TITLE = Pattern.compile("(?is)<title[^>]*>(.*?)</title>");
 
-  /**
-   * Matches the query, which VictoriaMetrics repeats before the error.
-   */
-  private static final Pattern QUESTION = Pattern.compile("\\{__name__.*?\\}(\\[\\w+\\])?");
+  /** Matches the query, which VictoriaMetrics repeats before the error. */
+  private static final Pattern QUERY = Pattern.compile("\\{__name__.*?\\}(\\[\\w+\\])?");
 
   private static final String USERS = "--token-file, or --user and --password-file";
 
@@ -70,7 +66,7 @@ final class PrometheusFault {
     if (status == 401 || status == 403 || (TENANT.matcher(message).find() && status >= 400)) {
       return fault(server, Kind.FORBIDDEN, forbidden(server, status, message, quoted));
     }
-    if (status == 413 || status == 429 || status > 500 || TOO_MUCH.matcher(message).find()) {
+    if (status == 413 || status == 429 || status > 500 || QUERY_TOO_LARGE.matcher(message).find()) {
       return fault(
           server,
           Kind.UNAVAILABLE,
@@ -131,22 +127,18 @@ final class PrometheusFault {
         : "returned HTTP " + status + quoted + ". Pass " + USERS + ", or --cert and --key";
   }
 
-  /**
-   * Returns the error message without the query, or the title if the text is a web page.
-   */
+  /** Returns the error message without the query, or the title if the text is a web page. */
   private static String words(String text) {
     Matcher title = TITLE.matcher(text);
     String words = title.find() ? title.group(1) : text.replaceAll("(?s)<[^>]*>", " ");
-    return OneLine.brief(QUESTION.matcher(words).replaceAll("...").replaceAll("\\s+", " "));
+    return OneLine.brief(QUERY.matcher(words).replaceAll("...").replaceAll("\\s+", " "));
   }
 
-  /**
-   * Returns an exception that explains a failed connection or a truncated response.
-   */
+  /** Returns an exception that explains a failed connection or a truncated response. */
   static SourceException broken(PrometheusServer server, IOException failure) {
     List<Throwable> causes = new ArrayList<>();
     for (Throwable cause = failure;
-        cause != null && causes.size() < MOST_CAUSES;
+        cause != null && causes.size() < MAX_CAUSES;
         cause = cause.getCause()) {
       causes.add(cause);
     }

@@ -13,17 +13,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads etcd's metric history from a Prometheus-compatible server, in short time ranges to keep responses small. Uses range selectors such as {@code query=etcd_...[30m]}, because they return the raw samples and {@code query_range} does not.
+ * Reads etcd's metric history from a Prometheus-compatible server, in short time ranges to keep
+ * responses small. Uses range selectors such as {@code query=etcd_...[30m]}, because they return
+ * the raw samples and {@code query_range} does not.
  */
 public final class PrometheusHistory {
 
   private static final long SECOND = 1_000_000_000L;
   private static final long STEP_NANOS = 1800 * SECOND;
-  private static final long LEAST_STEP_NANOS = 60 * SECOND;
+  private static final long MIN_STEP_NANOS = 60 * SECOND;
 
-  /**
-   * The maximum number of clusters to list when the user must choose one.
-   */
+  /** The maximum number of clusters to list when the user must choose one. */
   private static final int NAMED_CLUSTERS = 5;
 
   private static final List<String> FAMILIES = ScrapeEvents.FAMILIES.stream().sorted().toList();
@@ -32,9 +32,7 @@ public final class PrometheusHistory {
   private final String selector;
   private final MetricsDump dump;
 
-  /**
-   * Whether the server accepts only exact metric names, as Google's does.
-   */
+  /** Whether the server accepts only exact metric names, as Google's does. */
   private boolean wholeNames;
 
   private int members;
@@ -42,7 +40,8 @@ public final class PrometheusHistory {
   /**
    * Creates a reader without connecting to the server.
    *
-   * @param selector additional label matchers, such as {@code cluster="prod"}, with or without braces; empty for none
+   * @param selector additional label matchers, such as {@code cluster="prod"}, with or without
+   *     braces; empty for none
    */
   public PrometheusHistory(PrometheusServer server, String selector, MetricsDump dump) {
     this.server = server;
@@ -53,7 +52,8 @@ public final class PrometheusHistory {
   /**
    * Reads all etcd samples in a time range, given in nanoseconds since the epoch.
    *
-   * @throws SourceException if the server does not return a valid response or has several clusters; the message is one line for the user
+   * @throws SourceException if the server does not return a valid response or has several clusters;
+   *     the message is one line for the user
    */
   public void read(long fromNanos, long toNanos) throws SourceException {
     long step = STEP_NANOS;
@@ -64,7 +64,7 @@ public final class PrometheusHistory {
         range(from, to);
         from = to;
       } catch (SourceException fault) {
-        if (fault.kind() == Kind.UNAVAILABLE && step > LEAST_STEP_NANOS) {
+        if (fault.kind() == Kind.UNAVAILABLE && step > MIN_STEP_NANOS) {
           step /= 4;
         } else if (fault.kind() == Kind.GARBAGE && !wholeNames) {
           wholeNames = true;
@@ -140,9 +140,7 @@ public final class PrometheusHistory {
     return series + "[" + Math.max(1, Math.ceilDiv(to - from, SECOND)) + "s]";
   }
 
-  /**
-   * Throws if the metrics come from several clusters, which must be analyzed separately.
-   */
+  /** Throws if the metrics come from several clusters, which must be analyzed separately. */
   private void refuseSeveralClusters() throws SourceException {
     List<ScrapedTarget> all = dump.targets();
     if (all.size() == members) {
@@ -178,9 +176,7 @@ public final class PrometheusHistory {
         .collect(Collectors.joining(",", "{", "}"));
   }
 
-  /**
-   * Escapes text for a literal match in a regular expression inside a PromQL string.
-   */
+  /** Escapes text for a literal match in a regular expression inside a PromQL string. */
   private static String literally(String text) {
     String expression = text.replaceAll("([\\\\.+*?()|\\[\\]{}^$])", "\\\\$1");
     return expression.replace("\\", "\\\\").replace("\"", "\\\"");

@@ -25,9 +25,11 @@ import javax.net.ssl.SSLContext;
 /**
  * The address and connection settings of a Prometheus-compatible server.
  *
- * @param url the URL up to {@code /api/v1}, or the address of the web UI; parameters after {@code ?} are sent with each request
+ * @param url the URL up to {@code /api/v1}, or the address of the web UI; parameters after {@code
+ *     ?} are sent with each request
  * @param tls the trusted CAs and the client certificate; used only for https
- * @param headers the headers for each request, such as {@code Authorization} or {@code X-Scope-OrgID}
+ * @param headers the headers for each request, such as {@code Authorization} or {@code
+ *     X-Scope-OrgID}
  * @param timeout the timeout for connecting and for each read
  * @param proxy the proxy to connect through; {@link Proxy#NO_PROXY} for none
  */
@@ -36,22 +38,16 @@ public record PrometheusServer(
 
   private static final long SECOND = 1_000_000_000L;
 
-  /**
-   * The maximum URL length for a GET request. Proxies reject URLs of about 8,000 characters.
-   */
+  /** The maximum URL length for a GET request. Proxies reject URLs of about 8,000 characters. */
   private static final int LONGEST_ADDRESS = 4_000;
 
   private static final int HEAD_BYTES = 4_096;
 
-  /**
-   * Matches the path suffix of a URL copied from the browser or from the API documentation.
-   */
+  /** Matches the path suffix of a URL copied from the browser or from the API documentation. */
   private static final Pattern PAGE =
       Pattern.compile("/+(graph|query|vmui|api/v1(/query(_range)?)?)/*$");
 
-  /**
-   * Makes an immutable copy of the headers.
-   */
+  /** Makes an immutable copy of the headers. */
   public PrometheusServer {
     headers = Map.copyOf(headers);
   }
@@ -61,10 +57,11 @@ public record PrometheusServer(
    *
    * @param atNanos the evaluation time, in nanoseconds since the epoch
    * @param dump receives the samples
-   * @throws SourceException if the query fails, with a one-line message for the user. Its kind is {@link Kind#UNAVAILABLE} if a smaller query may succeed.
+   * @throws SourceException if the query fails, with a one-line message for the user. Its kind is
+   *     {@link Kind#UNAVAILABLE} if a smaller query may succeed.
    */
   QueryAnswer query(String expression, long atNanos, MetricsDump dump) throws SourceException {
-    String question =
+    String queryString =
         "query=%s&time=%d.%03d"
             .formatted(
                 URLEncoder.encode(expression, StandardCharsets.UTF_8),
@@ -72,7 +69,7 @@ public record PrometheusServer(
                 atNanos / 1_000_000 % 1000);
     HttpURLConnection connection = null;
     try {
-      connection = connection(question);
+      connection = connection(queryString);
       int status = connection.getResponseCode();
       InputStream raw = status < 400 ? connection.getInputStream() : connection.getErrorStream();
       if (raw == null) {
@@ -88,14 +85,14 @@ public record PrometheusServer(
         if ((status >= 300 && status < 400) || !(head.startsWith("{") || head.startsWith("["))) {
           throw refused(connection, status, head);
         }
-        QueryAnswer answer = new QueryAnswer(name(), dump);
+        QueryAnswer response = new QueryAnswer(name(), dump);
         try (JsonParser parser = new JsonFactory().createParser(in)) {
-          answer.read(parser);
+          response.read(parser);
         }
-        if (status >= 400 || !answer.answered()) {
-          throw refused(connection, status, answer.error());
+        if (status >= 400 || !response.answered()) {
+          throw refused(connection, status, response.error());
         }
-        return answer;
+        return response;
       }
     } catch (IOException failed) {
       throw PrometheusFault.broken(this, failed);
@@ -112,11 +109,12 @@ public record PrometheusServer(
   }
 
   /**
-   * Sends a query, using POST only if the URL would be too long. Proxies that check Kubernetes permissions treat POST as a write and often deny it to read-only users.
+   * Sends a query, using POST only if the URL would be too long. Proxies that check Kubernetes
+   * permissions treat POST as a write and often deny it to read-only users.
    */
-  private HttpURLConnection connection(String question) throws IOException, SourceException {
+  private HttpURLConnection connection(String queryString) throws IOException, SourceException {
     String address = address();
-    String joined = address + (address.contains("?") ? "&" : "?") + question;
+    String joined = address + (address.contains("?") ? "&" : "?") + queryString;
     boolean fits = joined.length() <= LONGEST_ADDRESS;
     HttpURLConnection connection;
     try {
@@ -141,22 +139,18 @@ public record PrometheusServer(
       connection.setDoOutput(true);
       connection.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
       try (OutputStream out = connection.getOutputStream()) {
-        out.write(question.getBytes(StandardCharsets.US_ASCII));
+        out.write(queryString.getBytes(StandardCharsets.US_ASCII));
       }
     }
     return connection;
   }
 
-  /**
-   * Returns the URL to show to the user, without parameters because they may contain secrets.
-   */
+  /** Returns the URL to show to the user, without parameters because they may contain secrets. */
   public String name() {
     return url.toString().replaceFirst("[?#].*", "");
   }
 
-  /**
-   * Returns the URL of the query endpoint.
-   */
+  /** Returns the URL of the query endpoint. */
   String address() {
     String text = url.toString().replaceFirst("#.*", "");
     int mark = text.indexOf('?');

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the proxy for a URL from {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, as curl, kubectl and promtool do.
+ * Selects the proxy for a URL from {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, as
+ * curl, kubectl and promtool do.
  */
 public final class ProxyVariables {
 
@@ -20,7 +21,8 @@ public final class ProxyVariables {
   private ProxyVariables() {}
 
   /**
-   * Returns the proxy for a URL, or {@link Proxy#NO_PROXY} if there is none or the variable has no valid address.
+   * Returns the proxy for a URL, or {@link Proxy#NO_PROXY} if there is none or the variable has no
+   * valid address.
    *
    * @param environment returns the value of a variable, or null
    */
@@ -40,7 +42,7 @@ public final class ProxyVariables {
           : new Proxy(
               socks ? Proxy.Type.SOCKS : Proxy.Type.HTTP,
               InetSocketAddress.createUnresolved(unbracketed(proxy.getHost()), port));
-    } catch (IllegalArgumentException strange) {
+    } catch (IllegalArgumentException invalid) {
       return Proxy.NO_PROXY;
     }
   }
@@ -64,7 +66,8 @@ public final class ProxyVariables {
   }
 
   /**
-   * Returns whether the list contains the host, one of its parent domains, or its network, such as 10.0.0.0/8.
+   * Returns whether the list contains the host, one of its parent domains, or its network, such as
+   * 10.0.0.0/8.
    */
   private static boolean excepted(String host, String list) {
     return Arrays.stream(list.toLowerCase(Locale.ROOT).split(",", -1))
@@ -95,7 +98,7 @@ public final class ProxyVariables {
         same = ((address[bit / 8] ^ first[bit / 8]) & (0x80 >> (bit % 8))) == 0;
       }
       return same;
-    } catch (IllegalArgumentException strange) {
+    } catch (IllegalArgumentException invalid) {
       return false;
     }
   }

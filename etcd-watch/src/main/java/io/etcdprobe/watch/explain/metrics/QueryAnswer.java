@@ -18,13 +18,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses Prometheus responses from {@code /api/v1/query} and {@code query_range}, and the bare series from VictoriaMetrics' {@code /api/v1/export}. Samples may be numbers or native histograms, and fields may come in any order. Not thread-safe.
+ * Parses Prometheus responses from {@code /api/v1/query} and {@code query_range}, and the bare
+ * series from VictoriaMetrics' {@code /api/v1/export}. Samples may be numbers or native histograms,
+ * and fields may come in any order. Not thread-safe.
  */
 public final class QueryAnswer {
 
-  /**
-   * The fields of a bare series, which has no response object around it.
-   */
+  /** The fields of a bare series, which has no response object around it. */
   private static final Set<String> SERIES = Set.of("metric", "values", "timestamps");
 
   private static final Pattern BEGIN =
@@ -48,30 +48,22 @@ public final class QueryAnswer {
     this.dump = dump;
   }
 
-  /**
-   * Returns whether the start of a file looks like a Prometheus query response.
-   */
-  public static boolean begins(String head) {
+  /** Returns whether the start of a file looks like a Prometheus query response. */
+  public static boolean matches(String head) {
     return BEGIN.matcher(head.replace('\n', ' ')).lookingAt();
   }
 
-  /**
-   * Returns the server's error message, or an empty string if there is none.
-   */
+  /** Returns the server's error message, or an empty string if there is none. */
   String error() {
     return error;
   }
 
-  /**
-   * Returns whether the response had a data field, even an empty one.
-   */
+  /** Returns whether the response had a data field, even an empty one. */
   boolean answered() {
     return answered;
   }
 
-  /**
-   * Returns the values seen for the labels {@code job} and {@code instance}.
-   */
+  /** Returns the values seen for the labels {@code job} and {@code instance}. */
   Map<String, Set<String>> targets() {
     return targets;
   }
@@ -80,7 +72,8 @@ public final class QueryAnswer {
    * Reads one or more responses.
    *
    * @throws IOException if the stream fails or is not valid JSON. Earlier samples are kept.
-   * @throws SourceException if a sample is invalid or there are too many; the message is one line for the user
+   * @throws SourceException if a sample is invalid or there are too many; the message is one line
+   *     for the user
    */
   public void read(JsonParser json) throws IOException, SourceException {
     for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
@@ -119,9 +112,7 @@ public final class QueryAnswer {
     }
   }
 
-  /**
-   * Reads the error, which is a string or, from Google's servers, an object that contains one.
-   */
+  /** Reads the error, which is a string or, from Google's servers, an object that contains one. */
   private void error(JsonParser json, JsonToken token) throws IOException, SourceException {
     if (token == JsonToken.START_OBJECT) {
       object(json);
@@ -133,7 +124,8 @@ public final class QueryAnswer {
   }
 
   /**
-   * Marks the data as incomplete if the response has warnings or VictoriaMetrics' {@code "isPartial": true}. Both mean that a backend server did not respond.
+   * Marks the data as incomplete if the response has warnings or VictoriaMetrics' {@code
+   * "isPartial": true}. Both mean that a backend server did not respond.
    */
   private void partial(@Nullable Object value) {
     if (value instanceof List<?> warnings && !warnings.isEmpty()) {
@@ -159,23 +151,24 @@ public final class QueryAnswer {
       }
     }
     List<List<?>> numbers = samples(series, "value");
-    MetricsDump.Samples taker = numbers.isEmpty() ? null : dump.series(source, name, labels);
-    if (taker != null) {
+    MetricsDump.Samples sink = numbers.isEmpty() ? null : dump.series(source, name, labels);
+    if (sink != null) {
       for (List<?> sample : numbers) {
-        dump.add(taker, nanos(sample), number(sample.getLast()));
+        dump.add(sink, nanos(sample), number(sample.getLast()));
       }
     }
     List<List<?>> histograms = samples(series, "histogram");
-    NativeSeries nativeTaker = histograms.isEmpty() ? null : dump.histograms(source, name, labels);
-    if (nativeTaker != null) {
+    NativeSeries nativeSink = histograms.isEmpty() ? null : dump.histograms(source, name, labels);
+    if (nativeSink != null) {
       for (List<?> sample : histograms) {
-        nativeTaker.add(nanos(sample), histogram(sample.getLast()));
+        nativeSink.add(nanos(sample), histogram(sample.getLast()));
       }
     }
   }
 
   /**
-   * Returns the samples of a series from its singular or plural field, such as {@code value} or {@code values}.
+   * Returns the samples of a series from its singular or plural field, such as {@code value} or
+   * {@code values}.
    */
   private List<List<?>> samples(Map<?, ?> series, String key) throws SourceException {
     List<Object> all = new ArrayList<>();
@@ -202,35 +195,29 @@ public final class QueryAnswer {
     if (value instanceof List<?> list && list.size() == size) {
       return list;
     }
-    throw strange(value);
+    throw invalid(value);
   }
 
-  /**
-   * Converts a timestamp from milliseconds to seconds.
-   */
+  /** Converts a timestamp from milliseconds to seconds. */
   private double seconds(@Nullable Object millis) throws SourceException {
     if (millis instanceof Number number) {
       return number.doubleValue() / 1e3;
     }
-    throw strange(millis);
+    throw invalid(millis);
   }
 
-  /**
-   * Returns the time of a {@code [SECONDS, "VALUE"]} sample in nanoseconds.
-   */
+  /** Returns the time of a {@code [SECONDS, "VALUE"]} sample in nanoseconds. */
   private long nanos(List<?> sample) throws SourceException {
     if (sample.getFirst() instanceof Number seconds) {
       return Math.round(seconds.doubleValue() * 1e3) * 1_000_000L;
     }
-    throw strange(sample.getFirst());
+    throw invalid(sample.getFirst());
   }
 
-  /**
-   * Parses {@code {"count":"..","sum":"..","buckets":[[RULE, "LOWER", "UPPER", "COUNT"], ..]}}.
-   */
+  /** Parses {@code {"count":"..","sum":"..","buckets":[[RULE, "LOWER", "UPPER", "COUNT"], ..]}}. */
   private NativeHistogram histogram(@Nullable Object value) throws SourceException {
     if (!(value instanceof Map<?, ?> histogram)) {
-      throw strange(value);
+      throw invalid(value);
     }
     List<NativeHistogram.Bucket> buckets = new ArrayList<>();
     if (histogram.get("buckets") instanceof List<?> all) {
@@ -255,12 +242,12 @@ public final class QueryAnswer {
         case "null" -> Double.NaN;
         default -> Double.parseDouble(text);
       };
-    } catch (NumberFormatException strange) {
-      throw strange(value);
+    } catch (NumberFormatException invalid) {
+      throw invalid(value);
     }
   }
 
-  private SourceException strange(@Nullable Object value) {
+  private SourceException invalid(@Nullable Object value) {
     return new SourceException(
         Kind.GARBAGE,
         source + ": a sample has the value '" + OneLine.brief(String.valueOf(value)) + "'");

@@ -25,14 +25,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All series that were scraped from one member. The samples of one scrape share a timestamp, which is stored only once.
+ * All series that were scraped from one member. The samples of one scrape share a timestamp, which
+ * is stored only once.
  */
 public final class ScrapedTarget {
 
-  /**
-   * Receives the readings of a member in chronological order.
-   */
-  public interface Taker {
+  /** Receives the readings of a member in chronological order. */
+  public interface ReadingHandler {
 
     /**
      * Handles one reading.
@@ -43,20 +42,20 @@ public final class ScrapedTarget {
   }
 
   /**
-   * The member ID of every single-node cluster that uses etcd's defaults. It is a hash of {@code http://localhost:2380} and the default token (see findings/same-identifiers.sh).
+   * The member ID of every single-node cluster that uses etcd's defaults. It is a hash of {@code
+   * http://localhost:2380} and the default token (see findings/same-identifiers.sh).
    */
   public static final String DEFAULT_ID = "8e9e05c52164694d";
 
   private static final long SECOND = 1_000_000_000L;
 
-  /**
-   * The labels that can provide a target's display name, best first.
-   */
+  /** The labels that can provide a target's display name, best first. */
   private static final List<String> NAMES =
       List.of("pod", "instance", "node", "nodename", "hostname", "host", "server");
 
   /**
-   * Matches names that do not identify a member. These are scrape proxy pods, as in rancher-monitoring, and the loopback addresses that per-host agents scrape.
+   * Matches names that do not identify a member. These are scrape proxy pods, as in
+   * rancher-monitoring, and the loopback addresses that per-host agents scrape.
    */
   private static final Pattern NO_NAME =
       Pattern.compile("|pushprox.*|127\\..*|localhost.*|\\[::1\\].*");
@@ -75,16 +74,15 @@ public final class ScrapedTarget {
   private long[] inOrder = new long[0];
 
   /**
-   * The cached median scrape interval. The next field has the number of scrapes it was computed from.
+   * The cached median scrape interval. The next field has the number of scrapes it was computed
+   * from.
    */
   private long step;
 
   private int stepOf;
   private final Map<String, Column> columns = new LinkedHashMap<>();
 
-  /**
-   * The cached list of incomplete histograms, or null until it is computed.
-   */
+  /** The cached list of incomplete histograms, or null until it is computed. */
   private @Nullable List<HistogramColumns> histograms;
 
   /**
@@ -105,15 +103,14 @@ public final class ScrapedTarget {
     this.starts = starts;
   }
 
-  /**
-   * Returns a key that is unique for each target in each source.
-   */
+  /** Returns a key that is unique for each target in each source. */
   static String key(String source, Map<String, String> labels) {
     return source + " " + labels;
   }
 
   /**
-   * Returns whether this target is an etcd member. Programs that embed etcd's code, such as k3s agents, export its metrics as zeros and have no member ID.
+   * Returns whether this target is an etcd member. Programs that embed etcd's code, such as k3s
+   * agents, export its metrics as zeros and have no member ID.
    *
    * @param identified whether any target in the same source has a member ID
    */
@@ -126,9 +123,7 @@ public final class ScrapedTarget {
             : !identified);
   }
 
-  /**
-   * Returns the target labels, without those that etcd sets.
-   */
+  /** Returns the target labels, without those that etcd sets. */
   public Map<String, String> labels() {
     return labels;
   }
@@ -137,9 +132,7 @@ public final class ScrapedTarget {
     return columns.values().stream().map(Column::series).toList();
   }
 
-  /**
-   * Returns all values of the given labels in this target's series.
-   */
+  /** Returns all values of the given labels in this target's series. */
   public Set<String> labelValues(Set<String> names) {
     return series().stream()
         .flatMap(series -> series.labels().entrySet().stream())
@@ -163,30 +156,22 @@ public final class ScrapedTarget {
     return leading;
   }
 
-  /**
-   * Returns a unique key made of the source name and the target labels.
-   */
+  /** Returns a unique key made of the source name and the target labels. */
   public String key() {
     return key;
   }
 
-  /**
-   * Returns the display name, such as the pod or instance.
-   */
+  /** Returns the display name, such as the pod or instance. */
   public String label() {
     return label;
   }
 
-  /**
-   * Returns the member ID in lowercase hexadecimal, or an empty string if the metrics lack it.
-   */
+  /** Returns the member ID in lowercase hexadecimal, or an empty string if the metrics lack it. */
   public String memberId() {
     return memberIds().stream().findFirst().orElse("");
   }
 
-  /**
-   * Returns all member IDs seen at this target. There are several if the member was replaced.
-   */
+  /** Returns all member IDs seen at this target. There are several if the member was replaced. */
   public List<String> memberIds() {
     return series().stream()
         .filter(series -> series.family().equals(EtcdMetric.SERVER_ID))
@@ -195,7 +180,8 @@ public final class ScrapedTarget {
   }
 
   /**
-   * Returns whether both targets are the same member. Compares IDs, or names if an ID is missing or both are the default.
+   * Returns whether both targets are the same member. Compares IDs, or names if an ID is missing or
+   * both are the default.
    */
   public boolean isSameMember(ScrapedTarget other) {
     String id = memberId();
@@ -206,30 +192,28 @@ public final class ScrapedTarget {
         : id.equals(otherId);
   }
 
-  /**
-   * Returns whether this target has every series that the other has.
-   */
+  /** Returns whether this target has every series that the other has. */
   public boolean hasAllOf(ScrapedTarget other) {
     return columns.keySet().containsAll(other.columns.keySet());
   }
 
   /**
-   * Returns the time of the first scrape in nanoseconds since the epoch, or {@link Long#MAX_VALUE} if there is none.
+   * Returns the time of the first scrape in nanoseconds since the epoch, or {@link Long#MAX_VALUE}
+   * if there is none.
    */
   public long fromNanos() {
     return Arrays.stream(times, 0, size).min().orElse(Long.MAX_VALUE);
   }
 
   /**
-   * Returns the time of the last scrape in nanoseconds since the epoch, or {@link Long#MIN_VALUE} if there is none.
+   * Returns the time of the last scrape in nanoseconds since the epoch, or {@link Long#MIN_VALUE}
+   * if there is none.
    */
   public long toNanos() {
     return Arrays.stream(times, 0, size).max().orElse(Long.MIN_VALUE);
   }
 
-  /**
-   * Returns whether this target has any series of the metric.
-   */
+  /** Returns whether this target has any series of the metric. */
   boolean has(String family) {
     return series().stream().anyMatch(series -> series.family().equals(family));
   }
@@ -265,16 +249,12 @@ public final class ScrapedTarget {
       return series;
     }
 
-    /**
-     * Returns whether the series is a counter, which only increases until the process restarts.
-     */
+    /** Returns whether the series is a counter, which only increases until the process restarts. */
     private boolean counts() {
       return series.part() != Series.Part.VALUE || series.family().endsWith("_total");
     }
 
-    /**
-     * Returns the value at a scrape index, or NaN if there is none.
-     */
+    /** Returns the value at a scrape index, or NaN if there is none. */
     double value(int place) {
       return place < values.length ? values[place] : Double.NaN;
     }
@@ -313,9 +293,7 @@ public final class ScrapedTarget {
     return size++;
   }
 
-  /**
-   * Returns the number of scrapes.
-   */
+  /** Returns the number of scrapes. */
   public int scrapes() {
     return size;
   }
@@ -339,9 +317,7 @@ public final class ScrapedTarget {
     return place < 0 ? -place - 1 : place;
   }
 
-  /**
-   * Returns the median scrape interval in nanoseconds, or 0 if there was only one scrape.
-   */
+  /** Returns the median scrape interval in nanoseconds, or 0 if there was only one scrape. */
   public long stepNanos() {
     if (stepOf != size) {
       long[] sorted = Arrays.copyOf(times, size);
@@ -354,10 +330,8 @@ public final class ScrapedTarget {
     return step;
   }
 
-  /**
-   * Passes the scrapes to the handler in chronological order, skipping incomplete ones.
-   */
-  public void readings(Taker taker) {
+  /** Passes the scrapes to the handler in chronological order, skipping incomplete ones. */
+  public void readings(ReadingHandler handler) {
     List<Integer> places =
         IntStream.range(0, size)
             .boxed()
@@ -372,7 +346,7 @@ public final class ScrapedTarget {
       before = place;
       double known = starts.at(times[place]);
       try {
-        taker.reading(times[place], reading(place, Double.isNaN(known) ? restarted : known));
+        handler.reading(times[place], reading(place, Double.isNaN(known) ? restarted : known));
       } catch (MalformedException | SourceException incomplete) {
         // Skip the incomplete scrape.
       }
@@ -380,7 +354,8 @@ public final class ScrapedTarget {
   }
 
   /**
-   * Returns whether a counter decreased, which shows a restart even if the server drops the process start time.
+   * Returns whether a counter decreased, which shows a restart even if the server drops the process
+   * start time.
    */
   private boolean reset(int before, int now) {
     return columns.values().stream()

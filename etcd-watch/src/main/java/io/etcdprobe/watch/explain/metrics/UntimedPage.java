@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Estimates the time of a metrics page that was saved without one ({@code curl .../metrics >> FILE}). Go exports the time of its last garbage collection and collects at least every two minutes (runtime: forcegcperiod), so the page is at most two minutes newer than that. A partial page without that metric has no time, and only one such page is allowed. A repeated series marks the start of a new page.
+ * Estimates the time of a metrics page that was saved without one ({@code curl .../metrics >>
+ * FILE}). Go exports the time of its last garbage collection and collects at least every two
+ * minutes (runtime: forcegcperiod), so the page is at most two minutes newer than that. A partial
+ * page without that metric has no time, and only one such page is allowed. A repeated series marks
+ * the start of a new page.
  */
 final class UntimedPage {
 
-  /**
-   * Marks a page whose time is unknown.
-   */
+  /** Marks a page whose time is unknown. */
   static final long UNKNOWN = Long.MIN_VALUE;
 
   private static final long SECOND = 1_000_000_000L;
@@ -31,13 +33,15 @@ final class UntimedPage {
   private boolean timeless;
 
   /**
-   * Returns the series that receives the time of the last garbage collection, in seconds since the epoch.
+   * Returns the series that receives the time of the last garbage collection, in seconds since the
+   * epoch.
    */
   Samples clock() {
     return clock;
   }
 
-  @SuppressWarnings("ReferenceEquality") // The clock is a unique lambda, so it is compared by identity.
+  @SuppressWarnings(
+      "ReferenceEquality") // The clock is a unique lambda, so it is compared by identity.
   void add(Samples taker, double value) throws SourceException {
     if (taker == clock) {
       collected = value > 1e9 && value < 7e9 ? Math.round(value) * SECOND : UNKNOWN;
@@ -50,9 +54,7 @@ final class UntimedPage {
     samples.add(new Sample(taker, value));
   }
 
-  /**
-   * Finishes the page and adds its samples to their series with the estimated time.
-   */
+  /** Finishes the page and adds its samples to their series with the estimated time. */
   void end() throws SourceException {
     if (!samples.isEmpty()) {
       boolean first = collected == UNKNOWN && before == UNKNOWN;
@@ -76,7 +78,8 @@ final class UntimedPage {
   }
 
   /**
-   * Returns whether a page lacked even the garbage collection time, so its time could not be estimated.
+   * Returns whether a page lacked even the garbage collection time, so its time could not be
+   * estimated.
    */
   boolean timeless() {
     return timeless;

@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param metricsEndpoints the members' HTTP addresses, if they differ from the gRPC addresses
  * @param canary the key for test reads and, if allowed, test writes
  * @param discover whether all members in the member list are monitored
- * @param timing the election timing to assume for members that do not report theirs, or null for etcd's defaults
- * @param sidecars the addresses of the members' sidecars, or {@link MetricsEndpoints#NONE} if they are unknown
+ * @param timing the election timing to assume for members that do not report theirs, or null for
+ *     etcd's defaults
+ * @param sidecars the addresses of the members' sidecars, or {@link MetricsEndpoints#NONE} if they
+ *     are unknown
  */
 public record ClusterPlan(
     String name,
@@ -36,9 +38,7 @@ public record ClusterPlan(
     @Nullable ElectionTiming timing,
     MetricsEndpoints sidecars) {
 
-  /**
-   * Makes immutable copies of the labels and endpoints.
-   */
+  /** Makes immutable copies of the labels and endpoints. */
   public ClusterPlan {
     labels = Map.copyOf(labels);
     endpoints = List.copyOf(endpoints);

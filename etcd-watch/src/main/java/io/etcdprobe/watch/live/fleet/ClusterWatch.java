@@ -10,25 +10,26 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks one cluster of a fleet, with its watch, the time of its next evaluation and its latest state.
+ * Tracks one cluster of a fleet, with its watch, the time of its next evaluation and its latest
+ * state.
  */
 final class ClusterWatch {
 
   private static final long SECOND = 1_000_000_000L;
 
   /**
-   * The time after the start of a polling round by which all responses have arrived, unless a request hangs.
+   * The time after the start of a polling round by which all responses have arrived, unless a
+   * request hangs.
    */
-  private static final long ANSWERED_NANOS = 3 * SECOND / 2;
+  private static final long RESPONSE_WAIT_NANOS = 3 * SECOND / 2;
 
   /**
-   * The maximum delay of the first evaluation. After it, the cluster is evaluated even if responses are missing.
+   * The maximum delay of the first evaluation. After it, the cluster is evaluated even if responses
+   * are missing.
    */
-  private static final long LATEST_NANOS = 5 * SECOND;
+  private static final long MAX_STARTUP_NANOS = 5 * SECOND;
 
-  /**
-   * The delay before a failed cluster is retried, for example after invalid credential files.
-   */
+  /** The delay before a failed cluster is retried, for example after invalid credential files. */
   private static final long RETRY_NANOS = 30 * SECOND;
 
   private final ClusterPlan plan;
@@ -42,11 +43,9 @@ final class ClusterWatch {
 
   private volatile ClusterState state;
 
-  /**
-   * Starts a watch for a cluster plan.
-   */
+  /** Starts a watch for a cluster plan. */
   @FunctionalInterface
-  interface Opening {
+  interface WatchFactory {
     Watch open(ClusterPlan plan) throws AccessException;
   }
 
@@ -74,7 +73,8 @@ final class ClusterWatch {
   }
 
   /**
-   * Returns a heatmap of the members' fdatasyncs in the last day, or null if the cluster is not being watched.
+   * Returns a heatmap of the members' fdatasyncs in the last day, or null if the cluster is not
+   * being watched.
    */
   @Nullable Heatmap heatmap(Instant now) {
     Watch running = open;
@@ -83,17 +83,13 @@ final class ClusterWatch {
         : running.heatmap().snapshot(now, plan.name(), running.timing().timing());
   }
 
-  /**
-   * Returns the cluster's recent latencies and statuses, or null if it is not being watched.
-   */
+  /** Returns the cluster's recent latencies and statuses, or null if it is not being watched. */
   @Nullable ClusterHistory history() {
     Watch running = open;
     return running == null ? null : running.history();
   }
 
-  /**
-   * Returns the time at which the watch starts or is evaluated next, as a nanoTime value.
-   */
+  /** Returns the time at which the watch starts or is evaluated next, as a nanoTime value. */
   synchronized long due() {
     return due;
   }
@@ -102,9 +98,7 @@ final class ClusterWatch {
     due = at;
   }
 
-  /**
-   * Moves the next evaluation to the given time, unless it is already due earlier.
-   */
+  /** Moves the next evaluation to the given time, unless it is already due earlier. */
   synchronized void dueBy(long at) {
     due = at - due < 0 ? at : due;
   }
@@ -113,21 +107,21 @@ final class ClusterWatch {
    * Starts the watch if it is not running yet, and otherwise evaluates the cluster.
    *
    * @param now the current time, as a nanoTime value
-   * @param waking a callback that runs when the cluster should be evaluated early
+   * @param wakeUp a callback that runs when the cluster should be evaluated early
    */
-  void step(long now, Opening opening, Runnable waking) {
+  void step(long now, WatchFactory factory, Runnable wakeUp) {
     Watch running = open;
     if (running == null) {
-      start(now, opening, waking);
+      start(now, factory, wakeUp);
       return;
     }
-    if (!running.ready() && now - startedAt < LATEST_NANOS) {
+    if (!running.ready() && now - startedAt < MAX_STARTUP_NANOS) {
       due(now + SECOND / 4);
       return;
     }
     // Schedule first, so that responses that arrive from now on can move the evaluation earlier.
     due(afterRound(now));
-    WatchReport report = sidecars.complete(running.judge(), waking);
+    WatchReport report = sidecars.complete(running.judge(), wakeUp);
     running.heatmap().mark(report.findings(), report.time());
     state = new ClusterState(plan.name(), plan.labels(), report, sidecars.trouble(report));
     if (!running.ease()) {
@@ -135,47 +129,42 @@ final class ClusterWatch {
     }
   }
 
-  /**
-   * Checks between two evaluations whether the cluster's leader still responds.
-   */
-  void lookAtPulse() {
+  /** Checks between two evaluations whether the cluster's leader still responds. */
+  void checkLiveness() {
     Watch running = open;
     if (running != null && running.quiet()) {
-      running.lookAtPulse();
+      running.checkLiveness();
     }
   }
 
-  private void start(long now, Opening opening, Runnable waking) {
+  private void start(long now, WatchFactory factory, Runnable wakeUp) {
     try {
-      Watch started = opening.open(plan);
-      started.whenUnusual(waking);
+      Watch started = factory.open(plan);
+      started.whenUnusual(wakeUp);
       open = started;
       startedAt = now;
-      due(now + ANSWERED_NANOS);
+      due(now + RESPONSE_WAIT_NANOS);
     } catch (AccessException | IllegalArgumentException refused) {
       failed(String.valueOf(refused.getMessage()), now);
     }
   }
 
-  /**
-   * Records a failure and schedules a retry.
-   */
+  /** Records a failure and schedules a retry. */
   void failed(String trouble, long now) {
     state = new ClusterState(plan.name(), plan.labels(), null, trouble);
     due(now + RETRY_NANOS);
   }
 
   /**
-   * Returns the time by which the responses of the next round will have arrived. Rounds are counted from the start of the watch.
+   * Returns the time by which the responses of the next round will have arrived. Rounds are counted
+   * from the start of the watch.
    */
   private long afterRound(long now) {
-    long into = Math.floorMod(now - startedAt - ANSWERED_NANOS, roundNanos);
+    long into = Math.floorMod(now - startedAt - RESPONSE_WAIT_NANOS, roundNanos);
     return now - into + roundNanos;
   }
 
-  /**
-   * Stops watching the cluster and its sidecars.
-   */
+  /** Stops watching the cluster and its sidecars. */
   void close() {
     sidecars.close();
     Watch running = open;

@@ -28,67 +28,64 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Monitors many clusters. Each cluster is polled in rounds and evaluated after each round. The rounds of different clusters are staggered. A limited number of clusters with unusual responses are polled every second.
+ * Monitors many clusters. Each cluster is polled in rounds and evaluated after each round. The
+ * rounds of different clusters are staggered. A limited number of clusters with unusual responses
+ * are polled every second.
  *
- * <p>One thread starts and evaluates all clusters in turn. A faulty cluster delays only its own requests.
+ * <p>One thread starts and evaluates all clusters in turn. A faulty cluster delays only its own
+ * requests.
  */
 public final class Fleet implements AutoCloseable {
 
-  /**
-   * The maximum number of clusters that are polled every second at the same time.
-   */
+  /** The maximum number of clusters that are polled every second at the same time. */
   private static final int FULL_RATE = 16;
 
   /**
-   * The limit on concurrent requests. It applies separately to responsive and to unresponsive members.
+   * The limit on concurrent requests. It applies separately to responsive and to unresponsive
+   * members.
    */
   private static final int REQUESTS = 256;
 
   /**
-   * The maximum delay between the starts of two clusters, because a small fleet does not need to be spread over a whole round.
+   * The maximum delay between the starts of two clusters, because a small fleet does not need to be
+   * spread over a whole round.
    */
   private static final long LONGEST_GAP_NANOS = 100_000_000L;
 
   /**
-   * The delay between an unusual response and the evaluation, which gives the other responses time to arrive.
+   * The delay between an unusual response and the evaluation, which gives the other responses time
+   * to arrive.
    */
   private static final long SOON_NANOS = 250_000_000L;
 
-  /**
-   * The interval at which pending reads are checked for hangs.
-   */
-  private static final long PULSES_NANOS = 100_000_000L;
+  /** The interval at which pending reads are checked for hangs. */
+  private static final long LIVENESS_CHECK_NANOS = 100_000_000L;
 
   private static final long IDLE_NANOS = 1_000_000_000L;
 
   /**
-   * The timeout for a sidecar request. It is shorter than the request interval, so that an unresponsive sidecar is reported.
+   * The timeout for a sidecar request. It is shorter than the request interval, so that an
+   * unresponsive sidecar is reported.
    */
   private static final Duration SIDECAR_TIMEOUT = Duration.ofSeconds(8);
 
   private final SleepClock clock;
   private final long roundNanos;
   private final AutoCloseable shared;
-  private final ClusterWatch.Opening opening;
+  private final ClusterWatch.WatchFactory factory;
   private final Sidecars.Source sidecars;
-  private final Consumer<ClusterState> judged;
+  private final Consumer<ClusterState> onEvaluation;
 
-  /**
-   * The clusters by name, in the order of their plans. Guarded by this.
-   */
+  /** The clusters by name, in the order of their plans. Guarded by this. */
   private final Map<String, ClusterWatch> clusters = new LinkedHashMap<>();
 
-  /**
-   * The removed clusters that still have to be closed. Guarded by this.
-   */
-  private final List<ClusterWatch> left = new ArrayList<>();
+  /** The removed clusters that still have to be closed. Guarded by this. */
+  private final List<ClusterWatch> removed = new ArrayList<>();
 
   private @Nullable Thread thread;
 
-  /**
-   * The time of the last liveness check. Only the fleet thread uses it.
-   */
-  private long lookedAt;
+  /** The time of the last liveness check. Only the fleet thread uses it. */
+  private long livenessCheckedAt;
 
   private volatile boolean closed;
 
@@ -96,24 +93,25 @@ public final class Fleet implements AutoCloseable {
       SleepClock clock,
       Duration round,
       AutoCloseable shared,
-      ClusterWatch.Opening opening,
+      ClusterWatch.WatchFactory factory,
       Sidecars.Source sidecars,
-      Consumer<ClusterState> judged) {
+      Consumer<ClusterState> onEvaluation) {
     this.clock = clock;
     this.roundNanos = round.toNanos();
     this.shared = shared;
-    this.opening = opening;
+    this.factory = factory;
     this.sidecars = sidecars;
-    this.judged = judged;
+    this.onEvaluation = onEvaluation;
   }
 
   /**
    * Starts a fleet that has no clusters yet.
    *
    * @param round the time between two polling rounds of a cluster while nothing is unusual
-   * @param judged receives a cluster's state after each evaluation. It runs on a fleet thread and must not block.
+   * @param onEvaluation receives a cluster's state after each evaluation. It runs on a fleet thread
+   *     and must not block.
    */
-  public static Fleet start(Duration round, Consumer<ClusterState> judged) {
+  public static Fleet start(Duration round, Consumer<ClusterState> onEvaluation) {
     Transport transport = Transport.ofMany();
     SharedLimits sharedLimits = SharedLimits.of(SleepClock.SYSTEM, FULL_RATE, REQUESTS);
     return start(
@@ -134,7 +132,7 @@ public final class Fleet implements AutoCloseable {
               SleepClock.SYSTEM, options(plan, round), sources::source, sharedLimits);
         },
         Fleet::latest,
-        judged);
+        onEvaluation);
   }
 
   private static WatchReport latest(ClusterPlan plan, URI sidecar)
@@ -142,7 +140,7 @@ public final class Fleet implements AutoCloseable {
     Credentials credentials = Credentials.of(plan.access().certificates());
     Duration timeout =
         plan.timeout().compareTo(SIDECAR_TIMEOUT) < 0 ? plan.timeout() : SIDECAR_TIMEOUT;
-    return SidecarHttp.lastVerdict(credentials, sidecar, timeout, SidecarHttp.OLDEST, false)
+    return SidecarHttp.lastVerdict(credentials, sidecar, timeout, SidecarHttp.MAX_REPORT_AGE, false)
         .watch();
   }
 
@@ -156,10 +154,10 @@ public final class Fleet implements AutoCloseable {
       SleepClock clock,
       Duration round,
       AutoCloseable shared,
-      ClusterWatch.Opening opening,
+      ClusterWatch.WatchFactory factory,
       Sidecars.Source sidecars,
-      Consumer<ClusterState> judged) {
-    Fleet fleet = new Fleet(clock, round, shared, opening, sidecars, judged);
+      Consumer<ClusterState> onEvaluation) {
+    Fleet fleet = new Fleet(clock, round, shared, factory, sidecars, onEvaluation);
     fleet.thread = clock.start(Thread.ofPlatform().daemon().name("fleet"), fleet::run);
     return fleet;
   }
@@ -170,7 +168,8 @@ public final class Fleet implements AutoCloseable {
   }
 
   /**
-   * Replaces the set of monitored clusters. Watches with an unchanged plan keep running, and the other existing watches are stopped.
+   * Replaces the set of monitored clusters. Watches with an unchanged plan keep running, and the
+   * other existing watches are stopped.
    */
   public void follow(Collection<ClusterPlan> plans) {
     synchronized (this) {
@@ -202,12 +201,13 @@ public final class Fleet implements AutoCloseable {
   private void leave(String name) {
     ClusterWatch running = clusters.remove(name);
     if (running != null) {
-      left.add(running);
+      removed.add(running);
     }
   }
 
   /**
-   * Starts monitoring a cluster. Does nothing if the cluster is already monitored with the same plan.
+   * Starts monitoring a cluster. Does nothing if the cluster is already monitored with the same
+   * plan.
    */
   public void add(ClusterPlan plan) {
     synchronized (this) {
@@ -220,9 +220,7 @@ public final class Fleet implements AutoCloseable {
     wake();
   }
 
-  /**
-   * Stops monitoring a cluster.
-   */
+  /** Stops monitoring a cluster. */
   public void remove(String name) {
     synchronized (this) {
       leave(name);
@@ -230,24 +228,21 @@ public final class Fleet implements AutoCloseable {
     wake();
   }
 
-  /**
-   * Returns the current state of all clusters.
-   */
+  /** Returns the current state of all clusters. */
   public synchronized FleetReport report() {
     return FleetReport.of(
         clock.instant(), clusters.values().stream().map(ClusterWatch::state).toList());
   }
 
-  /**
-   * Returns the current state of a cluster, or null if no cluster has this name.
-   */
+  /** Returns the current state of a cluster, or null if no cluster has this name. */
   public synchronized @Nullable ClusterState cluster(String name) {
     ClusterWatch running = clusters.get(name);
     return running == null ? null : running.state();
   }
 
   /**
-   * Returns a heatmap of a cluster's fdatasyncs in the last day, or null if the cluster is unknown or not watched yet.
+   * Returns a heatmap of a cluster's fdatasyncs in the last day, or null if the cluster is unknown
+   * or not watched yet.
    */
   public synchronized @Nullable Heatmap heatmap(String name) {
     ClusterWatch running = clusters.get(name);
@@ -284,30 +279,28 @@ public final class Fleet implements AutoCloseable {
 
   /** Evaluates the cluster that is due, or waits until one is. */
   private void turn() throws InterruptedException {
-    closeLeft();
+    closeRemoved();
     lookAtPulses();
     ClusterWatch next = next();
     long wait = next == null ? IDLE_NANOS : next.due() - clock.nanoTime();
     if (wait > 0) {
-      clock.nap(Math.min(wait, PULSES_NANOS), () -> next() == next);
+      clock.nap(Math.min(wait, LIVENESS_CHECK_NANOS), () -> next() == next);
     } else if (next != null) {
       step(next);
     }
   }
 
-  /**
-   * Checks every cluster for a hanging leader, without waiting for its next polling round.
-   */
+  /** Checks every cluster for a hanging leader, without waiting for its next polling round. */
   private void lookAtPulses() {
     long now = clock.nanoTime();
-    if (now - lookedAt >= PULSES_NANOS) {
-      lookedAt = now;
+    if (now - livenessCheckedAt >= LIVENESS_CHECK_NANOS) {
+      livenessCheckedAt = now;
       List<ClusterWatch> all;
       synchronized (this) {
         all = List.copyOf(clusters.values());
       }
       for (ClusterWatch cluster : all) {
-        guarded(cluster, cluster::lookAtPulse);
+        guarded(cluster, cluster::checkLiveness);
       }
     }
   }
@@ -318,7 +311,7 @@ public final class Fleet implements AutoCloseable {
         () ->
             cluster.step(
                 clock.nanoTime(),
-                opening,
+                factory,
                 () -> {
                   cluster.dueBy(clock.nanoTime() + SOON_NANOS);
                   wake();
@@ -326,7 +319,8 @@ public final class Fleet implements AutoCloseable {
   }
 
   /**
-   * Runs a task for one cluster and publishes the new state. An unexpected exception affects only this cluster.
+   * Runs a task for one cluster and publishes the new state. An unexpected exception affects only
+   * this cluster.
    */
   private void guarded(ClusterWatch cluster, Runnable work) {
     ClusterState before = cluster.state();
@@ -336,13 +330,11 @@ public final class Fleet implements AutoCloseable {
       cluster.failed("defect in etcd-probe: " + defect, clock.nanoTime());
     }
     if (!cluster.state().equals(before)) {
-      judged.accept(cluster.state());
+      onEvaluation.accept(cluster.state());
     }
   }
 
-  /**
-   * Returns the cluster that is due first, or null if there are no clusters.
-   */
+  /** Returns the cluster that is due first, or null if there are no clusters. */
   private synchronized @Nullable ClusterWatch next() {
     ClusterWatch first = null;
     for (ClusterWatch cluster : clusters.values()) {
@@ -353,11 +345,11 @@ public final class Fleet implements AutoCloseable {
     return first;
   }
 
-  private void closeLeft() {
+  private void closeRemoved() {
     List<ClusterWatch> closing;
     synchronized (this) {
-      closing = List.copyOf(left);
-      left.clear();
+      closing = List.copyOf(removed);
+      removed.clear();
     }
     closing.forEach(ClusterWatch::close);
   }
@@ -375,7 +367,7 @@ public final class Fleet implements AutoCloseable {
       }
     }
     follow(List.of());
-    closeLeft();
+    closeRemoved();
     try {
       shared.close();
     } catch (Exception ignored) {

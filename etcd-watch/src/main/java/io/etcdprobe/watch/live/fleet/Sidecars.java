@@ -18,25 +18,24 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queries the sidecars of a cluster's members to find out which processes used the disk, CPU or memory. A sidecar is queried only while its member has a finding about one of these resources. This class is not thread-safe.
+ * Queries the sidecars of a cluster's members to find out which processes used the disk, CPU or
+ * memory. A sidecar is queried only while its member has a finding about one of these resources.
+ * This class is not thread-safe.
  */
 final class Sidecars implements AutoCloseable {
 
-  /**
-   * The interval between two requests to a sidecar.
-   */
-  static final long APART_NANOS = 10_000_000_000L;
+  /** The interval between two requests to a sidecar. */
+  static final long INTERVAL_NANOS = 10_000_000_000L;
 
   /**
-   * The error shown if a sidecar requires a login. A cluster's user and password are sent only to etcd.
+   * The error shown if a sidecar requires a login. A cluster's user and password are sent only to
+   * etcd.
    */
   private static final String PASSWORD =
       "it requires a password, but a fleet sends none. Require a client certificate instead"
           + " (client_auth_type)";
 
-  /**
-   * Fetches the latest report from a sidecar.
-   */
+  /** Fetches the latest report from a sidecar. */
   @FunctionalInterface
   interface Source {
 
@@ -56,10 +55,8 @@ final class Sidecars implements AutoCloseable {
   private final SleepClock clock;
   private final Source source;
 
-  /**
-   * The sidecars that are currently being queried, by member name.
-   */
-  private final Map<String, Sidecar> asked = new HashMap<>();
+  /** The sidecars that are currently being queried, by member name. */
+  private final Map<String, Sidecar> active = new HashMap<>();
 
   Sidecars(ClusterPlan plan, SleepClock clock, Source source) {
     this.plan = plan;
@@ -72,37 +69,35 @@ final class Sidecars implements AutoCloseable {
    *
    * @param received the arrival time, on the same clock as the cluster's findings
    */
-  private record Answer(WatchReport report, Instant received) {}
+  private record Response(WatchReport report, Instant received) {}
 
-  /**
-   * Tracks the requests to one sidecar and its latest response.
-   */
+  /** Tracks the requests to one sidecar and its latest response. */
   private final class Sidecar {
 
     private final URI address;
     private @Nullable Thread thread;
-    private long askedAt;
+    private long requestedAt;
 
     // These fields are written by the request thread.
-    private volatile @Nullable Answer latest;
+    private volatile @Nullable Response latest;
     private volatile String trouble = "";
 
     private Sidecar(URI address) {
       this.address = address;
     }
 
-    private void askIfDue(Runnable answered) {
+    private void requestIfDue(Runnable onResponse) {
       long now = clock.nanoTime();
-      if (thread == null || now - askedAt >= APART_NANOS) {
+      if (thread == null || now - requestedAt >= INTERVAL_NANOS) {
         end();
-        askedAt = now;
-        thread = clock.start(Thread.ofVirtual().name("sidecar"), () -> ask(answered));
+        requestedAt = now;
+        thread = clock.start(Thread.ofVirtual().name("sidecar"), () -> request(onResponse));
       }
     }
 
-    private void ask(Runnable answered) {
+    private void request(Runnable onResponse) {
       try {
-        latest = new Answer(source.latest(plan, address), clock.instant());
+        latest = new Response(source.latest(plan, address), clock.instant());
         trouble = "";
       } catch (SourceException failed) {
         trouble =
@@ -112,18 +107,20 @@ final class Sidecars implements AutoCloseable {
       } catch (InterruptedException ended) {
         return;
       }
-      answered.run();
+      onResponse.run();
     }
 
     private Finding complete(Finding finding) {
-      Answer answer = latest;
+      Response response = latest;
       // The sidecar stops naming a process when the stall is over, so an old response must not be
       // used.
       boolean current =
-          answer != null
-              && !answer.received().isBefore(finding.since())
-              && clock.instant().isBefore(answer.received().plusNanos(2 * APART_NANOS));
-      return answer != null && current ? SidecarUsers.complete(finding, answer.report()) : finding;
+          response != null
+              && !response.received().isBefore(finding.since())
+              && clock.instant().isBefore(response.received().plusNanos(2 * INTERVAL_NANOS));
+      return response != null && current
+          ? SidecarUsers.complete(finding, response.report())
+          : finding;
     }
 
     private void end() {
@@ -134,17 +131,18 @@ final class Sidecars implements AutoCloseable {
   }
 
   /**
-   * Returns the report with the resource-consuming processes that the sidecars have reported so far.
+   * Returns the report with the resource-consuming processes that the sidecars have reported so
+   * far.
    *
-   * @param answered a callback that runs on another thread when a request completes
+   * @param onResponse a callback that runs on another thread when a request completes
    */
-  WatchReport complete(WatchReport report, Runnable answered) {
+  WatchReport complete(WatchReport report, Runnable onResponse) {
     Set<String> concerned =
         report.findings().stream()
             .filter(SidecarUsers::mayKnow)
             .map(Finding::member)
             .collect(Collectors.toSet());
-    asked
+    active
         .entrySet()
         .removeIf(each -> {
           boolean over = !concerned.contains(each.getKey());
@@ -159,24 +157,25 @@ final class Sidecars implements AutoCloseable {
               ? plan.sidecars().of(URI.create(member.endpoint()))
               : null;
       if (address != null) {
-        Sidecar known = asked.get(member.name());
+        Sidecar known = active.get(member.name());
         Sidecar sidecar = known == null ? new Sidecar(address) : known;
-        asked.put(member.name(), sidecar);
-        sidecar.askIfDue(answered);
+        active.put(member.name(), sidecar);
+        sidecar.requestIfDue(onResponse);
       }
     }
-    return asked.isEmpty()
+    return active.isEmpty()
         ? report
         : report.withFindings(report.findings().stream().map(this::complete).toList());
   }
 
   private Finding complete(Finding finding) {
-    Sidecar sidecar = asked.get(finding.member());
+    Sidecar sidecar = active.get(finding.member());
     return sidecar == null ? finding : sidecar.complete(finding);
   }
 
   /**
-   * Returns one sentence that explains why a sidecar is not responding, or an empty string if all respond. Only the sidecars of members with a finding that needs action are considered.
+   * Returns one sentence that explains why a sidecar is not responding, or an empty string if all
+   * respond. Only the sidecars of members with a finding that needs action are considered.
    */
   String trouble(WatchReport report) {
     return report.findings().stream()
@@ -188,7 +187,7 @@ final class Sidecars implements AutoCloseable {
   }
 
   private String trouble(String member) {
-    Sidecar sidecar = asked.get(member);
+    Sidecar sidecar = active.get(member);
     return sidecar == null || sidecar.trouble.isEmpty()
         ? ""
         : "the sidecar of " + member + ": " + sidecar.trouble;
@@ -196,6 +195,6 @@ final class Sidecars implements AutoCloseable {
 
   @Override
   public void close() {
-    asked.values().forEach(Sidecar::end);
+    active.values().forEach(Sidecar::end);
   }
 }

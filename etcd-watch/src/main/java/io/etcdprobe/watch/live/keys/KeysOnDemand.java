@@ -15,37 +15,40 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Samples the written keys for 2s when they may explain a suspected problem, so that they are known by the time it becomes a finding. Sampling is repeated every five minutes, or sooner if a database starts to grow or grows much faster.
+ * Samples the written keys for 2s when they may explain a suspected problem, so that they are known
+ * by the time it becomes a finding. Sampling is repeated every five minutes, or sooner if a
+ * database starts to grow or grows much faster.
  *
- * <p>A finding names keys only from a sample that was taken while the finding was active. A finding about database size also requires that the sample accounts for the measured growth. This class is not thread-safe.
+ * <p>A finding names keys only from a sample that was taken while the finding was active. A finding
+ * about database size also requires that the sample accounts for the measured growth. This class is
+ * not thread-safe.
  */
 public final class KeysOnDemand implements AutoCloseable {
 
   /**
-   * The duration of a sample. It is long enough to see a few writes to a hot key, and short enough to finish before a finding is raised.
+   * The duration of a sample. It is long enough to see a few writes to a hot key, and short enough
+   * to finish before a finding is raised.
    */
-  static final long WATCHED_NANOS = 2_000_000_000L;
+  static final long SAMPLE_NANOS = 2_000_000_000L;
 
-  static final long APART_NANOS = 300_000_000_000L;
+  static final long INTERVAL_NANOS = 300_000_000_000L;
 
-  /**
-   * The minimum time between two samples.
-   */
-  static final long LEAST_APART_NANOS = APART_NANOS / 10;
-
-  /**
-   * The maximum age of a usable sample. Writes stop at the quota, so the last sample before that point must stay valid.
-   */
-  static final long VALID_NANOS = 2 * APART_NANOS;
+  /** The minimum time between two samples. */
+  static final long MIN_INTERVAL_NANOS = INTERVAL_NANOS / 10;
 
   /**
-   * The maximum time that a new finding waits for a running sample. Log lines and events contain only the initial text of a finding.
+   * The maximum age of a usable sample. Writes stop at the quota, so the last sample before that
+   * point must stay valid.
    */
-  static final long AWAITED_NANOS = 6_000_000_000L;
+  static final long VALID_NANOS = 2 * INTERVAL_NANOS;
 
   /**
-   * Watches the keys of a member.
+   * The maximum time that a new finding waits for a running sample. Log lines and events contain
+   * only the initial text of a finding.
    */
+  static final long MAX_WAIT_NANOS = 6_000_000_000L;
+
+  /** Watches the keys of a member. */
   @FunctionalInterface
   public interface Source {
 
@@ -59,9 +62,9 @@ public final class KeysOnDemand implements AutoCloseable {
 
   private final SleepClock clock;
   private final Source source;
-  private final boolean awaited;
+  private final boolean delayFindings;
   private @Nullable Thread thread;
-  private long begunAt;
+  private long startedAt;
   private @Nullable URI endpoint;
   private List<Finding> shown = List.of();
 
@@ -70,10 +73,8 @@ public final class KeysOnDemand implements AutoCloseable {
   private double growth;
   private double sampledGrowth;
 
-  /**
-   * The sample that accounted for the last measured growth, or null if none did.
-   */
-  private @Nullable ReadResult<KeyActivity> ofGrowth;
+  /** The sample that accounted for the last measured growth, or null if none did. */
+  private @Nullable ReadResult<KeyActivity> growthSample;
 
   // These fields are written by the sampling thread.
   private volatile @Nullable ReadResult<KeyActivity> latest;
@@ -84,32 +85,34 @@ public final class KeysOnDemand implements AutoCloseable {
    * Creates a sampler that is idle until a problem is suspected.
    *
    * @param clock the clock, which must be the one that the source uses
-   * @param awaited whether non-critical findings may be delayed by a few seconds, so that their initial text includes the keys
+   * @param delayFindings whether non-critical findings may be delayed by a few seconds, so that
+   *     their initial text includes the keys
    */
-  public KeysOnDemand(SleepClock clock, Source source, boolean awaited) {
+  public KeysOnDemand(SleepClock clock, Source source, boolean delayFindings) {
     this.clock = clock;
     this.source = source;
-    this.awaited = awaited;
+    this.delayFindings = delayFindings;
   }
 
   /**
    * Starts a key watch if one is needed and due.
    *
-   * @param suspected the causes of current findings and of suspected problems that may become findings
+   * @param suspected the causes of current findings and of suspected problems that may become
+   *     findings
    * @param endpoint the endpoint of the member to watch
    */
   public void look(Set<Cause> suspected, URI endpoint) {
     this.endpoint = endpoint;
     if (KeyEvidence.explains(suspected)) {
-      sampleAfter(APART_NANOS);
+      sampleAfter(INTERVAL_NANOS);
     }
   }
 
-  private void sampleAfter(long apartNanos) {
+  private void sampleAfter(long intervalNanos) {
     long now = clock.nanoTime();
     URI member = endpoint;
-    if (member != null && !running && (thread == null || now - begunAt >= apartNanos)) {
-      begunAt = now;
+    if (member != null && !running && (thread == null || now - startedAt >= intervalNanos)) {
+      startedAt = now;
       sampledGrowth = growth;
       running = true;
       thread = clock.start(Thread.ofVirtual().name("keys"), () -> watch(member));
@@ -118,7 +121,7 @@ public final class KeysOnDemand implements AutoCloseable {
 
   private void watch(URI endpoint) {
     try {
-      ReadResult<KeyActivity> result = source.watch(endpoint, WATCHED_NANOS);
+      ReadResult<KeyActivity> result = source.watch(endpoint, SAMPLE_NANOS);
       ReadError error = result.error();
       refused = error != null && error.refusal();
       if (result.ok()) {
@@ -138,7 +141,7 @@ public final class KeysOnDemand implements AutoCloseable {
    */
   public List<Finding> addTo(List<Finding> findings, Instant wall) {
     matchGrowth(findings, wall);
-    boolean waiting = awaited && running && clock.nanoTime() - begunAt < AWAITED_NANOS;
+    boolean waiting = delayFindings && running && clock.nanoTime() - startedAt < MAX_WAIT_NANOS;
     shown =
         findings.stream()
             .filter(finding -> !(waiting && canWait(finding, wall)))
@@ -148,7 +151,8 @@ public final class KeysOnDemand implements AutoCloseable {
   }
 
   /**
-   * Checks whether the latest sample accounts for the reported growth, and takes a new sample if it is out of date.
+   * Checks whether the latest sample accounts for the reported growth, and takes a new sample if it
+   * is out of date.
    */
   private void matchGrowth(List<Finding> findings, Instant wall) {
     List<Finding> growing =
@@ -161,19 +165,19 @@ public final class KeysOnDemand implements AutoCloseable {
     }
     boolean current = growing.stream().anyMatch(finding -> during(finding, sample, wall));
     if (current && KeyEvidence.accountsFor(keys, growth)) {
-      ofGrowth = sample;
+      growthSample = sample;
       return;
     }
-    ofGrowth = null;
+    growthSample = null;
     if (!current || growth > 2 * sampledGrowth) {
-      sampleAfter(LEAST_APART_NANOS);
+      sampleAfter(MIN_INTERVAL_NANOS);
     }
   }
 
   private Finding withKeys(Finding finding, Instant wall) {
     ReadResult<KeyActivity> sample = latest;
     if (finding.cause() != Cause.OVERLOAD) {
-      sample = ofGrowth;
+      sample = growthSample;
     } else if (sample != null && !during(finding, sample, wall)) {
       sample = null;
     }
@@ -197,7 +201,7 @@ public final class KeysOnDemand implements AutoCloseable {
   /** Returns whether a finding is new and can wait for the end of the sample. */
   private boolean canWait(Finding finding, Instant wall) {
     return finding.severity() != Severity.CRITICAL
-        && finding.since().isAfter(wall.minusNanos(AWAITED_NANOS))
+        && finding.since().isAfter(wall.minusNanos(MAX_WAIT_NANOS))
         && KeyEvidence.explains(Set.of(finding.cause()))
         && shown.stream()
             .noneMatch(

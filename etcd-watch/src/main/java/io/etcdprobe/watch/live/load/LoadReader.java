@@ -18,9 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Measures the load of a running member by comparing two readings of its metrics.
- */
+/** Measures the load of a running member by comparing two readings of its metrics. */
 public final class LoadReader {
 
   private final SleepClock clock;

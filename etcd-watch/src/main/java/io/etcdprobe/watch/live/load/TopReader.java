@@ -24,7 +24,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts a cluster's writes by watching the keys of one member, and meanwhile measures the database growth of all given members.
+ * Counts a cluster's writes by watching the keys of one member, and meanwhile measures the database
+ * growth of all given members.
  */
 public final class TopReader {
 
@@ -40,7 +41,8 @@ public final class TopReader {
    *
    * @param sources creates the connections
    * @param endpoints the client URLs, at least one
-   * @throws IllegalArgumentException if an endpoint is not a client URL. The message is meant for the user.
+   * @throws IllegalArgumentException if an endpoint is not a client URL. The message is meant for
+   *     the user.
    */
   public TopReader(MemberSources sources, List<URI> endpoints) {
     this.sources = sources;
@@ -48,7 +50,8 @@ public final class TopReader {
   }
 
   /**
-   * Stops the measurement early from another thread. The result contains what has been counted so far.
+   * Stops the measurement early from another thread. The result contains what has been counted so
+   * far.
    */
   public void stop() {
     stopped.countDown();
@@ -59,7 +62,8 @@ public final class TopReader {
   }
 
   /**
-   * Counts the writes and returns the report, or a one-line error for the user. Call this method only once.
+   * Counts the writes and returns the report, or a one-line error for the user. Call this method
+   * only once.
    *
    * @param nanos the duration of the measurement, greater than 0
    */
@@ -105,7 +109,8 @@ public final class TopReader {
   }
 
   /**
-   * Returns the endpoint to watch. Prefers a follower, because the leader is busier, then any voting member that responds, then the first endpoint.
+   * Returns the endpoint to watch. Prefers a follower, because the leader is busier, then any
+   * voting member that responds, then the first endpoint.
    */
   private URI quietest() {
     URI answering = null;
@@ -121,9 +126,7 @@ public final class TopReader {
     return answering == null ? members.getFirst().endpoint : answering;
   }
 
-  /**
-   * Polls one member's metrics on a dedicated thread.
-   */
+  /** Polls one member's metrics on a dedicated thread. */
   private final class Member {
 
     private final URI endpoint;
@@ -179,7 +182,8 @@ public final class TopReader {
     }
 
     /**
-     * Waits for the last reading and returns the database growth, or null if there are fewer than two readings.
+     * Waits for the last reading and returns the database growth, or null if there are fewer than
+     * two readings.
      */
     @Nullable DatabaseGrowth end() throws InterruptedException {
       if (thread != null) {

@@ -1,6 +1,4 @@
-/**
- * Measures the load of a running member, for {@code disk --like}.
- */
+/** Measures the load of a running member, for {@code disk --like}. */
 @NullMarked
 package io.etcdprobe.watch.live.load;
 

@@ -6,7 +6,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs an infrequent request in a background thread, one at a time. Call its methods from a single thread.
+ * Runs an infrequent request in a background thread, one at a time. Call its methods from a single
+ * thread.
  */
 final class BackgroundRequest<T> {
 
@@ -23,11 +24,11 @@ final class BackgroundRequest<T> {
   /**
    * Starts the request unless it is already running or its latest result is recent enough.
    *
-   * @param answerNanos the time after which a successful request is repeated
+   * @param successNanos the time after which a successful request is repeated
    * @param failureNanos the time after which a failed request is repeated
    */
-  void refresh(long answerNanos, long failureNanos, Callable<ReadResult<T>> request) {
-    if (running || !olderThan(answerNanos, failureNanos)) {
+  void refresh(long successNanos, long failureNanos, Callable<ReadResult<T>> request) {
+    if (running || !olderThan(successNanos, failureNanos)) {
       return;
     }
     running = true;
@@ -46,18 +47,17 @@ final class BackgroundRequest<T> {
             });
   }
 
-  private boolean olderThan(long answerNanos, long failureNanos) {
+  private boolean olderThan(long successNanos, long failureNanos) {
     ReadResult<T> last = latest;
-    return last == null || clock.nanoTime() - startedAt >= (last.ok() ? answerNanos : failureNanos);
+    return last == null
+        || clock.nanoTime() - startedAt >= (last.ok() ? successNanos : failureNanos);
   }
 
   boolean running() {
     return running;
   }
 
-  /**
-   * Returns the latest result, or null before the first one.
-   */
+  /** Returns the latest result, or null before the first one. */
   @Nullable ReadResult<T> latest() {
     return latest;
   }

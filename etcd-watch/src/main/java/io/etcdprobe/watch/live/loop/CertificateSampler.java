@@ -17,9 +17,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Reads the certificates at the members' client and peer URLs. Each read needs a new TLS handshake, because an open connection keeps the certificate that it started with.
+ * Reads the certificates at the members' client and peer URLs. Each read needs a new TLS handshake,
+ * because an open connection keeps the certificate that it started with.
  *
- * <p>Certificates are read hourly, and more often as their renewal comes due, so that a certificate is not reported after it was rotated. This class is not thread-safe.
+ * <p>Certificates are read hourly, and more often as their renewal comes due, so that a certificate
+ * is not reported after it was rotated. This class is not thread-safe.
  */
 final class CertificateSampler implements AutoCloseable {
 
@@ -31,9 +33,7 @@ final class CertificateSampler implements AutoCloseable {
   private final SleepClock clock;
   private final ClusterMembers members;
 
-  /**
-   * The certificate requests, by URL.
-   */
+  /** The certificate requests, by URL. */
   private Map<String, BackgroundRequest<List<Certificate>>> requests = Map.of();
 
   CertificateSampler(SleepClock clock, ClusterMembers members) {
@@ -41,9 +41,7 @@ final class CertificateSampler implements AutoCloseable {
     this.members = members;
   }
 
-  /**
-   * Identifies an https URL of a member whose certificate is read.
-   */
+  /** Identifies an https URL of a member whose certificate is read. */
   private record Target(Use use, String member, String url) {}
 
   private List<Target> targets() {
@@ -63,14 +61,16 @@ final class CertificateSampler implements AutoCloseable {
   }
 
   /**
-   * Returns an arbitrary source. Any source can read any URL, even if its own member is not responding.
+   * Returns an arbitrary source. Any source can read any URL, even if its own member is not
+   * responding.
    */
   private MemberSource source() {
     return members.samplers().iterator().next().source;
   }
 
   /**
-   * Starts the requests that are due, and returns the most recently read certificate chains. Peer certificates are omitted if the members do not verify their dates.
+   * Starts the requests that are due, and returns the most recently read certificate chains. Peer
+   * certificates are omitted if the members do not verify their dates.
    *
    * @param onDemand whether a can-stop check is in progress
    */
@@ -101,7 +101,8 @@ final class CertificateSampler implements AutoCloseable {
   }
 
   /**
-   * Returns the time until the first renewal in the chain is overdue, clamped to between one minute and one hour.
+   * Returns the time until the first renewal in the chain is overdue, clamped to between one minute
+   * and one hour.
    */
   private static Duration interval(List<Certificate> chain, Instant now) {
     long seconds =
@@ -124,9 +125,7 @@ final class CertificateSampler implements AutoCloseable {
     return results;
   }
 
-  /**
-   * Returns whether a request is in progress.
-   */
+  /** Returns whether a request is in progress. */
   boolean busy() {
     return requests.values().stream().anyMatch(BackgroundRequest::running);
   }

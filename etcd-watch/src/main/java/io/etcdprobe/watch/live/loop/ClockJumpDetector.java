@@ -1,15 +1,17 @@
 package io.etcdprobe.watch.live.loop;
 
 /**
- * Detects jumps of the wall clock relative to the monotonic clock. A machine suspend also counts as a jump, because it stops the monotonic clock. Call {@link #look} every second or two, from a single thread.
+ * Detects jumps of the wall clock relative to the monotonic clock. A machine suspend also counts as
+ * a jump, because it stops the monotonic clock. Call {@link #look} every second or two, from a
+ * single thread.
  */
 final class ClockJumpDetector {
 
   private static final long JUMP_NANOS = 500_000_000L;
   private static final long REMEMBERED_NANOS = 60_000_000_000L;
 
-  private boolean looked;
-  private long ahead;
+  private boolean initialized;
+  private long offset;
   private boolean jumped;
   private long jumpNanos;
   private long jumpedAt;
@@ -19,7 +21,8 @@ final class ClockJumpDetector {
    *
    * @param now the monotonic time, in nanoseconds
    * @param wallNanos the wall clock time at the same moment, in nanoseconds since the epoch
-   * @return the latest jump within the last minute in nanoseconds (positive means forward), or 0 if there was none
+   * @return the latest jump within the last minute in nanoseconds (positive means forward), or 0 if
+   *     there was none
    */
   long look(long now, long wallNanos) {
     if (jumps(now, wallNanos)) {
@@ -35,10 +38,10 @@ final class ClockJumpDetector {
    */
   boolean jumps(long now, long wallNanos) {
     long difference = wallNanos - now;
-    boolean jumps = looked && Math.abs(difference - ahead) > JUMP_NANOS;
-    jumpNanos = jumps ? difference - ahead : jumpNanos;
-    looked = true;
-    ahead = difference;
+    boolean jumps = initialized && Math.abs(difference - offset) > JUMP_NANOS;
+    jumpNanos = jumps ? difference - offset : jumpNanos;
+    initialized = true;
+    offset = difference;
     return jumps;
   }
 }

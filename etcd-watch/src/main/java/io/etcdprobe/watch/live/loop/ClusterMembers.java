@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks which endpoints of a cluster are watched, which member is at each, and which members join or leave. This class is not thread-safe.
+ * Tracks which endpoints of a cluster are watched, which member is at each, and which members join
+ * or leave. This class is not thread-safe.
  */
 final class ClusterMembers {
 
@@ -33,9 +34,7 @@ final class ClusterMembers {
   private final MembershipTracker tracker = new MembershipTracker();
   private final Map<URI, MemberSampler> samplers = new LinkedHashMap<>();
 
-  /**
-   * The cluster's member list, or null if no member has returned one yet.
-   */
+  /** The cluster's member list, or null if no member has returned one yet. */
   private @Nullable ReadResult<List<MemberInfo>> list;
 
   /**
@@ -56,9 +55,7 @@ final class ClusterMembers {
     samplers.put(endpoint, sampling.apply(endpoint));
   }
 
-  /**
-   * Returns the samplers of all watched endpoints.
-   */
+  /** Returns the samplers of all watched endpoints. */
   Collection<MemberSampler> samplers() {
     return samplers.values();
   }
@@ -67,22 +64,19 @@ final class ClusterMembers {
     return samplers.values().stream().map(sampler -> sampler.member).toList();
   }
 
-  /**
-   * Returns the member at the first endpoint. If there is a local member, it is this one.
-   */
+  /** Returns the member at the first endpoint. If there is a local member, it is this one. */
   WatchedMember first() {
     return samplers.values().iterator().next().member;
   }
 
-  /**
-   * Returns the cluster's member list, or an empty list if it is unknown.
-   */
+  /** Returns the cluster's member list, or an empty list if it is unknown. */
   List<MemberInfo> listed() {
     return list == null || list.answer() == null ? List.of() : list.answer();
   }
 
   /**
-   * Returns the member list if it is known, otherwise the first failure to read it, or null if there is neither.
+   * Returns the member list if it is known, otherwise the first failure to read it, or null if
+   * there is neither.
    */
   @Nullable ReadResult<List<MemberInfo>> list() {
     if (list != null) {
@@ -116,7 +110,8 @@ final class ClusterMembers {
   }
 
   /**
-   * Returns the source of an up-to-date member or, without a quorum, of any member that responds. Returns null if no member responds or the member list has not been requested yet.
+   * Returns the source of an up-to-date member or, without a quorum, of any member that responds.
+   * Returns null if no member responds or the member list has not been requested yet.
    */
   @Nullable MemberSource anySource() {
     if (list() == null) {
@@ -153,31 +148,32 @@ final class ClusterMembers {
   }
 
   /**
-   * Identifies the member at each endpoint from the latest responses. Then starts watching members that joined, and stops watching discovered members that left.
+   * Identifies the member at each endpoint from the latest responses. Then starts watching members
+   * that joined, and stops watching discovered members that left.
    *
    * @param now the monotonic time, in nanoseconds
    */
   void update(long now) {
-    recogniseProxies();
+    detectProxies();
     ReadResult<List<MemberInfo>> led = latestList(true);
     ReadResult<List<MemberInfo>> latest = led == null ? latestList(false) : led;
     list = latest == null ? list : latest;
     watched().forEach(this::identify);
-    watched().forEach(this::recogniseLeft);
+    watched().forEach(this::detectRemovedMember);
     if (list != null) {
       follow(now);
       tracker.see(listed(), list.endNanos());
     }
   }
 
-  private void recogniseProxies() {
+  private void detectProxies() {
     List<WatchedMember> watched = watched();
     String cluster = ProxyDetector.cluster(watched);
     for (WatchedMember member : watched) {
       boolean wasForeign = member.foreign();
       member.unwatched = ProxyDetector.of(member, cluster);
       if (member.foreign() && !wasForeign) {
-        leaders.beginAnew();
+        leaders.reset();
       }
       if (member.unwatched != null) {
         member.id = "";
@@ -187,7 +183,9 @@ final class ClusterMembers {
   }
 
   /**
-   * Returns the latest member list regardless of its age, because a cluster that is down keeps its size. A partitioned member misses membership changes, so its list should be used only if there is no other.
+   * Returns the latest member list regardless of its age, because a cluster that is down keeps its
+   * size. A partitioned member misses membership changes, so its list should be used only if there
+   * is no other.
    *
    * @param led whether to use only lists from members that had a leader
    */
@@ -211,7 +209,8 @@ final class ClusterMembers {
   }
 
   /**
-   * Sets the ID and name of a member. An unresponsive member keeps its name, unless it left the cluster and the member list shows another member at its endpoint.
+   * Sets the ID and name of a member. An unresponsive member keeps its name, unless it left the
+   * cluster and the member list shows another member at its endpoint.
    */
   private void identify(WatchedMember member) {
     if (member.unwatched != null) {
@@ -235,9 +234,10 @@ final class ClusterMembers {
   }
 
   /**
-   * Detects a configured endpoint that stopped responding because its member left the cluster, so that it is not reported as a member that is down.
+   * Detects a configured endpoint that stopped responding because its member left the cluster, so
+   * that it is not reported as a member that is down.
    */
-  private void recogniseLeft(WatchedMember member) {
+  private void detectRemovedMember(WatchedMember member) {
     URI endpoint = member.endpoint;
     if (!listed().isEmpty()
         && options.endpoints().contains(endpoint)
@@ -282,18 +282,14 @@ final class ClusterMembers {
     }
   }
 
-  /**
-   * Returns the IDs of the identified members, by endpoint.
-   */
+  /** Returns the IDs of the identified members, by endpoint. */
   private Map<URI, String> ids() {
     return watched().stream()
         .filter(member -> !member.id.isEmpty())
         .collect(Collectors.toMap(member -> member.endpoint, member -> member.id));
   }
 
-  /**
-   * Returns the watched members. A member that is reachable at two addresses is included once.
-   */
+  /** Returns the watched members. A member that is reachable at two addresses is included once. */
   Collection<WatchedMember> met() {
     Map<String, WatchedMember> met = new LinkedHashMap<>();
     for (WatchedMember member : watched()) {
@@ -307,15 +303,14 @@ final class ClusterMembers {
     return met.values();
   }
 
-  /**
-   * Returns the size and composition of the cluster, as far as they are known.
-   */
+  /** Returns the size and composition of the cluster, as far as they are known. */
   Membership membership(List<MemberWindow> members, long now) {
     return tracker.membership(listed(), members, now);
   }
 
   /**
-   * Returns the cluster's latest alarms, or an empty list if the reading is too old or the alarms were disarmed since.
+   * Returns the cluster's latest alarms, or an empty list if the reading is too old or the alarms
+   * were disarmed since.
    */
   List<Alarm> alarms(long now) {
     ReadResult<List<Alarm>> latest = null;
@@ -324,7 +319,7 @@ final class ClusterMembers {
       if (outcome != null
           && !member.foreign()
           && outcome.ok()
-          && now - outcome.endNanos() < options.rareHoldsNanos()
+          && now - outcome.endNanos() < options.rareValidityNanos()
           && (latest == null || outcome.endNanos() - latest.endNanos() > 0)) {
         latest = outcome;
       }
@@ -335,7 +330,8 @@ final class ClusterMembers {
   }
 
   /**
-   * Returns whether a test write succeeded after the given time, which an active alarm would have prevented.
+   * Returns whether a test write succeeded after the given time, which an active alarm would have
+   * prevented.
    */
   private boolean wroteAfter(long nanos) {
     return watched().stream()
@@ -345,7 +341,8 @@ final class ClusterMembers {
   }
 
   /**
-   * Returns the endpoints that do not belong to a member, and the listed members that are not watched.
+   * Returns the endpoints that do not belong to a member, and the listed members that are not
+   * watched.
    */
   List<UnwatchedMember> unwatched() {
     List<UnwatchedMember> unwatched = new ArrayList<>();

@@ -14,7 +14,8 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a member's WAL stalls for one day, which is longer than readings are kept. This class is thread-safe.
+ * Keeps a member's WAL stalls for one day, which is longer than readings are kept. This class is
+ * thread-safe.
  */
 final class DailyStalls {
 
@@ -28,13 +29,12 @@ final class DailyStalls {
   private final Deque<WalStall> stalls = new ArrayDeque<>();
   private @Nullable MetricsReading before;
 
-  /**
-   * The time at which {@link #before} was requested.
-   */
+  /** The time at which {@link #before} was requested. */
   private long beforeNanos;
 
   /**
-   * The mean fdatasync duration in seconds, from the last reading that had enough events and no stall.
+   * The mean fdatasync duration in seconds, from the last reading that had enough events and no
+   * stall.
    */
   private double usual = Double.NaN;
 
@@ -42,7 +42,9 @@ final class DailyStalls {
    * Creates an empty stall history.
    *
    * @param stallNanos the minimum duration of a stall that is kept
-   * @param fsyncs receives the fdatasyncs between two readings and the estimated duration of the slowest, in nanoseconds. It is not called after a gap of one heatmap column or more, because the time of the fdatasyncs is then unknown.
+   * @param fsyncs receives the fdatasyncs between two readings and the estimated duration of the
+   *     slowest, in nanoseconds. It is not called after a gap of one heatmap column or more,
+   *     because the time of the fdatasyncs is then unknown.
    */
   DailyStalls(long stallNanos, ObjLongConsumer<Buckets> fsyncs) {
     this.fsyncs = fsyncs;
@@ -52,7 +54,8 @@ final class DailyStalls {
   /**
    * Adds a metrics reading and records a stall if it shows one.
    *
-   * @return the estimated duration of the slowest WAL fdatasync since the previous reading in nanoseconds, or 0 if it is unknown
+   * @return the estimated duration of the slowest WAL fdatasync since the previous reading in
+   *     nanoseconds, or 0 if it is unknown
    */
   synchronized long see(ReadResult<MetricsReading> outcome) {
     MetricsReading now = outcome.answer();
@@ -83,9 +86,7 @@ final class DailyStalls {
     return nanos;
   }
 
-  /**
-   * Discards the previous reading, because the time that has passed since then is unknown.
-   */
+  /** Discards the previous reading, because the time that has passed since then is unknown. */
   synchronized void interrupt() {
     before = null;
   }

@@ -27,7 +27,9 @@ import java.util.stream.Stream;
 /**
  * Collects the readings for a {@link DataComparison}. This class is not thread-safe.
  *
- * <p>The regular reads of two members are seconds apart, so on a busy cluster they miss a small difference in revisions. A series of back-to-back reads detects it. Hashes are expensive, so they are requested only during a CORRUPT alarm, after a difference was found, or for can-stop.
+ * <p>The regular reads of two members are seconds apart, so on a busy cluster they miss a small
+ * difference in revisions. A series of back-to-back reads detects it. Hashes are expensive, so they
+ * are requested only during a CORRUPT alarm, after a difference was found, or for can-stop.
  */
 final class DataSampler implements AutoCloseable {
 
@@ -35,7 +37,9 @@ final class DataSampler implements AutoCloseable {
   private static final long ON_DEMAND_NANOS = 60 * Lookback.SECOND;
 
   /**
-   * The largest database that is hashed, unless the CORRUPT alarm already blocks writes. A member cannot commit to its database while it computes a hash, which takes about 40ms per 100 MB of large values.
+   * The largest database that is hashed, unless the CORRUPT alarm already blocks writes. A member
+   * cannot commit to its database while it computes a hash, which takes about 40ms per 100 MB of
+   * large values.
    */
   private static final long LARGEST_HASHED_BYTES = 128_000_000;
 
@@ -43,20 +47,17 @@ final class DataSampler implements AutoCloseable {
   private final String key;
   private final BackgroundRequest<List<RevisionRead>> revisions;
 
-  /**
-   * The IDs of the members in the latest series of reads.
-   */
+  /** The IDs of the members in the latest series of reads. */
   private Set<String> visited = Set.of();
 
-  /**
-   * The running hash requests, by member ID. Their results are used once all have finished.
-   */
+  /** The running hash requests, by member ID. Their results are used once all have finished. */
   private final Map<String, BackgroundRequest<DataHash>> pending = new HashMap<>();
 
   private final Map<String, DataHash> hashes = new HashMap<>();
 
   /**
-   * The IDs of the members in the latest round of hash requests, including those whose request failed.
+   * The IDs of the members in the latest round of hash requests, including those whose request
+   * failed.
    */
   private final Set<String> hashed = new HashSet<>();
 
@@ -73,9 +74,7 @@ final class DataSampler implements AutoCloseable {
     this.revisions = new BackgroundRequest<>(clock);
   }
 
-  /**
-   * Returns the latest revisions and hashes.
-   */
+  /** Returns the latest revisions and hashes. */
   DataComparison latest() {
     if (hashing() && pending.values().stream().noneMatch(BackgroundRequest::running)) {
       hashes.clear();
@@ -94,9 +93,7 @@ final class DataSampler implements AutoCloseable {
     return !pending.isEmpty();
   }
 
-  /**
-   * Returns whether a request is in progress.
-   */
+  /** Returns whether a request is in progress. */
   boolean busy() {
     return hashing() || revisions.running();
   }
@@ -104,7 +101,8 @@ final class DataSampler implements AutoCloseable {
   /**
    * Starts the requests that are due.
    *
-   * @param sources the sources of the members that responded to their latest linearizable read, by member ID
+   * @param sources the sources of the members that responded to their latest linearizable read, by
+   *     member ID
    * @param suspected whether the readings so far show a difference between members
    * @param onDemand whether a can-stop check is in progress
    */
@@ -142,7 +140,8 @@ final class DataSampler implements AutoCloseable {
   }
 
   /**
-   * Reads the revision of every member twice, so that each member is read between two reads of every other member.
+   * Reads the revision of every member twice, so that each member is read between two reads of
+   * every other member.
    */
   private ReadResult<List<RevisionRead>> readInTurn(Map<String, MemberSource> sources) {
     long start = clock.nanoTime();
@@ -156,7 +155,8 @@ final class DataSampler implements AutoCloseable {
   }
 
   /**
-   * Returns whether the member has refused a connection since it was hashed, so that it may have restarted with different data.
+   * Returns whether the member has refused a connection since it was hashed, so that it may have
+   * restarted with different data.
    */
   private boolean restarted(MemberWindow member) {
     return member.raft().stream()
@@ -166,7 +166,8 @@ final class DataSampler implements AutoCloseable {
   }
 
   /**
-   * Requests the hash of the same revision from all members. An outlier's revision is not used, because the data may differ only after that revision.
+   * Requests the hash of the same revision from all members. An outlier's revision is not used,
+   * because the data may differ only after that revision.
    */
   private void hash(ClusterWindow window, Map<String, MemberSource> sources) {
     Map<Long, Long> lowestByDifferences = new TreeMap<>();

@@ -10,21 +10,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the history of a member's database size for longer than readings are kept. The history is reset when the member restarts, because a restored database has a different size. This class is thread-safe.
+ * Keeps the history of a member's database size for longer than readings are kept. The history is
+ * reset when the member restarts, because a restored database has a different size. This class is
+ * thread-safe.
  */
 final class DatabaseSizes {
 
-  /**
-   * The minimum time between two recorded sizes, which limits the history to about 600 entries.
-   */
-  private static final long APART_NANOS = 1_900_000_000L;
+  /** The minimum time between two recorded sizes, which limits the history to about 600 entries. */
+  private static final long MIN_INTERVAL_NANOS = 1_900_000_000L;
 
   private final Deque<DatabaseSize> sizes = new ArrayDeque<>();
   private @Nullable MetricsReading before;
 
-  /**
-   * Records the database size from a reading, if it contains one.
-   */
+  /** Records the database size from a reading, if it contains one. */
   synchronized void see(ReadResult<MetricsReading> outcome) {
     MetricsReading now = outcome.answer();
     DatabaseSize size = DatabaseSize.of(outcome);
@@ -35,7 +33,7 @@ final class DatabaseSizes {
       sizes.clear();
     }
     before = now;
-    if (sizes.isEmpty() || size.nanos() - sizes.getLast().nanos() >= APART_NANOS) {
+    if (sizes.isEmpty() || size.nanos() - sizes.getLast().nanos() >= MIN_INTERVAL_NANOS) {
       sizes.addLast(size);
     }
     while (size.nanos() - sizes.getFirst().nanos() > QuotaForecast.KEPT_NANOS) {
@@ -43,16 +41,12 @@ final class DatabaseSizes {
     }
   }
 
-  /**
-   * Clears the history, because the time since the last reading is unknown.
-   */
+  /** Clears the history, because the time since the last reading is unknown. */
   synchronized void clear() {
     sizes.clear();
   }
 
-  /**
-   * Returns the sizes recorded since the member last started, oldest first.
-   */
+  /** Returns the sizes recorded since the member last started, oldest first. */
   synchronized List<DatabaseSize> all() {
     return List.copyOf(sizes);
   }

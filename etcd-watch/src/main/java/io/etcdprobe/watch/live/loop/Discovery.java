@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Uses the cluster's member list to find members beyond the configured endpoints. A discovered endpoint is watched until its member leaves or moves to another address. This class is not thread-safe.
+ * Uses the cluster's member list to find members beyond the configured endpoints. A discovered
+ * endpoint is watched until its member leaves or moves to another address. This class is not
+ * thread-safe.
  */
 final class Discovery {
 
-  /**
-   * The delay before retrying an address that led to the wrong member.
-   */
+  /** The delay before retrying an address that led to the wrong member. */
   private static final long MISLED_NANOS = Duration.ofMinutes(10).toNanos();
 
   private final Set<URI> given;
@@ -181,7 +181,8 @@ final class Discovery {
   }
 
   /**
-   * Returns whether a different member of the cluster was found at the endpoint. This happens when all members advertise the same URL, such as {@code http://localhost:2379}.
+   * Returns whether a different member of the cluster was found at the endpoint. This happens when
+   * all members advertise the same URL, such as {@code http://localhost:2379}.
    */
   private static boolean taken(
       URI endpoint, MemberInfo member, List<MemberInfo> listed, Map<URI, String> ids) {
@@ -190,9 +191,7 @@ final class Discovery {
         && listed.stream().anyMatch(other -> other.id().equals(found));
   }
 
-  /**
-   * Returns whether the endpoint is one of the member's client URLs.
-   */
+  /** Returns whether the endpoint is one of the member's client URLs. */
   static boolean serves(MemberInfo member, URI endpoint) {
     String plain = plain(endpoint.toString());
     return member.clientUrls().stream().anyMatch(url -> plain(url).equals(plain));
@@ -202,15 +201,14 @@ final class Discovery {
     return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
   }
 
-  /**
-   * Returns the member's usable client URLs.
-   */
+  /** Returns the member's usable client URLs. */
   private Stream<URI> endpoints(MemberInfo member) {
     return member.clientUrls().stream().filter(url -> unusable(url) == null).map(URI::create);
   }
 
   /**
-   * Returns the reason why a URL cannot be used, or null if it can. Unencrypted URLs are rejected if the configured endpoints use TLS, so that a tampered member list cannot expose the password.
+   * Returns the reason why a URL cannot be used, or null if it can. Unencrypted URLs are rejected
+   * if the configured endpoints use TLS, so that a tampered member list cannot expose the password.
    */
   private @Nullable String unusable(String url) {
     String why = ClientUrl.unusable(url);

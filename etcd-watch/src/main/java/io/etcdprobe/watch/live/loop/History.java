@@ -7,7 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a limited number of the latest results from one source, oldest first. Results also expire by age, but a minimum number is always kept. This class is thread-safe.
+ * Keeps a limited number of the latest results from one source, oldest first. Results also expire
+ * by age, but a minimum number is always kept. This class is thread-safe.
  */
 final class History<T> {
 
@@ -18,16 +19,12 @@ final class History<T> {
   private final long keptNanos;
   private final Deque<ReadResult<T>> outcomes = new ArrayDeque<>();
 
-  private @Nullable T lastAnswer;
+  private @Nullable T lastResponse;
 
-  /**
-   * The monotonic time at which the pending request was sent, or null if there is none.
-   */
+  /** The monotonic time at which the pending request was sent, or null if there is none. */
   private @Nullable Long sentNanos;
 
-  /**
-   * The cached result of {@link #all}, or null if the history has changed since.
-   */
+  /** The cached result of {@link #all}, or null if the history has changed since. */
   private @Nullable List<ReadResult<T>> copy;
 
   /**
@@ -51,9 +48,7 @@ final class History<T> {
     this.keptNanos = keptNanos;
   }
 
-  /**
-   * Records that a request was sent. The request is pending until its result is added.
-   */
+  /** Records that a request was sent. The request is pending until its result is added. */
   synchronized void sent(long nowNanos) {
     sentNanos = nowNanos;
   }
@@ -75,20 +70,19 @@ final class History<T> {
     }
     outcomes.addLast(outcome);
     if (outcome.ok()) {
-      lastAnswer = outcome.answer();
+      lastResponse = outcome.answer();
     }
   }
 
-  /**
-   * Drops all results. The {@link #last} successful response remains available.
-   */
+  /** Drops all results. The {@link #last} successful response remains available. */
   synchronized void clear() {
     copy = null;
     outcomes.clear();
   }
 
   /**
-   * Returns all results, oldest first. The same list instance is returned until the history changes.
+   * Returns all results, oldest first. The same list instance is returned until the history
+   * changes.
    */
   synchronized List<ReadResult<T>> all() {
     List<ReadResult<T>> all = copy;
@@ -100,40 +94,38 @@ final class History<T> {
   }
 
   /**
-   * Returns the last successful response regardless of its age, or null if there has never been one.
+   * Returns the last successful response regardless of its age, or null if there has never been
+   * one.
    */
   synchronized @Nullable T last() {
-    return lastAnswer;
+    return lastResponse;
   }
 
   /**
-   * Returns the lowest latency among the successful results in nanoseconds, or {@link Long#MAX_VALUE} if there are none.
+   * Returns the lowest latency among the successful results in nanoseconds, or {@link
+   * Long#MAX_VALUE} if there are none.
    */
-  synchronized long quickest() {
-    long quickest = Long.MAX_VALUE;
+  synchronized long minLatency() {
+    long minLatency = Long.MAX_VALUE;
     for (ReadResult<T> outcome : outcomes) {
       if (outcome.ok()) {
-        quickest = Math.min(quickest, outcome.nanos());
+        minLatency = Math.min(minLatency, outcome.nanos());
       }
     }
-    return quickest;
+    return minLatency;
   }
 
   synchronized @Nullable ReadResult<T> latest() {
     return outcomes.peekLast();
   }
 
-  /**
-   * Returns whether the latest request succeeded.
-   */
+  /** Returns whether the latest request succeeded. */
   boolean answers() {
     ReadResult<T> latest = latest();
     return latest != null && latest.ok();
   }
 
-  /**
-   * Returns whether the latest request failed.
-   */
+  /** Returns whether the latest request failed. */
   boolean fails() {
     ReadResult<T> latest = latest();
     return latest != null && !latest.ok();

@@ -14,7 +14,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Collects the readings that only can-stop needs, each in a background thread. The v2 store is normally read hourly. During a can-stop check it is read more often, and the hold key is read too. This class is not thread-safe.
+ * Collects the readings that only can-stop needs, each in a background thread. The v2 store is
+ * normally read hourly. During a can-stop check it is read more often, and the hold key is read
+ * too. This class is not thread-safe.
  */
 final class Inspector implements AutoCloseable {
 
@@ -35,7 +37,8 @@ final class Inspector implements AutoCloseable {
   /**
    * Starts the requests that are due, and returns the latest results.
    *
-   * @param sources the sources of the members that responded to their latest linearizable read, by member ID
+   * @param sources the sources of the members that responded to their latest linearizable read, by
+   *     member ID
    * @param certificates the latest certificate results for the peer URLs, by member ID
    * @param hashing whether hashes of the members' data are being computed
    * @param onDemand whether a can-stop check is in progress

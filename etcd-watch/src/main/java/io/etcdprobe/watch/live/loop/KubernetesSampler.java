@@ -23,19 +23,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the keys of the Kubernetes API servers from one member in the background, and finds the members that share a node with an API server. This class is not thread-safe.
+ * Reads the keys of the Kubernetes API servers from one member in the background, and finds the
+ * members that share a node with an API server. This class is not thread-safe.
  */
 final class KubernetesSampler implements AutoCloseable {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /**
-   * The normal polling interval, which matches how often an API server renews its key.
-   */
+  /** The normal polling interval, which matches how often an API server renews its key. */
   private static final long ROUTINE_NANOS = 10 * SECOND;
 
   /**
-   * The polling interval if the cluster has no Kubernetes data or reading the keys is not permitted.
+   * The polling interval if the cluster has no Kubernetes data or reading the keys is not
+   * permitted.
    */
   private static final long RARE_NANOS = 60 * SECOND;
 
@@ -116,7 +116,8 @@ final class KubernetesSampler implements AutoCloseable {
   }
 
   /**
-   * Maps each address to the ID of the member that has it. An address that several members share, such as a load balancer's, is omitted.
+   * Maps each address to the ID of the member that has it. An address that several members share,
+   * such as a load balancer's, is omitted.
    */
   private Map<String, String> nodes(Set<String> addresses, List<MemberInfo> listed)
       throws InterruptedException {
@@ -150,7 +151,8 @@ final class KubernetesSampler implements AutoCloseable {
   }
 
   /**
-   * Resolves a host with caching. Keeps the previous addresses if the name no longer resolves, for example because its node is down.
+   * Resolves a host with caching. Keeps the previous addresses if the name no longer resolves, for
+   * example because its node is down.
    */
   private List<InetAddress> resolve(ClientUrl url) throws InterruptedException {
     Lookup known = lookups.get(url.host());

@@ -8,9 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records leader changes. A change is identified by its term and leader, so it counts once even if several members report it or a member's own counter resets. The first leader seen is not a change. A reelection in a new term is a change, because the leadership was lost in between.
+ * Records leader changes. A change is identified by its term and leader, so it counts once even if
+ * several members report it or a member's own counter resets. The first leader seen is not a
+ * change. A reelection in a new term is a change, because the leadership was lost in between.
  *
- * <p>Terms never decrease, except when a cluster is restored from a snapshot. A leader of an old term that has no quorum loses its followers within the election timeout. So if no member has reported the highest term for longer than that, and a member has a leader in a lower term, the cluster is treated as restored.
+ * <p>Terms never decrease, except when a cluster is restored from a snapshot. A leader of an old
+ * term that has no quorum loses its followers within the election timeout. So if no member has
+ * reported the highest term for longer than that, and a member has a leader in a lower term, the
+ * cluster is treated as restored.
  */
 final class LeaderLog {
 
@@ -28,9 +33,7 @@ final class LeaderLog {
   private String leader = "";
   private long count;
 
-  /**
-   * Whether the leader has stepped down within its own term.
-   */
+  /** Whether the leader has stepped down within its own term. */
   private boolean steppedDown;
 
   /**
@@ -54,9 +57,7 @@ final class LeaderLog {
     return changed;
   }
 
-  /**
-   * Records a member's metrics, which show whether it handled a MoveLeader request.
-   */
+  /** Records a member's metrics, which show whether it handled a MoveLeader request. */
   synchronized void see(ReadResult<MetricsReading> metrics) {
     moves.see(metrics);
   }
@@ -84,10 +85,8 @@ final class LeaderLog {
     return true;
   }
 
-  /**
-   * Clears the log, because some of its entries came from another cluster.
-   */
-  synchronized void beginAnew() {
+  /** Clears the log, because some of its entries came from another cluster. */
+  synchronized void reset() {
     changes.clear();
     moves = new LeaderMoves(KEPT);
     term = -1;
@@ -99,9 +98,7 @@ final class LeaderLog {
     return new ArrayList<>(changes);
   }
 
-  /**
-   * Returns the times of the {@link #changes} that were planned leadership transfers.
-   */
+  /** Returns the times of the {@link #changes} that were planned leadership transfers. */
   synchronized List<Long> moves() {
     return moves.times();
   }
@@ -114,16 +111,12 @@ final class LeaderLog {
     return count;
   }
 
-  /**
-   * Returns the term of the last reported leader, or 0 if there has been none.
-   */
+  /** Returns the term of the last reported leader, or 0 if there has been none. */
   synchronized long term() {
     return Math.max(0, term);
   }
 
-  /**
-   * Returns the ID of the last reported leader, or an empty string if there has been none.
-   */
+  /** Returns the ID of the last reported leader, or an empty string if there has been none. */
   synchronized String leader() {
     return leader;
   }

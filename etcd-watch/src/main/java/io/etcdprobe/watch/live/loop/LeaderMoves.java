@@ -11,16 +11,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Identifies the leader changes that were planned moves (leadership transfers). This class is not thread-safe.
+ * Identifies the leader changes that were planned moves (leadership transfers). This class is not
+ * thread-safe.
  *
  * <p>A change is a move only if the previous leader meets both conditions:
  *
  * <ul>
- * <li>It voted for its successor in the very next term, and was not seen to step down before. A leader ignores all vote requests except those of a transfer (raft.go, Step, campaignTransfer). The vote alone is not enough, because a leader that lost its quorum or restarted also votes.
- * <li>It completed a MoveLeader request at that time. The request alone is not enough, because it also succeeds if it names the current leader, or if its target wins an ordinary election while the leader's disk hangs (server.go, MoveLeader).
+ *   <li>It voted for its successor in the very next term, and was not seen to step down before. A
+ *       leader ignores all vote requests except those of a transfer (raft.go, Step,
+ *       campaignTransfer). The vote alone is not enough, because a leader that lost its quorum or
+ *       restarted also votes.
+ *   <li>It completed a MoveLeader request at that time. The request alone is not enough, because it
+ *       also succeeds if it names the current leader, or if its target wins an ordinary election
+ *       while the leader's disk hangs (server.go, MoveLeader).
  * </ul>
  *
- * <p>A leader that shuts down also transfers its leadership, but neither condition can be observed then.
+ * <p>A leader that shuts down also transfers its leadership, but neither condition can be observed
+ * then.
  */
 final class LeaderMoves {
 
@@ -28,7 +35,8 @@ final class LeaderMoves {
   private record Change(String from, String to, long term, long nanos) {}
 
   /**
-   * Holds the number of MoveLeader requests that an etcd process had completed, and the time at which its metrics were requested.
+   * Holds the number of MoveLeader requests that an etcd process had completed, and the time at
+   * which its metrics were requested.
    */
   private record Counter(double processStart, double requests, long nanos) {}
 
@@ -36,7 +44,8 @@ final class LeaderMoves {
   private record Request(String member, long fromNanos, long toNanos) {
 
     /**
-     * Returns whether this request could have caused the change. Allows some tolerance, because changes are detected by polling.
+     * Returns whether this request could have caused the change. Allows some tolerance, because
+     * changes are detected by polling.
      */
     boolean matches(Change change) {
       return member.equals(change.from)
@@ -54,15 +63,14 @@ final class LeaderMoves {
   private final List<Long> times = new ArrayList<>();
   private long count;
 
-  /**
-   * Creates a tracker that keeps at most {@code kept} changes, requests and moves.
-   */
+  /** Creates a tracker that keeps at most {@code kept} changes, requests and moves. */
   LeaderMoves(int kept) {
     this.kept = kept;
   }
 
   /**
-   * Records a possible move. Call this for a leader change that took exactly one term, if the old leader had not stepped down.
+   * Records a possible move. Call this for a leader change that took exactly one term, if the old
+   * leader had not stepped down.
    */
   void consider(String from, String to, long term, long nanos) {
     if (!from.equals(to)) {
@@ -70,9 +78,7 @@ final class LeaderMoves {
     }
   }
 
-  /**
-   * Checks a member's Raft state for the previous leader's vote for its successor.
-   */
+  /** Checks a member's Raft state for the previous leader's vote for its successor. */
   void see(RaftReading raft) {
     for (Change change : List.copyOf(awaitingVote)) {
       if (change.from.equals(raft.memberId()) && raft.term() >= change.term) {
@@ -85,9 +91,7 @@ final class LeaderMoves {
     }
   }
 
-  /**
-   * Checks a member's metrics for newly completed MoveLeader requests.
-   */
+  /** Checks a member's metrics for newly completed MoveLeader requests. */
   void see(ReadResult<MetricsReading> result) {
     MetricsReading page = result.answer();
     if (page == null) {
@@ -130,16 +134,12 @@ final class LeaderMoves {
     list.add(element);
   }
 
-  /**
-   * Returns the times of the latest moves, as passed to {@link #consider}.
-   */
+  /** Returns the times of the latest moves, as passed to {@link #consider}. */
   List<Long> times() {
     return List.copyOf(times);
   }
 
-  /**
-   * Returns the total number of moves.
-   */
+  /** Returns the total number of moves. */
   long count() {
     return count;
   }

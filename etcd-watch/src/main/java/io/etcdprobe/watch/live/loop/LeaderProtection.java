@@ -21,7 +21,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a {@link Protector} on a live watch. It reads the hold key, sends MoveLeader requests and saves the state, all in the background. Call it only from the evaluation thread.
+ * Runs a {@link Protector} on a live watch. It reads the hold key, sends MoveLeader requests and
+ * saves the state, all in the background. Call it only from the evaluation thread.
  */
 final class LeaderProtection implements AutoCloseable {
 
@@ -36,7 +37,8 @@ final class LeaderProtection implements AutoCloseable {
   private final BackgroundRequest<Optional<StopHold>> hold;
 
   /**
-   * The wall clock time at startup. The limits use this plus the elapsed time, so that a clock jump cannot end them early.
+   * The wall clock time at startup. The limits use this plus the elapsed time, so that a clock jump
+   * cannot end them early.
    */
   private final Instant startedAt;
 
@@ -65,7 +67,8 @@ final class LeaderProtection implements AutoCloseable {
   }
 
   /**
-   * Decides whether to move the leader after an evaluation, and returns the protection state for the report.
+   * Decides whether to move the leader after an evaluation, and returns the protection state for
+   * the report.
    *
    * @param cluster the cluster ID, or an empty string if it is unknown
    */
@@ -104,7 +107,8 @@ final class LeaderProtection implements AutoCloseable {
   }
 
   /**
-   * Returns the protector for the cluster, or null until the cluster is known and its saved state has been read.
+   * Returns the protector for the cluster, or null until the cluster is known and its saved state
+   * has been read.
    */
   private @Nullable Protector protector(String cluster, Instant now) {
     if (!cluster.isEmpty() && !cluster.equals(clusterId)) {

@@ -14,16 +14,12 @@ import io.etcdprobe.watch.live.timer.SleepClock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Samples the local member's machine and the member's connections to its peers.
- */
+/** Samples the local member's machine and the member's connections to its peers. */
 final class LocalSampler {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /**
-   * The number of readings kept, which covers the five minutes that the rules need.
-   */
+  /** The number of readings kept, which covers the five minutes that the rules need. */
   private static final int KEPT = 320;
 
   private final SleepClock clock;
@@ -51,7 +47,8 @@ final class LocalSampler {
   }
 
   /**
-   * Starts sampling once per second. While nothing is unusual, connections are sampled half as often, because the kernel has to search for them.
+   * Starts sampling once per second. While nothing is unusual, connections are sampled half as
+   * often, because the kernel has to search for them.
    */
   void start(PollingThreads threads, WatchedMember member) {
     if (machine != null) {
@@ -77,9 +74,7 @@ final class LocalSampler {
     }
   }
 
-  /**
-   * Returns the latest readings of the machine, oldest first.
-   */
+  /** Returns the latest readings of the machine, oldest first. */
   List<ReadResult<HostReading>> host() {
     return host.all();
   }
@@ -89,30 +84,25 @@ final class LocalSampler {
     return peers.all();
   }
 
-  /**
-   * Returns the report of the disk probe, or null if there is no probe.
-   */
+  /** Returns the report of the disk probe, or null if there is no probe. */
   @Nullable DiskProbeReport probe() {
     return machine == null ? null : machine.probe();
   }
 
   /**
-   * Returns the recent scheduling delays of this process, or an empty list if the machine is not sampled.
+   * Returns the recent scheduling delays of this process, or an empty list if the machine is not
+   * sampled.
    */
   List<ProbeDelay> probeDelays() {
     return machine == null ? List.of() : machine.probeDelays();
   }
 
-  /**
-   * Returns whether there are enough connection readings to detect a broken network link.
-   */
+  /** Returns whether there are enough connection readings to detect a broken network link. */
   boolean settled() {
     return connections == null || peers.settled();
   }
 
-  /**
-   * Returns the report with the current peer connections added, if they are sampled.
-   */
+  /** Returns the report with the current peer connections added, if they are sampled. */
   WatchReport completed(WatchReport report) {
     return connections == null ? report : report.with(peers.report());
   }

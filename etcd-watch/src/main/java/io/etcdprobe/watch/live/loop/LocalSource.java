@@ -10,13 +10,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Provides readings of the local member's machine. The local member is the one at the first endpoint.
+ * Provides readings of the local member's machine. The local member is the one at the first
+ * endpoint.
  */
 public interface LocalSource {
 
-  /**
-   * Provides the kernel's statistics for the TCP connections in this network namespace.
-   */
+  /** Provides the kernel's statistics for the TCP connections in this network namespace. */
   @FunctionalInterface
   interface Connections {
 
@@ -29,23 +28,15 @@ public interface LocalSource {
     List<TcpConnection> read(Set<Integer> ports) throws IOException;
   }
 
-  /**
-   * Returns the source of this machine's TCP connection statistics.
-   */
+  /** Returns the source of this machine's TCP connection statistics. */
   Connections connections();
 
-  /**
-   * Takes a reading of the machine. This is usually fast, but may block if a file system hangs.
-   */
+  /** Takes a reading of the machine. This is usually fast, but may block if a file system hangs. */
   ReadResult<HostReading> host();
 
-  /**
-   * Returns the report of the low-rate disk probe. Never blocks.
-   */
+  /** Returns the report of the low-rate disk probe. Never blocks. */
   DiskProbeReport probe();
 
-  /**
-   * Returns the recent scheduling delays of this process, oldest first. Never blocks.
-   */
+  /** Returns the recent scheduling delays of this process, oldest first. Never blocks. */
   List<ProbeDelay> probeDelays();
 }

@@ -6,7 +6,8 @@ import java.time.Duration;
 /**
  * Holds the polling intervals for the sources of one member.
  *
- * @param usual the interval for the status and for serializable reads. The Raft state is polled twice as often.
+ * @param usual the interval for the status and for serializable reads. The Raft state is polled
+ *     twice as often.
  * @param read the interval for linearizable reads
  * @param write the interval for test writes
  * @param metrics the interval for {@code /metrics}
@@ -26,14 +27,16 @@ record MemberIntervals(
     boolean supervised) {
 
   /**
-   * The idle interval for reads from other members. The can-stop metric needs these reads as proof that a member serves requests.
+   * The idle interval for reads from other members. The can-stop metric needs these reads as proof
+   * that a member serves requests.
    */
   private static final Duration IDLE_PEER_READ = Duration.ofSeconds(48);
 
   private static final Duration IDLE_LOCAL_READ = Duration.ofSeconds(24);
 
   /**
-   * The idle interval for requests whose result is shown sooner by other requests or by another sidecar.
+   * The idle interval for requests whose result is shown sooner by other requests or by another
+   * sidecar.
    */
   private static final Duration IDLE_REDUNDANT = Duration.ofSeconds(96);
 
@@ -46,7 +49,10 @@ record MemberIntervals(
   }
 
   /**
-   * Returns the intervals for a sidecar's own member. While there is no finding, a test write reveals everything that reads, the status, the health check and the alarm list would. Test writes are sent as often as the Raft state is read, so that a cluster that stops committing is reported well before Kubernetes controllers lose their leases.
+   * Returns the intervals for a sidecar's own member. While there is no finding, a test write
+   * reveals everything that reads, the status, the health check and the alarm list would. Test
+   * writes are sent as often as the Raft state is read, so that a cluster that stops committing is
+   * reported well before Kubernetes controllers lose their leases.
    *
    * @param written whether test writes are sent
    */
@@ -66,14 +72,18 @@ record MemberIntervals(
   }
 
   /**
-   * Returns the interval for the status and serializable reads. Only every fourth of these requests is sent while the other sources respond.
+   * Returns the interval for the status and serializable reads. Only every fourth of these requests
+   * is sent while the other sources respond.
    */
   private SourceInterval rareStatus() {
     return usual.idling(IDLE_REDUNDANT.dividedBy(WatchOptions.RARELY));
   }
 
   /**
-   * Returns the intervals for another member, which has its own sidecar. While there is no finding, only its Raft state is polled often. That is enough to detect a member that is down, paused, partitioned or slow to write. For etcd, it costs a quarter as much as a test request and a twelfth as much as a metrics page.
+   * Returns the intervals for another member, which has its own sidecar. While there is no finding,
+   * only its Raft state is polled often. That is enough to detect a member that is down, paused,
+   * partitioned or slow to write. For etcd, it costs a quarter as much as a test request and a
+   * twelfth as much as a metrics page.
    */
   MemberIntervals peer() {
     return new MemberIntervals(

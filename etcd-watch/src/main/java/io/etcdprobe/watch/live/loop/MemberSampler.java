@@ -23,19 +23,15 @@ final class MemberSampler implements AutoCloseable {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /**
-   * A test request is considered to hang if it takes this much longer than the fastest one.
-   */
-  private static final long PULSE_HANGS_NANOS = SECOND / 4;
+  /** A test request is considered to hang if it takes this much longer than the fastest one. */
+  private static final long HANG_NANOS = SECOND / 4;
 
   /**
    * The time for which a slow quorum is remembered, which equals the window of the network rules.
    */
   private static final long SLOW_REMEMBERED_NANOS = 30 * SECOND;
 
-  /**
-   * The delay before a member without a leader is polled again.
-   */
+  /** The delay before a member without a leader is polled again. */
   private static final long LEADERLESS_NANOS = 750_000_000;
 
   final WatchedMember member;
@@ -52,12 +48,14 @@ final class MemberSampler implements AutoCloseable {
   private final RareRequest rareSerializable = new RareRequest();
 
   /**
-   * Whether the previous linearizable read was slow. Only the thread that sends these reads uses it.
+   * Whether the previous linearizable read was slow. Only the thread that sends these reads uses
+   * it.
    */
-  private boolean pulseWasLate;
+  private boolean readWasLate;
 
   /**
-   * The last time that a request needing the quorum was slow or failed. The initial value is in the past.
+   * The last time that a request needing the quorum was slow or failed. The initial value is in the
+   * past.
    */
   private volatile long quorumSlowAt;
 
@@ -68,7 +66,9 @@ final class MemberSampler implements AutoCloseable {
    * @param sharedLimits collects scheduling delays and limits concurrent requests
    * @param quiet the quiet period, which reduces polling until an unusual result ends it
    * @param heatmap counts the member's fdatasyncs
-   * @param heartbeatNanos the heartbeat interval to assume if the member does not report its own. Stalls of at least this length are kept, and polling increases if the quorum takes a quarter of it.
+   * @param heartbeatNanos the heartbeat interval to assume if the member does not report its own.
+   *     Stalls of at least this length are kept, and polling increases if the quorum takes a
+   *     quarter of it.
    */
   MemberSampler(
       SleepClock clock,
@@ -98,9 +98,7 @@ final class MemberSampler implements AutoCloseable {
     this.quorumSlowAt = clock.nanoTime() - SLOW_REMEMBERED_NANOS;
   }
 
-  /**
-   * Starts the polling threads for all sources of the member.
-   */
+  /** Starts the polling threads for all sources of the member. */
   void start(MemberIntervals intervals, Canary canary) {
     SourceInterval usual = intervals.usual();
     String key = canary.key();
@@ -113,7 +111,7 @@ final class MemberSampler implements AutoCloseable {
     threads.start(
         "linearizable",
         intervals.read(),
-        unlessSilent(() -> pollPulse(key)),
+        unlessSilent(() -> pollLinearizable(key)),
         () -> policy.pollsEachSecond(member.linearizable.latest()));
     start("metrics", intervals.metrics(), this::pollMetrics);
     start("status", usual, this::pollStatus);
@@ -132,7 +130,8 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /**
-   * Wraps a request so that it is skipped for a completely unresponsive member, unless the policy says to poll such members.
+   * Wraps a request so that it is skipped for a completely unresponsive member, unless the policy
+   * says to poll such members.
    */
   private PollingThreads.Request unlessSilent(PollingThreads.Request request) {
     return () -> {
@@ -143,21 +142,23 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /**
-   * Polls the live Raft state. If the member does not serve it, the status is used instead and the Raft state is retried only occasionally.
+   * Polls the live Raft state. If the member does not serve it, the status is used instead and the
+   * Raft state is retried only occasionally.
    *
-   * @param rarelyTested whether linearizable reads to this member are infrequent during the quiet period
+   * @param rarelyTested whether linearizable reads to this member are infrequent during the quiet
+   *     period
    */
   private void pollRaft(long leaderlessNanos, boolean rarelyTested) throws InterruptedException {
-    RaftReading answer = pollRaftOnce();
-    if (rarelyTested && answer != null && quiet.at(clock.nanoTime())) {
-      checkProgress(answer);
+    RaftReading response = pollRaftOnce();
+    if (rarelyTested && response != null && quiet.at(clock.nanoTime())) {
+      checkProgress(response);
     }
     for (int again = 0; again < policy.leaderlessRequests(); again++) {
-      if (answer == null || answer.hasLeader() || threads.closed()) {
+      if (response == null || response.hasLeader() || threads.closed()) {
         return;
       }
       clock.sleep(leaderlessNanos);
-      answer = pollRaftOnce();
+      response = pollRaftOnce();
     }
   }
 
@@ -180,12 +181,12 @@ final class MemberSampler implements AutoCloseable {
         rareRaft.due(member.servesRaft())
             ? poll(member.raft, source::raft)
             : poll(member.status, source::status).map(RaftReading::of);
-    RaftReading answer = result.answer();
-    if (answer == null || member.foreign()) {
-      return answer;
+    RaftReading response = result.answer();
+    if (response == null || member.foreign()) {
+      return response;
     }
-    boolean changed = leaders.see(answer, result.endNanos());
-    if (changed || !answer.hasLeader()) {
+    boolean changed = leaders.see(response, result.endNanos());
+    if (changed || !response.hasLeader()) {
       quiet.alarm();
     }
     if (changed && policy.rounds() == null) {
@@ -193,22 +194,26 @@ final class MemberSampler implements AutoCloseable {
       // change overwrites it.
       quiet.hurry();
     }
-    return answer;
+    return response;
   }
 
   /**
-   * Polls the status. It mostly duplicates the Raft state and the metrics, so it is polled rarely if those are available or if {@link #pollRaft} already polls it. Behind a load balancer, the status can come from another member, and {@link ProxyDetector} needs several responses to detect that.
+   * Polls the status. It mostly duplicates the Raft state and the metrics, so it is polled rarely
+   * if those are available or if {@link #pollRaft} already polls it. Behind a load balancer, the
+   * status can come from another member, and {@link ProxyDetector} needs several responses to
+   * detect that.
    */
   private void pollStatus() throws InterruptedException {
     boolean repeated = (member.raft.answers() || !member.servesRaft()) && member.status.answers();
-    if (rareStatus.due(!repeated || member.answersWithTwoIds())) {
+    if (rareStatus.due(!repeated || member.respondsWithTwoIds())) {
       poll(member.status, source::status);
     }
     member.timingMeter.poll(member, source);
   }
 
   /**
-   * Polls the member list. A member has no name without the list, so a failed first request is retried soon if the member responds to Raft state requests.
+   * Polls the member list. A member has no name without the list, so a failed first request is
+   * retried soon if the member responds to Raft state requests.
    */
   private void pollMembers(long againNanos) throws InterruptedException {
     poll(member.members, source::members);
@@ -219,7 +224,8 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /**
-   * Polls the health endpoint and reads the member's startup flags. Both may be slow, and nothing waits for them.
+   * Polls the health endpoint and reads the member's startup flags. Both may be slow, and nothing
+   * waits for them.
    */
   private void pollHealth() throws InterruptedException {
     if (policy.readsStartOptions()) {
@@ -229,36 +235,37 @@ final class MemberSampler implements AutoCloseable {
     poll(member.health, source::health);
   }
 
-  private void pollPulse(String key) throws InterruptedException {
-    ReadResult<Long> pulse = pollQuorum(member.linearizable, () -> source.linearizableRead(key));
+  private void pollLinearizable(String key) throws InterruptedException {
+    ReadResult<Long> read = pollQuorum(member.linearizable, () -> source.linearizableRead(key));
     boolean late =
-        pulse.ok()
+        read.ok()
             && sharedLimits
                 .ownDelay()
-                .late(pulse, member.linearizable.quickest() + member.heartbeatNanos() / 2);
-    if (late && pulseWasLate) {
+                .late(read, member.linearizable.minLatency() + member.heartbeatNanos() / 2);
+    if (late && readWasLate) {
       quiet.disturb();
     }
-    pulseWasLate = late;
+    readWasLate = late;
   }
 
   /** Returns whether a linearizable read has been in progress for unusually long. */
-  boolean pulseHangs(long now) {
+  boolean readHangs(long now) {
     long waiting = member.linearizable.waitingNanos(now);
-    return waiting > PULSE_HANGS_NANOS
+    return waiting > HANG_NANOS
         && waiting - sharedLimits.ownDelay().within(now - waiting, now)
             > hangLimit(member.linearizable);
   }
 
   private static long hangLimit(History<Long> requests) {
-    long quickest = requests.quickest();
-    return (quickest == Long.MAX_VALUE ? 0 : quickest) + PULSE_HANGS_NANOS;
+    long minLatency = requests.minLatency();
+    return (minLatency == Long.MAX_VALUE ? 0 : minLatency) + HANG_NANOS;
   }
 
   /**
    * Sends a test write.
    *
-   * @param supervised whether all members are polled immediately if this write hangs. Otherwise, a hang is noticed only when the write times out.
+   * @param supervised whether all members are polled immediately if this write hangs. Otherwise, a
+   *     hang is noticed only when the write times out.
    */
   private void pollWrite(String key, boolean supervised) throws InterruptedException {
     if (supervised) {
@@ -281,9 +288,7 @@ final class MemberSampler implements AutoCloseable {
     }
   }
 
-  /**
-   * Sends a request that needs the quorum, and records if it was slow or failed.
-   */
+  /** Sends a request that needs the quorum, and records if it was slow or failed. */
   private ReadResult<Long> pollQuorum(History<Long> history, Callable<ReadResult<Long>> request)
       throws InterruptedException {
     ReadResult<Long> outcome = poll(history, request);
@@ -294,7 +299,9 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /**
-   * Sends a serializable read as a baseline if the quorum was recently slow, and only occasionally otherwise. The rules consider the quorum slow if it adds half a heartbeat interval to the member's own latency.
+   * Sends a serializable read as a baseline if the quorum was recently slow, and only occasionally
+   * otherwise. The rules consider the quorum slow if it adds half a heartbeat interval to the
+   * member's own latency.
    */
   private void pollSerializable(String key) throws InterruptedException {
     boolean slow = clock.nanoTime() - quorumSlowAt <= SLOW_REMEMBERED_NANOS;
@@ -315,7 +322,10 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /**
-   * Sends a request and ends the quiet period if the result is unusual, which means a failure after a success or a response slower than recent ones. Requests that have always failed, such as writes to a learner or requests without permission, are not unusual. Neither is a slow metrics response, because the latency of large pages varies.
+   * Sends a request and ends the quiet period if the result is unusual, which means a failure after
+   * a success or a response slower than recent ones. Requests that have always failed, such as
+   * writes to a learner or requests without permission, are not unusual. Neither is a slow metrics
+   * response, because the latency of large pages varies.
    */
   private <T> ReadResult<T> poll(History<T> history, Callable<ReadResult<T>> request)
       throws InterruptedException {
@@ -325,15 +335,15 @@ final class MemberSampler implements AutoCloseable {
             : sharedLimits
                 .requestLimiter()
                 .send(!history.fails() && !quorumSilent(), () -> send(history, request));
-    long quickest = history.quickest();
+    long minLatency = history.minLatency();
     history.add(outcome); // Add first, so that a woken thread sees the result.
-    if (quickest == Long.MAX_VALUE) {
+    if (minLatency == Long.MAX_VALUE) {
       return outcome;
     }
     if (!outcome.ok()) {
       quiet.alarm();
     } else if (history != member.metrics
-        && policy.late(outcome, quickest, member.heartbeatNanos(), sharedLimits.ownDelay())) {
+        && policy.late(outcome, minLatency, member.heartbeatNanos(), sharedLimits.ownDelay())) {
       quiet.disturb();
     }
     return outcome;
@@ -346,16 +356,18 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /**
-   * Returns whether the pending linearizable read hangs, or the last one failed because of the member.
+   * Returns whether the pending linearizable read hangs, or the last one failed because of the
+   * member.
    */
   private boolean quorumSilent() {
     ReadResult<Long> latest = member.linearizable.latest();
     ReadError error = latest == null ? null : latest.error();
-    return (error != null && error.ofMember()) || pulseHangs(clock.nanoTime());
+    return (error != null && error.ofMember()) || readHangs(clock.nanoTime());
   }
 
   /**
-   * Runs a request and converts an unexpected exception into a failed result, so that sampling continues. This also covers a machine that cannot start another thread.
+   * Runs a request and converts an unexpected exception into a failed result, so that sampling
+   * continues. This also covers a machine that cannot start another thread.
    */
   static <T> ReadResult<T> guarded(NanoClock clock, Callable<ReadResult<T>> request)
       throws InterruptedException {

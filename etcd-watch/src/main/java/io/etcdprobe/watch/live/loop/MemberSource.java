@@ -19,43 +19,30 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends all kinds of requests to one member. Each call blocks until it has a result or times out. Calls from different threads do not wait for each other.
+ * Sends all kinds of requests to one member. Each call blocks until it has a result or times out.
+ * Calls from different threads do not wait for each other.
  */
 public interface MemberSource extends AutoCloseable {
 
-  /**
-   * Requests the member's status (Maintenance.Status).
-   */
+  /** Requests the member's status (Maintenance.Status). */
   ReadResult<StatusReading> status();
 
-  /**
-   * Reads the member's metrics from {@code /metrics}.
-   */
+  /** Reads the member's metrics from {@code /metrics}. */
   ReadResult<MetricsReading> metrics() throws InterruptedException;
 
-  /**
-   * Reads the member's Raft state from {@code /debug/vars}.
-   */
+  /** Reads the member's Raft state from {@code /debug/vars}. */
   ReadResult<RaftReading> raft() throws InterruptedException;
 
-  /**
-   * Reads the member's health from {@code /health}.
-   */
+  /** Reads the member's health from {@code /health}. */
   ReadResult<HealthReading> health() throws InterruptedException;
 
-  /**
-   * Requests the active alarms.
-   */
+  /** Requests the active alarms. */
   ReadResult<List<Alarm>> alarms();
 
-  /**
-   * Requests the cluster's member list.
-   */
+  /** Requests the cluster's member list. */
   ReadResult<List<MemberInfo>> members();
 
-  /**
-   * Commits a no-op write to a key and returns the store's revision.
-   */
+  /** Commits a no-op write to a key and returns the store's revision. */
   ReadResult<Long> emptyWrite(String key);
 
   /** Grants and revokes the shortest possible lease, and returns its length in seconds. */
@@ -68,22 +55,20 @@ public interface MemberSource extends AutoCloseable {
   ReadResult<Long> serializableRead(String key);
 
   /**
-   * Returns the hash of the member's data up to a revision. This makes the member read its whole database.
+   * Returns the hash of the member's data up to a revision. This makes the member read its whole
+   * database.
    */
   ReadResult<DataHash> hash(long revision);
 
-  /**
-   * Reads the state of the v2 store from {@code /v2/keys}.
-   */
+  /** Reads the state of the v2 store from {@code /v2/keys}. */
   ReadResult<V2Store> v2Store() throws InterruptedException;
 
-  /**
-   * Reads the key that implements {@code can-stop --hold}.
-   */
+  /** Reads the key that implements {@code can-stop --hold}. */
   ReadResult<Optional<StopHold>> hold();
 
   /**
-   * Transfers the leadership from this member to another, and waits up to 10s for the transfer. Fails if this member is not the leader. Requires the root role if authentication is enabled.
+   * Transfers the leadership from this member to another, and waits up to 10s for the transfer.
+   * Fails if this member is not the leader. Requires the root role if authentication is enabled.
    *
    * @param targetId the ID of the new leader, in lowercase hexadecimal
    * @return the target's ID
@@ -95,18 +80,15 @@ public interface MemberSource extends AutoCloseable {
    */
   ReadResult<ApiServerKeys> apiServers();
 
-  /**
-   * Reads the certificate and its CAs from an https URL, which may belong to any member.
-   */
+  /** Reads the certificate and its CAs from an https URL, which may belong to any member. */
   ReadResult<List<Certificate>> certificates(String url) throws InterruptedException;
 
-  /**
-   * Returns the client certificate in use, or null if there is none. This sends no request.
-   */
+  /** Returns the client certificate in use, or null if there is none. This sends no request. */
   @Nullable CertificateChain clientCertificate();
 
   /**
-   * Returns the member's startup flags, or null if it does not run on this machine or they are not readable.
+   * Returns the member's startup flags, or null if it does not run on this machine or they are not
+   * readable.
    */
   @Nullable FlagsReading start();
 

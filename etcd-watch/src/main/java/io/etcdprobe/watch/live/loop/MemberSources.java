@@ -23,7 +23,7 @@ public final class MemberSources implements AutoCloseable {
   private final Duration timeout;
   private final MetricsEndpoints metricsEndpoints;
   private final Transport transport;
-  private final boolean alone;
+  private final boolean ownsTransport;
 
   /**
    * Creates sources for members that serve HTTP at their client URLs.
@@ -50,7 +50,8 @@ public final class MemberSources implements AutoCloseable {
   /**
    * Creates sources for one of several clusters.
    *
-   * @param shared the transport that all clusters share, which the caller must close, or null if there is only one cluster
+   * @param shared the transport that all clusters share, which the caller must close, or null if
+   *     there is only one cluster
    */
   public MemberSources(
       Credentials credentials,
@@ -61,35 +62,38 @@ public final class MemberSources implements AutoCloseable {
     this.timeout = timeout;
     this.metricsEndpoints = metricsEndpoints;
     this.transport = shared == null ? Transport.ofOne() : shared;
-    this.alone = shared == null;
+    this.ownsTransport = shared == null;
   }
 
   /**
-   * Returns the problems with the credential files, one line each. The previous content stays in use until they are fixed.
+   * Returns the problems with the credential files, one line each. The previous content stays in
+   * use until they are fixed.
    */
   public List<String> notices() {
     return credentials.notices();
   }
 
   /**
-   * Returns whether requests are still impossible because the credential files have never been valid.
+   * Returns whether requests are still impossible because the credential files have never been
+   * valid.
    */
-  public boolean lacking() {
-    return credentials.lacking() != null;
+  public boolean awaitingCredentials() {
+    return credentials.loadError() != null;
   }
 
   /**
    * Creates the source for one member.
    *
-   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for
+   *     the user.
    */
   public MemberSource source(URI endpoint) {
-    URI apart = metricsEndpoints.of(endpoint);
+    URI httpAddress = metricsEndpoints.of(endpoint);
     return new RemoteSource(
         System::nanoTime,
         new MemberGrpc(endpoint, credentials, timeout, transport.threads()),
         new MemberHttp(this::tls, endpoint, timeout),
-        apart == null ? null : http(apart),
+        httpAddress == null ? null : http(httpAddress),
         () -> metricsEndpoints.machine().start(endpoint),
         this::http,
         credentials,
@@ -100,7 +104,8 @@ public final class MemberSources implements AutoCloseable {
   /**
    * Creates a client for the can-stop hold key that connects to the given endpoint.
    *
-   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for
+   *     the user.
    */
   public HoldKey hold(URI endpoint) {
     return new HoldKey(new MemberGrpc(endpoint, credentials, timeout, transport.threads()));
@@ -109,15 +114,14 @@ public final class MemberSources implements AutoCloseable {
   /**
    * Creates a watch on one member's keys.
    *
-   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for
+   *     the user.
    */
   public KeyWatch keyWatch(URI endpoint) {
     return new KeyWatch(endpoint, credentials, timeout, transport.threads());
   }
 
-  /**
-   * Watches all keys of one member, to find writes that may explain a finding.
-   */
+  /** Watches all keys of one member, to find writes that may explain a finding. */
   public ReadResult<KeyActivity> watchKeys(URI endpoint, long nanos) throws InterruptedException {
     return keyWatch(endpoint).run(KeyWatch.Request.forFindings(), nanos);
   }
@@ -133,7 +137,7 @@ public final class MemberSources implements AutoCloseable {
 
   @Override
   public void close() {
-    if (alone) {
+    if (ownsTransport) {
       transport.close();
     }
   }

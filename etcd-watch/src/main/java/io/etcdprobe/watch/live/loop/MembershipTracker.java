@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Determines the cluster's membership. It uses the member list if available, otherwise the leader's followers, and otherwise the watched members. It also tracks how long members that never started have been listed. This class is not thread-safe.
+ * Determines the cluster's membership. It uses the member list if available, otherwise the leader's
+ * followers, and otherwise the watched members. It also tracks how long members that never started
+ * have been listed. This class is not thread-safe.
  */
 final class MembershipTracker {
 
-  /**
-   * The first and last time that each member was listed as never started, by member ID.
-   */
+  /** The first and last time that each member was listed as never started, by member ID. */
   private final Map<String, Span> neverStarted = new HashMap<>();
 
   private record Span(long firstNanos, long lastNanos) {}
@@ -79,7 +79,8 @@ final class MembershipTracker {
   }
 
   /**
-   * Returns the number of members that the leader replicates to, including itself, or 0 if it is unknown.
+   * Returns the number of members that the leader replicates to, including itself, or 0 if it is
+   * unknown.
    */
   private static int sentTo(List<MemberWindow> members, long now) {
     for (MemberWindow member : members) {

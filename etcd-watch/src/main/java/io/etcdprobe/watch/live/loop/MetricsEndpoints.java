@@ -7,35 +7,35 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the members' HTTP addresses ({@code /metrics}, {@code /health}, {@code /debug/vars}) if they differ from the client URLs. This is the case with {@code --listen-client-http-urls}, as in k3s and RKE2, or with a {@code --listen-metrics-urls} that requires no client certificate, as with kubeadm.
+ * Holds the members' HTTP addresses ({@code /metrics}, {@code /health}, {@code /debug/vars}) if
+ * they differ from the client URLs. This is the case with {@code --listen-client-http-urls}, as in
+ * k3s and RKE2, or with a {@code --listen-metrics-urls} that requires no client certificate, as
+ * with kubeadm.
  *
  * @param byEndpoint the HTTP address for each member endpoint
- * @param everywhere an address whose scheme and port all other members use on their own host, or null
- * @param machine provides the startup flags of members on this machine, which contain their HTTP addresses if none was configured
+ * @param everywhere an address whose scheme and port all other members use on their own host, or
+ *     null
+ * @param machine provides the startup flags of members on this machine, which contain their HTTP
+ *     addresses if none was configured
  */
 public record MetricsEndpoints(
     Map<URI, URI> byEndpoint, @Nullable URI everywhere, Machine machine) {
 
-  /**
-   * Looks up the etcd members that run on this machine.
-   */
+  /** Looks up the etcd members that run on this machine. */
   @FunctionalInterface
   public interface Machine {
     /**
-     * Returns the startup flags of the member at an endpoint, or null if it does not run on this machine or they are not readable. May block while the member hangs.
+     * Returns the startup flags of the member at an endpoint, or null if it does not run on this
+     * machine or they are not readable. May block while the member hangs.
      */
     @Nullable StartSettings start(URI endpoint);
   }
 
-  /**
-   * The default, in which all members serve HTTP at their client URLs.
-   */
+  /** The default, in which all members serve HTTP at their client URLs. */
   public static final MetricsEndpoints NONE =
       new MetricsEndpoints(Map.of(), null, endpoint -> null);
 
-  /**
-   * Makes an immutable copy of the map.
-   */
+  /** Makes an immutable copy of the map. */
   public MetricsEndpoints {
     byEndpoint = Map.copyOf(byEndpoint);
   }
@@ -44,9 +44,9 @@ public record MetricsEndpoints(
    * Returns the HTTP address of the member at an endpoint, or null if it is the endpoint itself.
    */
   public @Nullable URI of(URI endpoint) {
-    URI apart = byEndpoint.get(endpoint);
-    if (apart != null || everywhere == null) {
-      return apart;
+    URI httpAddress = byEndpoint.get(endpoint);
+    if (httpAddress != null || everywhere == null) {
+      return httpAddress;
     }
     ClientUrl port = ClientUrl.of(everywhere);
     return URI.create(

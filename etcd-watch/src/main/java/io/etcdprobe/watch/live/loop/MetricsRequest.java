@@ -6,7 +6,8 @@ import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.watch.live.timer.SleepClock;
 
 /**
- * Requests one member's metrics and makes sure that they are comparable to the earlier readings. This class is not thread-safe.
+ * Requests one member's metrics and makes sure that they are comparable to the earlier readings.
+ * This class is not thread-safe.
  */
 final class MetricsRequest {
 
@@ -25,7 +26,10 @@ final class MetricsRequest {
   }
 
   /**
-   * Requests the metrics, and discards the earlier readings if this machine was suspended since the last request. A suspend stops the monotonic clock, so everything that the member counted meanwhile would appear to have happened in one second. A response that was in flight may be from before or after the suspend, so the next request discards it too.
+   * Requests the metrics, and discards the earlier readings if this machine was suspended since the
+   * last request. A suspend stops the monotonic clock, so everything that the member counted
+   * meanwhile would appear to have happened in one second. A response that was in flight may be
+   * from before or after the suspend, so the next request discards it too.
    */
   ReadResult<MetricsReading> send() throws InterruptedException {
     boolean before = suspended;

@@ -22,27 +22,28 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /**
- * Matches the local member's TCP connections to its peers, using the peer URLs in the member list. An address that several members share, including the local one, is ambiguous and ignored. Connections from an address that is not in a peer's URLs (multihoming, NAT) are also ignored.
+ * Matches the local member's TCP connections to its peers, using the peer URLs in the member list.
+ * An address that several members share, including the local one, is ambiguous and ignored.
+ * Connections from an address that is not in a peer's URLs (multihoming, NAT) are also ignored.
  */
 final class PeerAddresses {
 
   /**
-   * The maximum number of peer ports. The kernel's filter accepts 64, but a cluster with this many ports runs on one machine, where connections are ambiguous anyway.
+   * The maximum number of peer ports. The kernel's filter accepts 64, but a cluster with this many
+   * ports runs on one machine, where connections are ambiguous anyway.
    */
-  private static final int MOST_PORTS = 32;
+  private static final int MAX_PORTS = 32;
 
   private static final long LOOKUP_TIMEOUT_NANOS = 2_000_000_000L;
 
-  private record Place(String address, int port) {}
+  private record HostPort(String address, int port) {}
 
   private final Set<Integer> own = new TreeSet<>();
   private final Set<Integer> ports = new TreeSet<>();
-  private final Map<Place, String> byPlace = new HashMap<>();
+  private final Map<HostPort, String> byPlace = new HashMap<>();
   private final Map<String, String> byAddress = new HashMap<>();
 
-  /**
-   * Whether the local member, and whether any other member, has a peer address on this machine.
-   */
+  /** Whether the local member, and whether any other member, has a peer address on this machine. */
   private boolean ownIsLocal;
 
   private boolean otherIsLocal;
@@ -62,7 +63,7 @@ final class PeerAddresses {
     PeerAddresses found = new PeerAddresses();
     Map<String, Set<String>> users = new HashMap<>();
     for (MemberInfo member : members) {
-      for (Place place : places(member, names)) {
+      for (HostPort place : places(member, names)) {
         users.computeIfAbsent(place.address, absent -> new TreeSet<>()).add(member.id());
         if (member.id().equals(self)) {
           found.own.add(place.port);
@@ -82,14 +83,14 @@ final class PeerAddresses {
     return found;
   }
 
-  private static List<Place> places(MemberInfo member, NameService names)
+  private static List<HostPort> places(MemberInfo member, NameService names)
       throws InterruptedException {
-    List<Place> places = new ArrayList<>();
+    List<HostPort> places = new ArrayList<>();
     for (String text : member.peerUrls()) {
       try {
         ClientUrl url = ClientUrl.of(text);
         for (InetAddress address : new HostResolver(url, names).addresses(LOOKUP_TIMEOUT_NANOS)) {
-          places.add(new Place(plain(address), url.port()));
+          places.add(new HostPort(plain(address), url.port()));
         }
       } catch (IllegalArgumentException | UnknownHostException | TimeoutException unknown) {
         // Skip this URL, because the member's other URLs may still resolve.
@@ -98,16 +99,12 @@ final class PeerAddresses {
     return places;
   }
 
-  /**
-   * Returns the address as text, without an IPv6 zone.
-   */
+  /** Returns the address as text, without an IPv6 zone. */
   private static String plain(InetAddress address) {
     return address.getHostAddress().replaceFirst("%.*", "");
   }
 
-  /**
-   * Returns whether the address belongs to this machine.
-   */
+  /** Returns whether the address belongs to this machine. */
   static boolean local(String address) {
     try {
       return NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address)) != null;
@@ -116,32 +113,29 @@ final class PeerAddresses {
     }
   }
 
-  /**
-   * Returns the peer ports, which the kernel uses to filter sockets.
-   */
+  /** Returns the peer ports, which the kernel uses to filter sockets. */
   Set<Integer> ports() {
     return Set.copyOf(ports);
   }
 
   /**
-   * Returns the reason why the kernel's TCP statistics cannot be used, or an empty string if they can.
+   * Returns the reason why the kernel's TCP statistics cannot be used, or an empty string if they
+   * can.
    */
-  String useless() {
+  String unusableReason() {
     if (own.isEmpty()) {
       return "the members' peer addresses are unknown";
     }
     if (otherIsLocal && !ownIsLocal) {
       return "the endpoint leads to another machine's member";
     }
-    if (ports.size() > MOST_PORTS) {
+    if (ports.size() > MAX_PORTS) {
       return "the members use " + ports.size() + " peer ports";
     }
     return byPlace.isEmpty() ? "no other member has an address of its own" : "";
   }
 
-  /**
-   * Matches TCP connections to peers and drops the unrelated ones.
-   */
+  /** Matches TCP connections to peers and drops the unrelated ones. */
   PeerReading reading(List<TcpConnection> all) {
     boolean here = false;
     List<PeerConnection> connections = new ArrayList<>();
@@ -150,7 +144,8 @@ final class PeerAddresses {
         here |= own.contains(connection.localPort());
         continue;
       }
-      String dialled = byPlace.get(new Place(connection.remoteAddress(), connection.remotePort()));
+      String dialled =
+          byPlace.get(new HostPort(connection.remoteAddress(), connection.remotePort()));
       String dialling =
           own.contains(connection.localPort()) ? byAddress.get(connection.remoteAddress()) : null;
       if (dialling != null) {

@@ -13,12 +13,14 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accumulates TCP counters for each peer over all its connections, including closed ones. This class is not thread-safe.
+ * Accumulates TCP counters for each peer over all its connections, including closed ones. This
+ * class is not thread-safe.
  */
 final class PeerCounters {
 
   /**
-   * Two silences that start within this time of each other are the same silence. A start time is accurate only to a millisecond.
+   * Two silences that start within this time of each other are the same silence. A start time is
+   * accurate only to a millisecond.
    */
   private static final long SAME_NANOS = 50_000_000;
 
@@ -26,10 +28,8 @@ final class PeerCounters {
     private long sent;
     private long lost;
 
-    /**
-     * The highest value of {@link #lost}, which can decrease when a duplicate is reported late.
-     */
-    private long mostLost;
+    /** The highest value of {@link #lost}, which can decrease when a duplicate is reported late. */
+    private long maxLost;
 
     private long silences;
     private long longSilences;
@@ -47,7 +47,9 @@ final class PeerCounters {
    * Adds a reading to the totals.
    *
    * @param now the monotonic time of the reading, in nanoseconds
-   * @param talkative the IDs of the peers that exchange a message with the local member every heartbeat interval. These are all peers if the local member is the leader, and otherwise only the leader.
+   * @param talkative the IDs of the peers that exchange a message with the local member every
+   *     heartbeat interval. These are all peers if the local member is the leader, and otherwise
+   *     only the leader.
    */
   void see(
       PeerReading reading,
@@ -81,14 +83,15 @@ final class PeerCounters {
   }
 
   /**
-   * Adds the difference between two readings of a connection. The first reading is only a baseline, because the connection may be older than this process.
+   * Adds the difference between two readings of a connection. The first reading is only a baseline,
+   * because the connection may be older than this process.
    */
   private void add(Seen latest, @Nullable Seen earlier) {
     if (earlier != null) {
       Totals sum = of(latest.peer);
       sum.sent += latest.sent - earlier.sent;
       sum.lost += latest.lost - earlier.lost;
-      sum.mostLost = Math.max(sum.mostLost, sum.lost);
+      sum.maxLost = Math.max(sum.maxLost, sum.lost);
     }
   }
 
@@ -133,9 +136,7 @@ final class PeerCounters {
     return totals.computeIfAbsent(peer, absent -> new Totals());
   }
 
-  /**
-   * Returns the state of the connections to one peer.
-   */
+  /** Returns the state of the connections to one peer. */
   PeersReport.Peer report(String id, String name, PeerReading reading) {
     Totals sum = of(id);
     PeerPath path = path(id, reading);
@@ -149,19 +150,19 @@ final class PeerCounters {
         roundTrip == 0 ? null : (Long) roundTrip,
         queued,
         sum.sent,
-        sum.mostLost,
+        sum.maxLost,
         resend == 0 ? null : (Long) resend,
         silentNanos(path),
         sum.silences,
         sum.longSilences,
-        least(open, tcp -> tcp.path().mtuBytes()),
-        least(open, tcp -> tcp.path().segmentBytes()));
+        minimum(open, tcp -> tcp.path().mtuBytes()),
+        minimum(open, tcp -> tcp.path().segmentBytes()));
   }
 
-  private static @Nullable Integer least(
+  private static @Nullable Integer minimum(
       List<TcpConnection> open, ToIntFunction<TcpConnection> size) {
-    int least = open.stream().mapToInt(size).filter(bytes -> bytes > 0).min().orElse(0);
-    return least == 0 ? null : (Integer) least;
+    int minimum = open.stream().mapToInt(size).filter(bytes -> bytes > 0).min().orElse(0);
+    return minimum == 0 ? null : (Integer) minimum;
   }
 
   /** Removes the peers that are no longer members. */

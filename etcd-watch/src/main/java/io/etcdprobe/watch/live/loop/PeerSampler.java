@@ -20,27 +20,25 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Samples the kernel's TCP statistics for the local member's connections to its peers. One thread tracks the members' addresses and another takes the samples. Any thread may read the results.
+ * Samples the kernel's TCP statistics for the local member's connections to its peers. One thread
+ * tracks the members' addresses and another takes the samples. Any thread may read the results.
  */
 final class PeerSampler {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /**
-   * The time after which host names are resolved again.
-   */
+  /** The time after which host names are resolved again. */
   private static final long NAMES_HOLD_NANOS = 60 * SECOND;
 
   private static final int KEPT = 60;
   private static final long KEPT_NANOS = 45 * SECOND;
 
-  /**
-   * The number of consecutive retransmissions of a segment that counts as unusual.
-   */
+  /** The number of consecutive retransmissions of a segment that counts as unusual. */
   private static final int UNUSUAL = 2;
 
   /**
-   * The number of readings needed. At one per second, they cover a silence longer than the heartbeat interval.
+   * The number of readings needed. At one per second, they cover a silence longer than the
+   * heartbeat interval.
    */
   private static final int ENOUGH = 3;
 
@@ -93,7 +91,8 @@ final class PeerSampler {
   }
 
   /**
-   * Takes one sample of the peer connections, and ends the quiet period if it shows repeated retransmissions.
+   * Takes one sample of the peer connections, and ends the quiet period if it shows repeated
+   * retransmissions.
    */
   void sample(
       LocalSource.Connections sockets,
@@ -104,10 +103,10 @@ final class PeerSampler {
     if (known == null) {
       return;
     }
-    if (!known.useless().isEmpty()) {
+    if (!known.unusableReason().isEmpty()) {
       long now = clock.nanoTime();
       readings.add(
-          ReadResult.failed(now, now, new ReadError(ReadError.Kind.OTHER, known.useless())));
+          ReadResult.failed(now, now, new ReadError(ReadError.Kind.OTHER, known.unusableReason())));
       return;
     }
     long start = clock.nanoTime();
@@ -137,7 +136,8 @@ final class PeerSampler {
   }
 
   /**
-   * Returns the peers that exchange heartbeats with the local member. Two followers exchange only one message every 1.7s, so silence between them is normal.
+   * Returns the peers that exchange heartbeats with the local member. Two followers exchange only
+   * one message every 1.7s, so silence between them is normal.
    */
   private static Set<String> talkative(@Nullable RaftReading raft, Set<String> peers) {
     if (raft == null || !raft.hasLeader()) {
@@ -146,23 +146,20 @@ final class PeerSampler {
     return raft.leads() ? new HashSet<>(peers) : Set.of(raft.leaderId());
   }
 
-  /**
-   * Returns the latest readings, oldest first.
-   */
+  /** Returns the latest readings, oldest first. */
   List<ReadResult<PeerReading>> all() {
     return readings.all();
   }
 
   /**
-   * Returns whether there are enough readings to detect a broken network link, or there are no peers.
+   * Returns whether there are enough readings to detect a broken network link, or there are no
+   * peers.
    */
   boolean settled() {
     return (addresses != null && peers.isEmpty()) || readings.all().size() >= ENOUGH;
   }
 
-  /**
-   * Returns the current state of the peer connections.
-   */
+  /** Returns the current state of the peer connections. */
   PeersReport report() {
     if (addresses == null) {
       return PeersReport.notKnown("the member's peers are unknown");

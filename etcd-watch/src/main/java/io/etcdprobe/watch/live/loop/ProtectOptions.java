@@ -8,7 +8,8 @@ import java.nio.file.Path;
 /**
  * Holds the options of {@code --protect}.
  *
- * @param stateDirectory the directory that preserves the limits across restarts. Only the mode {@code on} uses it.
+ * @param stateDirectory the directory that preserves the limits across restarts. Only the mode
+ *     {@code on} uses it.
  */
 public record ProtectOptions(Protection.Mode mode, Path stateDirectory) {
 

@@ -16,12 +16,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the {@link ProtectionState} of one cluster in a file. The file may be on the disk that hangs, so all I/O runs on another thread. Nothing waits for a write, because outdated state only makes the limits stricter. Call its methods from a single thread.
+ * Stores the {@link ProtectionState} of one cluster in a file. The file may be on the disk that
+ * hangs, so all I/O runs on another thread. Nothing waits for a write, because outdated state only
+ * makes the limits stricter. Call its methods from a single thread.
  */
 final class ProtectionFile implements AutoCloseable {
 
   /**
-   * The minimum time between routine writes. A finding changes the state every second, which is not worth a write to an unhealthy disk.
+   * The minimum time between routine writes. A finding changes the state every second, which is not
+   * worth a write to an unhealthy disk.
    */
   private static final Duration ROUTINE = Duration.ofSeconds(30);
 
@@ -40,7 +43,8 @@ final class ProtectionFile implements AutoCloseable {
   /**
    * Starts reading the state file in the background.
    *
-   * @param notices receives a one-line message, on any thread, if the file cannot be read or written
+   * @param notices receives a one-line message, on any thread, if the file cannot be read or
+   *     written
    */
   ProtectionFile(Path directory, String clusterId, Instant now, Consumer<String> notices) {
     this.file = directory.resolve("protect-" + clusterId + ".json");
@@ -64,9 +68,7 @@ final class ProtectionFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the state of the previous run, or null while it is still being read.
-   */
+  /** Returns the state of the previous run, or null while it is still being read. */
   @Nullable ProtectionState loaded(Instant now) {
     ProtectionState state = loaded;
     if (state == null && now.isAfter(readDeadline)) {
@@ -77,7 +79,8 @@ final class ProtectionFile implements AutoCloseable {
   }
 
   /**
-   * Starts writing the state in the background if it has changed, unless a write is still in progress.
+   * Starts writing the state in the background if it has changed, unless a write is still in
+   * progress.
    */
   void save(ProtectionState state, Instant now) {
     latest = state;
@@ -115,9 +118,7 @@ final class ProtectionFile implements AutoCloseable {
     return Thread.ofPlatform().daemon().name("protection-state").start(task);
   }
 
-  /**
-   * Writes the latest state and waits briefly for the write to finish.
-   */
+  /** Writes the latest state and waits briefly for the write to finish. */
   @Override
   public void close() {
     try {

@@ -17,21 +17,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects endpoints that lead to another cluster, a proxy or a load balancer instead of a single member. etcd's own gRPC proxy lists itself as a member without an ID (server/proxy/grpcproxy/cluster.go, MemberList). Behind a load balancer, the responses come from different members over time.
+ * Detects endpoints that lead to another cluster, a proxy or a load balancer instead of a single
+ * member. etcd's own gRPC proxy lists itself as a member without an ID
+ * (server/proxy/grpcproxy/cluster.go, MemberList). Behind a load balancer, the responses come from
+ * different members over time.
  */
 final class ProxyDetector {
 
-  private static final String NO_IDENTIFIER = "0";
+  private static final String NO_ID = "0";
 
   private ProxyDetector() {}
 
-  /**
-   * Holds the time of a response and the ID of the member that sent it.
-   */
-  private record Answer(long nanos, String id) {}
+  /** Holds the time of a response and the ID of the member that sent it. */
+  private record Response(long nanos, String id) {}
 
   /**
-   * Returns the cluster ID that most endpoints reported last, or an empty string if it is unknown. A tie goes to the cluster with more endpoints that currently respond.
+   * Returns the cluster ID that most endpoints reported last, or an empty string if it is unknown.
+   * A tie goes to the cluster with more endpoints that currently respond.
    */
   static String cluster(Collection<WatchedMember> members) {
     Map<String, Integer> endpoints = new LinkedHashMap<>();
@@ -50,7 +52,8 @@ final class ProxyDetector {
   }
 
   /**
-   * Returns the reason why an endpoint does not lead to a single member of the cluster, or null if it appears to.
+   * Returns the reason why an endpoint does not lead to a single member of the cluster, or null if
+   * it appears to.
    *
    * @param cluster the ID of the watched cluster
    */
@@ -77,18 +80,19 @@ final class ProxyDetector {
         return "this is a gRPC proxy, which hides the members. Use the members' own client URLs";
       }
     }
-    return hasSeveralIds(member) && comesBack(answers(member))
+    return hasSeveralIds(member) && alternates(responses(member))
         ? "several members respond here in turn, as behind a load balancer. Use the members' own"
             + " client URLs"
         : null;
   }
 
   /**
-   * Returns whether the member list comes from a gRPC proxy, which lists itself instead of the members.
+   * Returns whether the member list comes from a gRPC proxy, which lists itself instead of the
+   * members.
    */
   static boolean ofProxy(List<MemberInfo> listed) {
     for (MemberInfo member : listed) {
-      if (member.id().equals(NO_IDENTIFIER)) {
+      if (member.id().equals(NO_ID)) {
         return true;
       }
     }
@@ -96,7 +100,8 @@ final class ProxyDetector {
   }
 
   /**
-   * Returns whether the endpoint may have responded with several member IDs. This is rare, so checking it first avoids sorting the responses.
+   * Returns whether the endpoint may have responded with several member IDs. This is rare, so
+   * checking it first avoids sorting the responses.
    */
   private static boolean hasSeveralIds(WatchedMember member) {
     StatusReading last = member.status.last();
@@ -108,43 +113,44 @@ final class ProxyDetector {
   private static <T> boolean hasOtherId(
       List<ReadResult<T>> results, Function<T, String> idOf, String id) {
     for (ReadResult<T> result : results) {
-      T answer = result.answer();
-      if (answer != null && !idOf.apply(answer).equals(id)) {
+      T response = result.answer();
+      if (response != null && !idOf.apply(response).equals(id)) {
         return true;
       }
     }
     return false;
   }
 
-  private static List<Answer> answers(WatchedMember member) {
-    List<Answer> answers = new ArrayList<>();
+  private static List<Response> responses(WatchedMember member) {
+    List<Response> responses = new ArrayList<>();
     for (ReadResult<StatusReading> outcome : member.status.all()) {
       if (outcome.answer() != null) {
-        answers.add(new Answer(outcome.endNanos(), outcome.answer().memberId()));
+        responses.add(new Response(outcome.endNanos(), outcome.answer().memberId()));
       }
     }
     for (ReadResult<RaftReading> outcome : member.raft.all()) {
       if (outcome.answer() != null) {
-        answers.add(new Answer(outcome.endNanos(), outcome.answer().memberId()));
+        responses.add(new Response(outcome.endNanos(), outcome.answer().memberId()));
       }
     }
-    answers.sort(Comparator.comparingLong(Answer::nanos));
-    return answers;
+    responses.sort(Comparator.comparingLong(Response::nanos));
+    return responses;
   }
 
   /**
-   * Returns whether a member responded again after another member did. This never happens when a member is simply replaced.
+   * Returns whether a member responded again after another member did. This never happens when a
+   * member is simply replaced.
    */
-  private static boolean comesBack(List<Answer> answers) {
+  private static boolean alternates(List<Response> responses) {
     Set<String> gone = new HashSet<>();
     String last = "";
-    for (Answer answer : answers) {
-      if (!answer.id.equals(last)) {
-        if (gone.contains(answer.id)) {
+    for (Response response : responses) {
+      if (!response.id.equals(last)) {
+        if (gone.contains(response.id)) {
           return true;
         }
         gone.add(last);
-        last = answer.id;
+        last = response.id;
       }
     }
     return false;

@@ -1,7 +1,8 @@
 package io.etcdprobe.watch.live.loop;
 
 /**
- * Allows only every fourth request to a source while other sources provide the same data. This class is not thread-safe.
+ * Allows only every fourth request to a source while other sources provide the same data. This
+ * class is not thread-safe.
  */
 final class RareRequest {
 

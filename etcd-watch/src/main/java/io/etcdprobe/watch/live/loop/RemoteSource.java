@@ -35,13 +35,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a member over gRPC and HTTP. If the member has a separate HTTP address, metrics and health are read there. The live Raft state is read from whichever address serves it, because {@code --listen-client-http-urls} moves it away from the client URL but {@code --listen-metrics-urls} does not serve it.
+ * Reads a member over gRPC and HTTP. If the member has a separate HTTP address, metrics and health
+ * are read there. The live Raft state is read from whichever address serves it, because {@code
+ * --listen-client-http-urls} moves it away from the client URL but {@code --listen-metrics-urls}
+ * does not serve it.
  */
 final class RemoteSource implements MemberSource {
 
-  /**
-   * The time after which the startup flags are reread, because the member may have restarted.
-   */
+  /** The time after which the startup flags are reread, because the member may have restarted. */
   private static final long OPTIONS_VALID_NANOS = 30_000_000_000L;
 
   private final NanoClock clock;
@@ -54,9 +55,10 @@ final class RemoteSource implements MemberSource {
   private final CertificateReader certificates;
 
   /**
-   * The client for the separate HTTP address, configured or detected, or null if the client URL serves HTTP.
+   * The client for the separate HTTP address, configured or detected, or null if the client URL
+   * serves HTTP.
    */
-  private volatile @Nullable MemberHttp apart;
+  private volatile @Nullable MemberHttp separateHttp;
 
   /**
    * The lock held while reading the startup flags, which can block for as long as the member hangs.
@@ -68,23 +70,19 @@ final class RemoteSource implements MemberSource {
   private boolean found;
   private boolean closed;
 
-  /**
-   * Whether the client URL has ever responded over gRPC, and whether it has over HTTP.
-   */
-  private volatile boolean grpcAnswers;
+  /** Whether the client URL has ever responded over gRPC, and whether it has over HTTP. */
+  private volatile boolean grpcResponded;
 
-  private volatile boolean httpAnswers;
+  private volatile boolean httpResponded;
 
-  /**
-   * Whether the live Raft state was last served by the separate HTTP address.
-   */
-  private volatile boolean raftApart;
+  /** Whether the live Raft state was last served by the separate HTTP address. */
+  private volatile boolean raftAtSeparateHttp;
 
   RemoteSource(
       NanoClock clock,
       MemberGrpc grpc,
       MemberHttp client,
-      @Nullable MemberHttp apart,
+      @Nullable MemberHttp separateHttp,
       Supplier<@Nullable StartSettings> machine,
       Function<URI, MemberHttp> http,
       Credentials credentials,
@@ -94,7 +92,7 @@ final class RemoteSource implements MemberSource {
     this.optionsReadAt = clock.nanoTime() - OPTIONS_VALID_NANOS;
     this.grpc = grpc;
     this.client = client;
-    this.apart = apart;
+    this.separateHttp = separateHttp;
     this.machine = machine;
     this.http = http;
     this.credentials = credentials;
@@ -102,16 +100,14 @@ final class RemoteSource implements MemberSource {
     this.certificates = certificates;
   }
 
-  /**
-   * Sends one HTTP request.
-   */
+  /** Sends one HTTP request. */
   private interface Request<T> {
     T send() throws SourceException, InterruptedException;
   }
 
   private <T> ReadResult<T> send(Request<T> request) throws InterruptedException {
     long start = clock.nanoTime();
-    ReadError own = credentials.lacking();
+    ReadError own = credentials.loadError();
     if (own != null) {
       return ReadResult.failed(start, start, own);
     }
@@ -124,10 +120,11 @@ final class RemoteSource implements MemberSource {
   }
 
   /**
-   * Sends a gRPC request. If the address has only ever responded over HTTP, a failure is reported as a wrong port rather than as a problem of the member.
+   * Sends a gRPC request. If the address has only ever responded over HTTP, a failure is reported
+   * as a wrong port rather than as a problem of the member.
    */
   private <T> ReadResult<T> overGrpc(Supplier<ReadResult<T>> request) {
-    ReadError own = credentials.lacking();
+    ReadError own = credentials.loadError();
     if (own != null) {
       long now = clock.nanoTime();
       return ReadResult.failed(now, now, own);
@@ -135,12 +132,12 @@ final class RemoteSource implements MemberSource {
     ReadResult<T> outcome = request.get();
     ReadError error = outcome.error();
     if (error == null) {
-      grpcAnswers = true;
+      grpcResponded = true;
       return outcome;
     }
     boolean closed =
         error.kind() == ReadError.Kind.OTHER || error.kind() == ReadError.Kind.NOT_ETCD;
-    if (!closed || grpcAnswers || !httpAnswers) {
+    if (!closed || grpcResponded || !httpResponded) {
       return outcome;
     }
     return outcome.failed(
@@ -151,12 +148,13 @@ final class RemoteSource implements MemberSource {
   }
 
   private MemberHttp pages() {
-    MemberHttp other = apart;
+    MemberHttp other = separateHttp;
     return other == null ? client : other;
   }
 
   /**
-   * Returns the member's startup flags, or null if they are unknown. Never waits for another caller.
+   * Returns the member's startup flags, or null if they are unknown. Never waits for another
+   * caller.
    */
   private @Nullable StartSettings startSettings() {
     if (readingOptions.tryLock()) {
@@ -180,38 +178,40 @@ final class RemoteSource implements MemberSource {
   }
 
   /**
-   * Looks for a separate HTTP address if the client URL does not serve HTTP, and returns whether one was found.
+   * Looks for a separate HTTP address if the client URL does not serve HTTP, and returns whether
+   * one was found.
    */
-  private boolean finds(@Nullable ReadError error) {
-    if (apart != null || error == null || error.ofMember()) {
+  private boolean detectHttpAddress(@Nullable ReadError error) {
+    if (separateHttp != null || error == null || error.ofMember()) {
       return false;
     }
     StartSettings settings = startSettings();
     URI address = settings == null ? null : settings.http();
-    return address != null && uses(address);
+    return address != null && useHttpAddress(address);
   }
 
-  private synchronized boolean uses(URI address) {
+  private synchronized boolean useHttpAddress(URI address) {
     if (closed) {
       return false;
     }
-    apart = http.apply(address);
+    separateHttp = http.apply(address);
     found = true;
     return true;
   }
 
   /**
-   * Forgets a detected HTTP address after a refused connection, because the member may have restarted with another one.
+   * Forgets a detected HTTP address after a refused connection, because the member may have
+   * restarted with another one.
    */
   private synchronized void dropAddress(@Nullable ReadError error) {
-    MemberHttp other = apart;
+    MemberHttp other = separateHttp;
     if (found
         && other != null
         && error != null
         && error.kind() == ReadError.Kind.REFUSED
         && clock.nanoTime() - optionsReadAt >= OPTIONS_VALID_NANOS) {
       found = false;
-      apart = null;
+      separateHttp = null;
       other.close();
     }
   }
@@ -224,25 +224,25 @@ final class RemoteSource implements MemberSource {
   @Override
   public ReadResult<MetricsReading> metrics() throws InterruptedException {
     ReadResult<MetricsReading> outcome = send(() -> pages().metrics(parser));
-    httpAnswers |= apart == null && outcome.ok();
+    httpResponded |= separateHttp == null && outcome.ok();
     dropAddress(outcome.error());
-    return finds(outcome.error()) ? send(() -> pages().metrics(parser)) : outcome;
+    return detectHttpAddress(outcome.error()) ? send(() -> pages().metrics(parser)) : outcome;
   }
 
   @Override
   public ReadResult<RaftReading> raft() throws InterruptedException {
-    MemberHttp other = apart;
+    MemberHttp other = separateHttp;
     if (other == null) {
       return raft(client);
     }
-    boolean first = raftApart;
+    boolean first = raftAtSeparateHttp;
     ReadResult<RaftReading> outcome = raft(first ? other : client);
     if (outcome.error() == null || outcome.error().ofMember()) {
       return outcome;
     }
     ReadResult<RaftReading> second = raft(first ? client : other);
     if (second.ok()) {
-      raftApart = !first;
+      raftAtSeparateHttp = !first;
       return second;
     }
     return outcome;
@@ -250,7 +250,7 @@ final class RemoteSource implements MemberSource {
 
   private ReadResult<RaftReading> raft(MemberHttp http) throws InterruptedException {
     ReadResult<RaftReading> outcome = send(() -> http.raftStatus());
-    httpAnswers |= http == client && outcome.ok();
+    httpResponded |= http == client && outcome.ok();
     return outcome;
   }
 
@@ -297,7 +297,7 @@ final class RemoteSource implements MemberSource {
   @Override
   public ReadResult<V2Store> v2Store() throws InterruptedException {
     // The v2 API is served at the same address as the live Raft state.
-    return send(() -> (raftApart ? pages() : client).v2Store());
+    return send(() -> (raftAtSeparateHttp ? pages() : client).v2Store());
   }
 
   @Override
@@ -333,7 +333,7 @@ final class RemoteSource implements MemberSource {
   public synchronized void close() {
     grpc.close();
     client.close();
-    MemberHttp other = apart;
+    MemberHttp other = separateHttp;
     if (other != null) {
       other.close();
     }

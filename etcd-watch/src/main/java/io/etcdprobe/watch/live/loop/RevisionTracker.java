@@ -14,28 +14,31 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects a drop in the cluster's revision, and remembers it for longer than the members' histories are kept. This class is not thread-safe.
+ * Detects a drop in the cluster's revision, and remembers it for longer than the members' histories
+ * are kept. This class is not thread-safe.
  *
- * <p>A linearizable read never returns a lower revision than a read that finished before it started, even on a member that lags or has just joined. If only one member does, its data has diverged, which is a different problem. So only the revision of a quorum counts.
+ * <p>A linearizable read never returns a lower revision than a read that finished before it
+ * started, even on a member that lags or has just joined. If only one member does, its data has
+ * diverged, which is a different problem. So only the revision of a quorum counts.
  */
 final class RevisionTracker {
 
   /**
-   * The highest revision that a quorum has returned, and the time at which the last of those reads finished.
+   * The highest revision that a quorum has returned, and the time at which the last of those reads
+   * finished.
    */
   private long revision;
 
   private long confirmedNanos;
 
-  /**
-   * The API servers' keys at the time of the last confirmed revision.
-   */
+  /** The API servers' keys at the time of the last confirmed revision. */
   private Map<String, Long> keys = Map.of();
 
   private @Nullable RevisionDrop drop;
 
   /**
-   * Processes the latest readings and returns the latest revision drop, or null if there has been none.
+   * Processes the latest readings and returns the latest revision drop, or null if there has been
+   * none.
    *
    * @param alarm whether an alarm blocks writes, in which case even running API servers have no key
    */
@@ -85,7 +88,8 @@ final class RevisionTracker {
   }
 
   /**
-   * Returns the highest revision before any drop. After a second restore, clients may still hold a revision from before the first.
+   * Returns the highest revision before any drop. After a second restore, clients may still hold a
+   * revision from before the first.
    */
   private long before() {
     return drop == null ? revision : Math.max(revision, drop.from());
@@ -106,7 +110,8 @@ final class RevisionTracker {
   }
 
   /**
-   * Returns the create revision of each key that was modified after the given revision, by API server address.
+   * Returns the create revision of each key that was modified after the given revision, by API
+   * server address.
    */
   private static Map<String, Long> created(List<ApiServerKeys.Key> keys, long after) {
     Map<String, Long> created = new HashMap<>();

@@ -11,7 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the election timeout of a member that does not report it, once per etcd process. See {@link MemberTiming#ofShortestLease}. One thread measures, and any thread may read the result.
+ * Measures the election timeout of a member that does not report it, once per etcd process. See
+ * {@link MemberTiming#ofShortestLease}. One thread measures, and any thread may read the result.
  */
 final class TimingMeter {
 
@@ -23,15 +24,14 @@ final class TimingMeter {
    */
   private @Nullable Double process;
 
-  /**
-   * Enables measurements. They are unnecessary if the user specified the timing.
-   */
+  /** Enables measurements. They are unnecessary if the user specified the timing. */
   void enable() {
     enabled = true;
   }
 
   /**
-   * Measures the election timeout if needed. The measurement writes to etcd, so it runs only while test writes succeed.
+   * Measures the election timeout if needed. The measurement writes to etcd, so it runs only while
+   * test writes succeed.
    */
   void poll(WatchedMember member, MemberSource source) {
     if (!enabled || !member.ready() || !member.puts.answers() || member.timing() != null) {

@@ -5,23 +5,20 @@ import io.etcdprobe.watch.client.parse.MetricsParser;
 import io.etcdprobe.watch.client.parse.MetricsReadings;
 
 /**
- * Holds the resources that the connections to all members share. Close it after closing the sources.
+ * Holds the resources that the connections to all members share. Close it after closing the
+ * sources.
  *
  * @param threads the gRPC threads, with one event loop
  * @param parser the metrics parser, which caches names and labels
  */
 public record Transport(GrpcThreads threads, MetricsParser parser) implements AutoCloseable {
 
-  /**
-   * Creates a transport for the members of one cluster.
-   */
+  /** Creates a transport for the members of one cluster. */
   public static Transport ofOne() {
     return new Transport(new GrpcThreads(), MetricsReadings.parser());
   }
 
-  /**
-   * Creates a transport for the members of many clusters.
-   */
+  /** Creates a transport for the members of many clusters. */
   public static Transport ofMany() {
     return new Transport(new GrpcThreads(), MetricsReadings.parserOfMany());
   }

@@ -39,7 +39,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Monitors a cluster. Samplers collect results in the background, and {@link #judge} evaluates them and returns a report. Call that method from a single thread, at most twice per second.
+ * Monitors a cluster. Samplers collect results in the background, and {@link #judge} evaluates them
+ * and returns a report. Call that method from a single thread, at most twice per second.
  */
 public final class Watch implements AutoCloseable {
 
@@ -61,19 +62,15 @@ public final class Watch implements AutoCloseable {
   private final RevisionTracker revisions = new RevisionTracker();
   private final CertificateSampler certificates;
   private final DataSampler data;
-  private final long began;
+  private final long startedAt;
   private volatile MemberTiming timing;
 
-  /**
-   * The most recent evaluation.
-   */
-  private @Nullable Evaluation judged;
+  /** The most recent evaluation. */
+  private @Nullable Evaluation lastEvaluation;
 
   private Consumer<WatchReadings> trace = readings -> {};
 
-  /**
-   * Adds the most written keys to findings, or is null if that feature is not enabled.
-   */
+  /** Adds the most written keys to findings, or is null if that feature is not enabled. */
   private @Nullable KeysOnDemand keys;
 
   private @Nullable LeaderProtection protection;
@@ -81,7 +78,8 @@ public final class Watch implements AutoCloseable {
   /**
    * Creates a watch and starts polling.
    *
-   * @param shared the limits that the watches of all clusters share, or null if there is only one cluster
+   * @param shared the limits that the watches of all clusters share, or null if there is only one
+   *     cluster
    */
   private Watch(
       SleepClock clock,
@@ -91,11 +89,11 @@ public final class Watch implements AutoCloseable {
       LocalSource.@Nullable Connections connections,
       @Nullable SharedLimits shared) {
     this.clock = clock;
-    this.began = clock.nanoTime();
+    this.startedAt = clock.nanoTime();
     this.options = options;
     this.inspector = new Inspector(clock);
     this.kubernetes = new KubernetesSampler(clock, NameService.SYSTEM);
-    this.timing = options.otherwise();
+    this.timing = options.fallbackTiming();
     this.alone = shared == null;
     this.sharedLimits = shared == null ? SharedLimits.none(clock) : shared;
     Duration rounds = options.rounds();
@@ -105,12 +103,12 @@ public final class Watch implements AutoCloseable {
       this.quiet =
           new QuietPeriod(clock, options.eases() ? QuietPeriod.AFTER_NANOS : QuietPeriod.NEVER);
     } else {
-      this.policy = new PollingPolicy(new PollingRounds(began, roundNanos));
+      this.policy = new PollingPolicy(new PollingRounds(startedAt, roundNanos));
       this.quiet = QuietPeriod.ofMany(clock, sharedLimits);
     }
     this.heatmap =
         new HeatmapRecorder(null, rounds == null ? HeatmapRecorder.FINE : HeatmapRecorder.COARSE);
-    this.judge = new ClusterJudge(roundNanos, Watch::offerProcessor);
+    this.judge = new ClusterJudge(roundNanos, Watch::yieldCpu);
     this.local = new LocalSampler(clock, quiet, machine, connections);
     if (alone && machine == null) {
       sharedLimits.ownDelay().start();
@@ -132,8 +130,8 @@ public final class Watch implements AutoCloseable {
             quiet,
             policy,
             heatmap,
-            options.otherwise().timing().heartbeatNanos());
-    if (options.otherwise().assumed()) {
+            options.fallbackTiming().timing().heartbeatNanos());
+    if (options.fallbackTiming().assumed()) {
       sampler.member.timingMeter.enable();
     }
     sampler.start(options.intervals(endpoint), options.canary());
@@ -147,7 +145,8 @@ public final class Watch implements AutoCloseable {
    * Starts watching a cluster.
    *
    * @param sources creates the source for the member at an endpoint
-   * @param connections the TCP connections of this machine if the first endpoint's member may run here, or null
+   * @param connections the TCP connections of this machine if the first endpoint's member may run
+   *     here, or null
    */
   public static Watch start(
       WatchOptions options,
@@ -171,7 +170,8 @@ public final class Watch implements AutoCloseable {
    * Starts watching a cluster with the given clock.
    *
    * @param clock the clock for the watch and its sources
-   * @param shared the limits that the watches of many clusters share, which the caller must close, or null if the process has only one cluster
+   * @param shared the limits that the watches of many clusters share, which the caller must close,
+   *     or null if the process has only one cluster
    */
   public static Watch start(
       SleepClock clock,
@@ -182,13 +182,15 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Enables naming the most written keys in the findings that they may explain. Call this from the evaluation thread.
+   * Enables naming the most written keys in the findings that they may explain. Call this from the
+   * evaluation thread.
    *
    * @param source watches the keys of a member, using the clock of this watch
-   * @param awaited whether such findings may be delayed by a few seconds, so that their initial text includes the keys
+   * @param delayFindings whether such findings may be delayed by a few seconds, so that their
+   *     initial text includes the keys
    */
-  public void nameKeys(KeysOnDemand.Source source, boolean awaited) {
-    keys = new KeysOnDemand(clock, source, awaited);
+  public void nameKeys(KeysOnDemand.Source source, boolean delayFindings) {
+    keys = new KeysOnDemand(clock, source, delayFindings);
   }
 
   /**
@@ -199,9 +201,11 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Enables moving the leadership away from an unhealthy member, unless the mode is off. Call this once, from the evaluation thread.
+   * Enables moving the leadership away from an unhealthy member, unless the mode is off. Call this
+   * once, from the evaluation thread.
    *
-   * @param localOnly whether to move the leadership only away from the first endpoint's member, because the other members have their own sidecars
+   * @param localOnly whether to move the leadership only away from the first endpoint's member,
+   *     because the other members have their own sidecars
    * @param notices receives a one-line message, on any thread, if the state cannot be read or saved
    */
   public void protect(ProtectOptions how, boolean localOnly, Consumer<String> notices) {
@@ -218,31 +222,26 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Returns the election timing that the last evaluation used for the first endpoint's member. Any thread may call this.
+   * Returns the election timing that the last evaluation used for the first endpoint's member. Any
+   * thread may call this.
    */
   public MemberTiming timing() {
     return timing;
   }
 
-  /**
-   * Returns the heatmap of all members' WAL fdatasyncs. Any thread may use it.
-   */
+  /** Returns the heatmap of all members' WAL fdatasyncs. Any thread may use it. */
   public HeatmapRecorder heatmap() {
     return heatmap;
   }
 
-  /**
-   * Returns the recent latencies and statuses. Any thread may use the result.
-   */
+  /** Returns the recent latencies and statuses. Any thread may use the result. */
   public ClusterHistory history() {
     return history;
   }
 
-  /**
-   * Returns the evaluation that produced the last report, or null before the first report.
-   */
+  /** Returns the evaluation that produced the last report, or null before the first report. */
   public @Nullable Evaluation evaluation() {
-    return judged;
+    return lastEvaluation;
   }
 
   /**
@@ -253,66 +252,77 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Returns whether the watch is {@link #quiet}, for a caller that then evaluates less often. The tasks registered with {@link #whenUnusual} run as soon as the quiet period ends.
+   * Returns whether the watch is {@link #quiet}, for a caller that then evaluates less often. The
+   * tasks registered with {@link #whenUnusual} run as soon as the quiet period ends.
    */
   public boolean ease() {
     return quiet.ease();
   }
 
   /**
-   * Refreshes all readings that matter before a member is stopped. For 5s after each call, all members are polled every second, and reports include the hold and a comparison of the members' data. Any thread may call this.
+   * Refreshes all readings that matter before a member is stopped. For 5s after each call, all
+   * members are polled every second, and reports include the hold and a comparison of the members'
+   * data. Any thread may call this.
    */
   public void inspect() {
     quiet.inspect();
   }
 
   /**
-   * Ends the quiet period if a linearizable read hangs. The samplers would notice this only when the read times out.
+   * Ends the quiet period if a linearizable read hangs. The samplers would notice this only when
+   * the read times out.
    */
-  public void lookAtPulse() {
+  public void checkLiveness() {
     long now = clock.nanoTime();
-    if (members.samplers().stream().anyMatch(sampler -> sampler.pulseHangs(now))) {
+    if (members.samplers().stream().anyMatch(sampler -> sampler.readHangs(now))) {
       quiet.alarm();
     }
   }
 
   /**
-   * Registers a task that wakes a caller that evaluates less often while the watch is {@link #quiet}.
+   * Registers a task that wakes a caller that evaluates less often while the watch is {@link
+   * #quiet}.
    *
-   * @param waking the task, which must be fast and may run on any thread
+   * @param wakeUp the task, which must be fast and may run on any thread
    */
-  public void whenUnusual(Runnable waking) {
-    quiet.add(waking);
+  public void whenUnusual(Runnable wakeUp) {
+    quiet.add(wakeUp);
   }
 
   /**
-   * Returns whether every endpoint has a first result (success or failure) for its Raft state, status, metrics, member list and linearizable read, and reading its startup flags was attempted.
+   * Returns whether every endpoint has a first result (success or failure) for its Raft state,
+   * status, metrics, member list and linearizable read, and reading its startup flags was
+   * attempted.
    */
   public boolean ready() {
     return members.samplers().stream().allMatch(sampler -> sampler.member.ready());
   }
 
   /**
-   * Returns whether a watch of the given length can stop early because its verdict is not expected to change. This requires that nothing is found or suspected, and that each rule has had enough responses, none of them unusual. Permanent findings are ignored, because waiting cannot change them.
+   * Returns whether a watch of the given length can stop early because its verdict is not expected
+   * to change. This requires that nothing is found or suspected, and that each rule has had enough
+   * responses, none of them unusual. Permanent findings are ignored, because waiting cannot change
+   * them.
    *
    * @param length the planned duration, measured from the start of this watch
    */
   public boolean settled(Duration length) {
-    return judged != null
-        && judged.facts().window().nowNanos() - began
+    return lastEvaluation != null
+        && lastEvaluation.facts().window().nowNanos() - startedAt
             >= SettledVerdict.neededNanos(length.toNanos())
         && ready()
-        && !judge.tracker().suspects(began + length.toNanos())
-        && judge.tracker().lately().stream().allMatch(found -> found.cause().permanent())
+        && !judge.tracker().suspects(startedAt + length.toNanos())
+        && judge.tracker().recent().stream().allMatch(found -> found.cause().permanent())
         && local.settled()
         && !certificates.busy()
         && !data.busy()
         && SettledVerdict.is(
-            judged.facts(), options.canary().written(), options.interval().toNanos());
+            lastEvaluation.facts(), options.canary().written(), options.interval().toNanos());
   }
 
   /**
-   * Evaluates the cluster and returns the current report. This takes a while, so it yields the CPU several times in case the etcd member on this machine is waiting for it.
+   * Evaluates the cluster and returns the current report. This takes a while, so it yields the CPU
+   * several times in case the etcd member on this machine is waiting for it.
    */
   public WatchReport judge() {
     members.update(clock.nanoTime());
@@ -332,15 +342,15 @@ public final class Watch implements AutoCloseable {
     window.members().stream()
         .filter(member -> member.endpoint().equals(first))
         .forEach(member -> timing = window.knownTiming(member));
-    offerProcessor();
+    yieldCpu();
     Evaluation evaluation = judge.evaluate(window);
-    judged = evaluation;
+    lastEvaluation = evaluation;
     List<Finding> findings = evaluation.findings();
     quiet.found(findings);
     if (judge.tracker().suspects()) {
       quiet.suspect();
     }
-    offerProcessor();
+    yieldCpu();
     if (keys != null) {
       keys.look(judge.tracker().causes(), follower(window));
       findings = keys.addTo(findings, wall);
@@ -366,7 +376,8 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Returns the endpoint of the first follower that responds, or the first endpoint if there is none.
+   * Returns the endpoint of the first follower that responds, or the first endpoint if there is
+   * none.
    */
   private URI follower(ClusterWindow window) {
     return window.members().stream()
@@ -378,10 +389,11 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Lets other threads that are waiting for this CPU run first. This costs nothing if none are waiting.
+   * Lets other threads that are waiting for this CPU run first. This costs nothing if none are
+   * waiting.
    */
   @SuppressWarnings("ThreadPriorityCheck") // Only a hint. Correctness does not depend on it.
-  private static void offerProcessor() {
+  private static void yieldCpu() {
     Thread.yield();
   }
 
@@ -397,7 +409,7 @@ public final class Watch implements AutoCloseable {
         windows,
         membership,
         alarms,
-        TimingMeter.common(members.met(), options.otherwise()),
+        TimingMeter.common(members.met(), options.fallbackTiming()),
         leaders.changes(),
         leaders.moves(),
         Stream.concat(sharedLimits.ownDelay().recent(now).stream(), local.probeDelays().stream())
@@ -418,7 +430,7 @@ public final class Watch implements AutoCloseable {
         member.id,
         member.endpoint.toString(),
         member.learner(members.listed()),
-        member.everAnswered(),
+        member.everResponded(),
         member.status.all(),
         member.metrics.all(),
         member.raftStates(),

@@ -15,10 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param interval the time between two requests to a source
  * @param canary the key for test reads and, if allowed, test writes
  * @param discover whether all members in the member list are watched
- * @param timing the election timing to assume for members that do not report theirs, or null for etcd's defaults
- * @param peerInterval the interval for all members except the one at the first endpoint. It differs from {@code interval} only if those members have their own watch on their machines.
+ * @param timing the election timing to assume for members that do not report theirs, or null for
+ *     etcd's defaults
+ * @param peerInterval the interval for all members except the one at the first endpoint. It differs
+ *     from {@code interval} only if those members have their own watch on their machines.
  * @param eases whether polling drops to about half the rate while nothing is unusual
- * @param rounds the time between two polling rounds while nothing is unusual if the cluster is part of a fleet, or null otherwise
+ * @param rounds the time between two polling rounds while nothing is unusual if the cluster is part
+ *     of a fleet, or null otherwise
  */
 public record WatchOptions(
     List<URI> endpoints,
@@ -31,29 +34,27 @@ public record WatchOptions(
     @Nullable Duration rounds) {
 
   /**
-   * The maximum polling interval. A response counts as current for 5s, and the Raft state is polled twice per interval.
+   * The maximum polling interval. A response counts as current for 5s, and the Raft state is polled
+   * twice per interval.
    */
   public static final Duration LONGEST_INTERVAL = Duration.ofSeconds(8);
 
   /**
-   * The number of intervals between two low-priority requests. These are requests that return the same data on every member, or data that other sources also provide.
+   * The number of intervals between two low-priority requests. These are requests that return the
+   * same data on every member, or data that other sources also provide.
    */
   static final int RARELY = 4;
 
-  private static final Duration CLOSELY = Duration.ofSeconds(1);
+  private static final Duration FULL_RATE_INTERVAL = Duration.ofSeconds(1);
 
-  private static final Duration RARE_HOLDS_AT_LEAST = Duration.ofSeconds(30);
+  private static final Duration MIN_RARE_VALIDITY = Duration.ofSeconds(30);
 
-  /**
-   * Makes an immutable copy of the endpoints.
-   */
+  /** Makes an immutable copy of the endpoints. */
   public WatchOptions {
     endpoints = List.copyOf(endpoints);
   }
 
-  /**
-   * Creates options that always poll every member at the same interval.
-   */
+  /** Creates options that always poll every member at the same interval. */
   public WatchOptions(
       List<URI> endpoints,
       Duration interval,
@@ -66,7 +67,8 @@ public record WatchOptions(
   /**
    * Returns the options for a cluster that is part of a fleet.
    *
-   * @param rounds the time between two polling rounds while nothing is unusual. At other times, members are polled every second.
+   * @param rounds the time between two polling rounds while nothing is unusual. At other times,
+   *     members are polled every second.
    */
   public static WatchOptions inRounds(
       List<URI> endpoints,
@@ -74,12 +76,11 @@ public record WatchOptions(
       Canary canary,
       boolean discover,
       @Nullable ElectionTiming timing) {
-    return new WatchOptions(endpoints, CLOSELY, canary, discover, timing, CLOSELY, true, rounds);
+    return new WatchOptions(
+        endpoints, FULL_RATE_INTERVAL, canary, discover, timing, FULL_RATE_INTERVAL, true, rounds);
   }
 
-  /**
-   * Returns the polling intervals for all sources of a member.
-   */
+  /** Returns the polling intervals for all sources of a member. */
   MemberIntervals intervals(URI endpoint) {
     MemberIntervals all = MemberIntervals.of(interval(endpoint), metricsInterval(endpoint));
     if (!eases || rounds != null) {
@@ -88,15 +89,14 @@ public record WatchOptions(
     return endpoint.equals(endpoints.getFirst()) ? all.local(canary.written()) : all.peer();
   }
 
-  /**
-   * Returns the polling interval that most sources of a member use.
-   */
+  /** Returns the polling interval that most sources of a member use. */
   SourceInterval interval(URI endpoint) {
     return interval(endpoint, 2);
   }
 
   /**
-   * Returns the polling interval for a member's metrics. Serving them costs the member milliseconds, far more than any other request, and delays its clients.
+   * Returns the polling interval for a member's metrics. Serving them costs the member
+   * milliseconds, far more than any other request, and delays its clients.
    */
   SourceInterval metricsInterval(URI endpoint) {
     return interval(endpoint, 4);
@@ -116,17 +116,16 @@ public record WatchOptions(
   }
 
   /**
-   * Returns how long the response to a request that is sent {@link #RARELY} stays valid. That is two of its intervals, but at least 30s.
+   * Returns how long the response to a request that is sent {@link #RARELY} stays valid. That is
+   * two of its intervals, but at least 30s.
    */
-  long rareHoldsNanos() {
+  long rareValidityNanos() {
     long quiet = rounds == null ? interval(endpoints.getFirst()).quietNanos() : rounds.toNanos();
-    return Math.max(RARE_HOLDS_AT_LEAST.toNanos(), 2 * RARELY * quiet);
+    return Math.max(MIN_RARE_VALIDITY.toNanos(), 2 * RARELY * quiet);
   }
 
-  /**
-   * Returns the election timing to assume for a member that does not report its own.
-   */
-  MemberTiming otherwise() {
+  /** Returns the election timing to assume for a member that does not report its own. */
+  MemberTiming fallbackTiming() {
     return timing == null ? MemberTiming.ASSUMED : MemberTiming.given(timing);
   }
 }

@@ -18,28 +18,32 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the identity and the recent responses of the member at a watched endpoint. Any thread may read the responses. Only the evaluation thread may use the identity.
+ * Holds the identity and the recent responses of the member at a watched endpoint. Any thread may
+ * read the responses. Only the evaluation thread may use the identity.
  */
 final class WatchedMember {
 
   private static final long SECOND = 1_000_000_000L;
 
   /**
-   * The number of responses kept, which covers the one minute that the rules need when polling every second.
+   * The number of responses kept, which covers the one minute that the rules need when polling
+   * every second.
    */
   private static final int KEPT = 120;
 
   private static final long KEPT_NANOS = 65 * SECOND;
 
   /**
-   * The number of metrics readings kept, which covers the five minutes that the rules need when polling every second.
+   * The number of metrics readings kept, which covers the five minutes that the rules need when
+   * polling every second.
    */
   private static final int KEPT_METRICS = 320;
 
   private static final long KEPT_METRICS_NANOS = 320 * SECOND;
 
   /**
-   * The shorter metrics retention for a fleet, which may have 1,000 members at about 10 KB per reading.
+   * The shorter metrics retention for a fleet, which may have 1,000 members at about 10 KB per
+   * reading.
    */
   private static final long KEPT_METRICS_OF_MANY_NANOS = 125 * SECOND;
 
@@ -59,14 +63,10 @@ final class WatchedMember {
   final DailyStalls stalls;
   final DatabaseSizes sizes = new DatabaseSizes();
 
-  /**
-   * The member's startup flags, or null if they are not readable.
-   */
+  /** The member's startup flags, or null if they are not readable. */
   volatile @Nullable FlagsReading start;
 
-  /**
-   * Whether an attempt was made to read the startup flags.
-   */
+  /** Whether an attempt was made to read the startup flags. */
   volatile boolean triedStart;
 
   /**
@@ -74,13 +74,12 @@ final class WatchedMember {
    */
   String id = "";
 
-  /**
-   * The member's name in etcd, or an empty string if it is unknown.
-   */
+  /** The member's name in etcd, or an empty string if it is unknown. */
   String name = "";
 
   /**
-   * The reason why the endpoint does not belong to a member of this cluster, or null if it appears to.
+   * The reason why the endpoint does not belong to a member of this cluster, or null if it appears
+   * to.
    */
   volatile @Nullable UnwatchedMember unwatched;
 
@@ -90,7 +89,8 @@ final class WatchedMember {
    * Creates a member that has no results yet.
    *
    * @param many whether the member's cluster is part of a fleet
-   * @param assumedHeartbeatNanos the heartbeat interval to assume if the member does not report its own
+   * @param assumedHeartbeatNanos the heartbeat interval to assume if the member does not report its
+   *     own
    * @param fsyncs receives the member's fdatasyncs, as described in {@link DailyStalls}
    */
   WatchedMember(
@@ -105,7 +105,8 @@ final class WatchedMember {
   }
 
   /**
-   * Discards the metrics history, so that the next reading is not compared with an earlier one. Otherwise, counts from a period of unknown length would appear to have happened in one second.
+   * Discards the metrics history, so that the next reading is not compared with an earlier one.
+   * Otherwise, counts from a period of unknown length would appear to have happened in one second.
    */
   void forgetMetrics() {
     metrics.clear();
@@ -113,24 +114,22 @@ final class WatchedMember {
     sizes.clear();
   }
 
-  /**
-   * Returns whether the endpoint belongs to a proxy or load balancer.
-   */
+  /** Returns whether the endpoint belongs to a proxy or load balancer. */
   boolean proxied() {
     UnwatchedMember reason = unwatched;
     return reason != null && reason.kind() == UnwatchedMember.Kind.PROXY;
   }
 
-  /**
-   * Returns whether the endpoint belongs to another cluster, which has its own leader.
-   */
+  /** Returns whether the endpoint belongs to another cluster, which has its own leader. */
   boolean foreign() {
     UnwatchedMember reason = unwatched;
     return reason != null && reason.kind() == UnwatchedMember.Kind.OTHER_CLUSTER;
   }
 
   /**
-   * Returns the name to show to users. If the name is unknown or may not be read, returns the address. For a loopback address it returns the member ID instead, because that address means a different member on each machine.
+   * Returns the name to show to users. If the name is unknown or may not be read, returns the
+   * address. For a loopback address it returns the member ID instead, because that address means a
+   * different member on each machine.
    */
   String displayName() {
     String host = String.valueOf(endpoint.getHost());
@@ -140,7 +139,8 @@ final class WatchedMember {
   }
 
   /**
-   * Returns the member ID from the latest response, or an empty string if the member has never responded.
+   * Returns the member ID from the latest response, or an empty string if the member has never
+   * responded.
    */
   String latestId() {
     RaftReading state = raft.last();
@@ -148,23 +148,20 @@ final class WatchedMember {
     return state != null ? state.memberId() : lastStatus != null ? lastStatus.memberId() : "";
   }
 
-  /**
-   * Returns whether the latest Raft state and the latest status have different member IDs.
-   */
-  boolean answersWithTwoIds() {
+  /** Returns whether the latest Raft state and the latest status have different member IDs. */
+  boolean respondsWithTwoIds() {
     StatusReading lastStatus = status.last();
     return lastStatus != null && !lastStatus.memberId().equals(latestId());
   }
 
-  /**
-   * Returns whether the member has ever responded.
-   */
-  boolean everAnswered() {
+  /** Returns whether the member has ever responded. */
+  boolean everResponded() {
     return raft.last() != null || status.last() != null || metrics.last() != null;
   }
 
   /**
-   * Returns whether the member is a learner according to the member list. Falls back to the member's status, because a learner does not serve the list.
+   * Returns whether the member is a learner according to the member list. Falls back to the
+   * member's status, because a learner does not serve the list.
    */
   boolean learner(List<MemberInfo> listed) {
     for (MemberInfo member : listed) {
@@ -176,9 +173,7 @@ final class WatchedMember {
     return lastStatus != null && lastStatus.learner();
   }
 
-  /**
-   * Returns whether the latest Raft state request or the latest status request succeeded.
-   */
+  /** Returns whether the latest Raft state request or the latest status request succeeded. */
   boolean answers() {
     return raft.answers() || status.answers();
   }
@@ -190,16 +185,15 @@ final class WatchedMember {
     return raft.fails() && status.fails() && metrics.fails();
   }
 
-  /**
-   * Returns whether the member serves its live Raft state, as far as is known.
-   */
+  /** Returns whether the member serves its live Raft state, as far as is known. */
   boolean servesRaft() {
     ReadResult<RaftReading> latest = raft.latest();
     return latest == null || latest.error() == null || latest.error().ofMember();
   }
 
   /**
-   * Returns the history of the member's Raft state. If the member does not serve it, it is derived from the status, or from the metrics if the status is not readable either.
+   * Returns the history of the member's Raft state. If the member does not serve it, it is derived
+   * from the status, or from the metrics if the status is not readable either.
    */
   List<ReadResult<RaftReading>> raftStates() {
     if (servesRaft()) {
@@ -213,7 +207,8 @@ final class WatchedMember {
   }
 
   /**
-   * Returns whether the member had a leader at the given time. Returns true if it had not responded by then.
+   * Returns whether the member had a leader at the given time. Returns true if it had not responded
+   * by then.
    */
   boolean hadLeader(long nanos) {
     RaftReading then = null;
@@ -226,7 +221,8 @@ final class WatchedMember {
   }
 
   /**
-   * Returns whether there is a first result (success or failure) for the Raft state, status, metrics, member list and linearizable read, and reading the startup flags was attempted.
+   * Returns whether there is a first result (success or failure) for the Raft state, status,
+   * metrics, member list and linearizable read, and reading the startup flags was attempted.
    */
   boolean ready() {
     return raft.latest() != null
@@ -245,25 +241,19 @@ final class WatchedMember {
         && (members.last() != null || members.all().size() > 1 || raft.fails());
   }
 
-  /**
-   * Returns the member's heartbeat interval, or the assumed one if it is unknown.
-   */
+  /** Returns the member's heartbeat interval, or the assumed one if it is unknown. */
   long heartbeatNanos() {
     ElectionTiming timing = timing();
     return timing == null ? assumedHeartbeatNanos : timing.heartbeatNanos();
   }
 
-  /**
-   * Returns the member's election timeout, or ten assumed heartbeat intervals if it is unknown.
-   */
+  /** Returns the member's election timeout, or ten assumed heartbeat intervals if it is unknown. */
   long electionNanos() {
     ElectionTiming timing = timing();
     return timing == null ? 10 * assumedHeartbeatNanos : timing.election().toNanos();
   }
 
-  /**
-   * Returns the election timing from the member's startup flags, or null if it is unknown.
-   */
+  /** Returns the election timing from the member's startup flags, or null if it is unknown. */
   @Nullable ElectionTiming timing() {
     FlagsReading known = start;
     if (known != null && known.timing() != null) {

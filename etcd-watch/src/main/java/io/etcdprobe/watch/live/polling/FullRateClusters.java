@@ -5,17 +5,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Limits how many clusters are polled at the full rate, which is about 15 times the normal rate. After a while, a cluster gives up its slot to one that is waiting. A cluster that is only slow gives up its slot immediately to one that is failing. This class is thread-safe.
+ * Limits how many clusters are polled at the full rate, which is about 15 times the normal rate.
+ * After a while, a cluster gives up its slot to one that is waiting. A cluster that is only slow
+ * gives up its slot immediately to one that is failing. This class is thread-safe.
  */
 public final class FullRateClusters {
 
-  /**
-   * The time after which a cluster gives up its slot if others are waiting.
-   */
+  /** The time after which a cluster gives up its slot if others are waiting. */
   static final long LONGEST_NANOS = 120_000_000_000L;
 
   /**
-   * A cluster that was denied a slot within this time counts as waiting. It retries at least once per round, and a round takes at most a minute.
+   * A cluster that was denied a slot within this time counts as waiting. It retries at least once
+   * per round, and a round takes at most a minute.
    */
   private static final long WAITING_NANOS = 65_000_000_000L;
 
@@ -30,12 +31,13 @@ public final class FullRateClusters {
     }
   }
 
-  private final int most;
+  private final int maxClusters;
   private final long holdsNanos;
   private final Map<Object, Turn> turns = new HashMap<>();
 
   /**
-   * The clusters that gave up their slot, with the time. Each may request a slot again once another cluster has taken its place.
+   * The clusters that gave up their slot, with the time. Each may request a slot again once another
+   * cluster has taken its place.
    */
   private final Map<Object, Long> gaveWay = new LinkedHashMap<>();
 
@@ -45,11 +47,11 @@ public final class FullRateClusters {
   /**
    * Creates a limiter with all slots free.
    *
-   * @param most the maximum number of clusters polled at the full rate at the same time
+   * @param maxClusters the maximum number of clusters polled at the full rate at the same time
    * @param holdsNanos how long a cluster keeps the full rate after it last needed it
    */
-  FullRateClusters(int most, long holdsNanos) {
-    this.most = most;
+  FullRateClusters(int maxClusters, long holdsNanos) {
+    this.maxClusters = maxClusters;
     this.holdsNanos = holdsNanos;
   }
 
@@ -60,20 +62,20 @@ public final class FullRateClusters {
    * @param now the monotonic time, in nanoseconds
    * @return whether the cluster now has the full rate
    */
-  synchronized boolean turnsTo(Object cluster, boolean fails, long now) {
+  synchronized boolean acquire(Object cluster, boolean fails, long now) {
     turns.values().removeIf(turn -> now - turn.until > 0);
     gaveWay.values().removeIf(since -> now - since > WAITING_NANOS);
     if (gaveWay.containsKey(cluster)) {
       return false;
     }
     Turn turn = turns.get(cluster);
-    if (turn != null && now - turn.since > LONGEST_NANOS && somebodyWaits(now)) {
+    if (turn != null && now - turn.since > LONGEST_NANOS && hasWaiters(now)) {
       turns.remove(cluster);
       gaveWay.put(cluster, now);
       refused = false;
       return false;
     }
-    if (turn == null && turns.size() >= most && !(fails && takenFromASlowOne(now))) {
+    if (turn == null && turns.size() >= maxClusters && !(fails && evictSlowCluster(now))) {
       refusedAt = now;
       refused = true;
       return false;
@@ -88,7 +90,7 @@ public final class FullRateClusters {
     return true;
   }
 
-  private boolean takenFromASlowOne(long now) {
+  private boolean evictSlowCluster(long now) {
     Object slow = null;
     long since = now;
     for (Map.Entry<Object, Turn> entry : turns.entrySet()) {
@@ -101,13 +103,11 @@ public final class FullRateClusters {
     return slow != null && turns.remove(slow) != null;
   }
 
-  private boolean somebodyWaits(long now) {
+  private boolean hasWaiters(long now) {
     return refused && now - refusedAt < WAITING_NANOS;
   }
 
-  /**
-   * Releases the slot of a cluster that is no longer watched.
-   */
+  /** Releases the slot of a cluster that is no longer watched. */
   synchronized void leave(Object cluster) {
     turns.remove(cluster);
     gaveWay.remove(cluster);

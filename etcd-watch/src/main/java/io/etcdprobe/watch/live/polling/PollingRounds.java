@@ -1,7 +1,9 @@
 package io.etcdprobe.watch.live.polling;
 
 /**
- * Schedules polling for one of many clusters while nothing is unusual. In each round, all members and sources are polled within 500ms, so that an evaluation compares responses from about the same time.
+ * Schedules polling for one of many clusters while nothing is unusual. In each round, all members
+ * and sources are polled within 500ms, so that an evaluation compares responses from about the same
+ * time.
  *
  * @param originNanos the start of the first round, as a {@code System.nanoTime} value
  * @param everyNanos the time between two rounds in nanoseconds, greater than 0

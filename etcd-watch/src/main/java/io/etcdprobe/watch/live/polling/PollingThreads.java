@@ -8,21 +8,18 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls the sources of one member. Each source has its own interval and its own virtual thread, so a slow source does not delay the others.
+ * Polls the sources of one member. Each source has its own interval and its own virtual thread, so
+ * a slow source does not delay the others.
  */
 public final class PollingThreads implements AutoCloseable {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /**
-   * A single request to a source.
-   */
+  /** A single request to a source. */
   @FunctionalInterface
   public interface Request {
 
-    /**
-     * Sends the request and waits for the result.
-     */
+    /** Sends the request and waits for the result. */
     void send() throws InterruptedException;
   }
 
@@ -32,7 +29,7 @@ public final class PollingThreads implements AutoCloseable {
   private final QuietPeriod quiet;
   private final SchedulingDelay ownDelay;
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
-  private final Runnable waking = this::wake;
+  private final Runnable wakeUpTask = this::wake;
   private volatile boolean closed;
 
   /**
@@ -53,12 +50,10 @@ public final class PollingThreads implements AutoCloseable {
     this.rounds = policy.rounds();
     this.quiet = quiet;
     this.ownDelay = ownDelay;
-    quiet.add(waking);
+    quiet.add(wakeUpTask);
   }
 
-  /**
-   * Starts a thread that polls a source.
-   */
+  /** Starts a thread that polls a source. */
   public void start(String source, SourceInterval interval, Request request) {
     start(source, interval, request, () -> false);
   }
@@ -106,7 +101,8 @@ public final class PollingThreads implements AutoCloseable {
   /**
    * Sleeps until the next request to the source is due.
    *
-   * @param dueIfHurrying the latest time for the next request while {@code QuietPeriod.hurrying} is true
+   * @param dueIfHurrying the latest time for the next request while {@code QuietPeriod.hurrying} is
+   *     true
    */
   private void await(PollingTimer timer, long dueIfHurrying) throws InterruptedException {
     while (true) {
@@ -138,27 +134,21 @@ public final class PollingThreads implements AutoCloseable {
     return ThreadLocalRandom.current().nextLong(nanos);
   }
 
-  /**
-   * Wakes the sleeping threads, so that they recompute the time of their next request.
-   */
+  /** Wakes the sleeping threads, so that they recompute the time of their next request. */
   private void wake() {
     threads.forEach(clock::wake);
   }
 
-  /**
-   * Returns whether polling has been stopped.
-   */
+  /** Returns whether polling has been stopped. */
   public boolean closed() {
     return closed;
   }
 
-  /**
-   * Stops polling and interrupts the requests that are in progress.
-   */
+  /** Stops polling and interrupts the requests that are in progress. */
   @Override
   public void close() {
     closed = true;
-    quiet.remove(waking);
+    quiet.remove(wakeUpTask);
     threads.forEach(Thread::interrupt);
   }
 }

@@ -4,14 +4,19 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules the requests to one source. The first request is due immediately, the second after a random fraction of the interval, and the rest once per interval. The random offset prevents sources that start together from being polled together.
+ * Schedules the requests to one source. The first request is due immediately, the second after a
+ * random fraction of the interval, and the rest once per interval. The random offset prevents
+ * sources that start together from being polled together.
  *
- * <p>If a request takes longer than the interval, the next one is due immediately. Missed requests are skipped. After a pause of the whole process, all sources are overdue at the same moment, so each gets a new random offset.
+ * <p>If a request takes longer than the interval, the next one is due immediately. Missed requests
+ * are skipped. After a pause of the whole process, all sources are overdue at the same moment, so
+ * each gets a new random offset.
  */
 final class PollingTimer {
 
   /**
-   * The number of extra-fast requests after a source was idle. The rules need several recent results to compare.
+   * The number of extra-fast requests after a source was idle. The rules need several recent
+   * results to compare.
    */
   private static final int CATCH_UP_REQUESTS = 2;
 
@@ -28,7 +33,8 @@ final class PollingTimer {
    * Creates a timer whose first request is due immediately.
    *
    * @param now the current time of the monotonic clock in nanoseconds
-   * @param rounds the polling rounds to follow while nothing is unusual, or null if rounds are not used
+   * @param rounds the polling rounds to follow while nothing is unusual, or null if rounds are not
+   *     used
    * @param random returns a random number from 0 (inclusive) to its argument (exclusive)
    */
   PollingTimer(
@@ -39,15 +45,14 @@ final class PollingTimer {
     this.due = now - random.applyAsLong(interval.nanos());
   }
 
-  /**
-   * Returns the nanoseconds until the next request is due, or 0 or less if it is already due.
-   */
+  /** Returns the nanoseconds until the next request is due, or 0 or less if it is already due. */
   long left(long now) {
     return due - now;
   }
 
   /**
-   * Records that the caller woke up. If it overslept by a whole interval or more, the next request gets a new random time.
+   * Records that the caller woke up. If it overslept by a whole interval or more, the next request
+   * gets a new random time.
    */
   void woke(long now) {
     if (now - due >= interval.nanos()) {
@@ -58,7 +63,10 @@ final class PollingTimer {
   /**
    * Moves the next request forward because the quiet period has ended.
    *
-   * <p>If the request is more than one interval away, it moves to a random time within the next interval. A source that is polled in rounds has waited longer, so its request moves to within a quarter of the interval. An {@linkplain #idle idle} source is due immediately, because its last result is old.
+   * <p>If the request is more than one interval away, it moves to a random time within the next
+   * interval. A source that is polled in rounds has waited longer, so its request moves to within a
+   * quarter of the interval. An {@linkplain #idle idle} source is due immediately, because its last
+   * result is old.
    */
   void hurry(long now) {
     if (postponed) {
@@ -71,17 +79,13 @@ final class PollingTimer {
     }
   }
 
-  /**
-   * Extends the quiet interval that has just started to the length of the idle interval.
-   */
+  /** Extends the quiet interval that has just started to the length of the idle interval. */
   void idle() {
     postponed = interval.idles();
     due += interval.idleNanos() - interval.quietNanos();
   }
 
-  /**
-   * Makes the next request due no later than the given time.
-   */
+  /** Makes the next request due no later than the given time. */
   void dueBy(long at) {
     due = at - due < 0 ? at : due;
   }

@@ -12,30 +12,29 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks whether a cluster is quiet, which means that nothing unusual has been seen for a while. During a quiet period, all sources are polled less often. When something unusual is seen, the sleeping polling threads are woken so that they poll sooner. This class is thread-safe.
+ * Tracks whether a cluster is quiet, which means that nothing unusual has been seen for a while.
+ * During a quiet period, all sources are polled less often. When something unusual is seen, the
+ * sleeping polling threads are woken so that they poll sooner. This class is thread-safe.
  */
 public final class QuietPeriod {
 
   /**
-   * The time without anything unusual after which a quiet period starts. The rules look back at responses over the same length of time.
+   * The time without anything unusual after which a quiet period starts. The rules look back at
+   * responses over the same length of time.
    */
   public static final long AFTER_NANOS = 30_000_000_000L;
 
-  /**
-   * The value for {@code afterNanos} that disables quiet periods.
-   */
+  /** The value for {@code afterNanos} that disables quiet periods. */
   public static final long NEVER = Long.MAX_VALUE;
 
-  /**
-   * How long faster polling lasts after the last call to {@code hurry} or {@code inspect}.
-   */
+  /** How long faster polling lasts after the last call to {@code hurry} or {@code inspect}. */
   private static final long INSPECTION_NANOS = 5_000_000_000L;
 
   private final Set<Runnable> sleepers = ConcurrentHashMap.newKeySet();
   private final AtomicReference<Set<String>> known = new AtomicReference<>(Set.of());
   private final NanoClock clock;
   private final long afterNanos;
-  private final @Nullable FullRateClusters attention;
+  private final @Nullable FullRateClusters fullRateClusters;
   private final AtomicBoolean eased = new AtomicBoolean();
   private volatile long disturbedAt;
   private volatile long inspectedAt;
@@ -44,10 +43,13 @@ public final class QuietPeriod {
   private volatile boolean ended;
 
   private QuietPeriod(
-      NanoClock clock, long afterNanos, @Nullable FullRateClusters attention, long disturbedAt) {
+      NanoClock clock,
+      long afterNanos,
+      @Nullable FullRateClusters fullRateClusters,
+      long disturbedAt) {
     this.clock = clock;
     this.afterNanos = afterNanos;
-    this.attention = attention;
+    this.fullRateClusters = fullRateClusters;
     this.disturbedAt = disturbedAt;
     this.inspectedAt = clock.nanoTime() - INSPECTION_NANOS;
     this.hurriedAt = inspectedAt;
@@ -56,14 +58,16 @@ public final class QuietPeriod {
   /**
    * Creates the tracker for a process that watches only one cluster.
    *
-   * @param afterNanos the nanoseconds without anything unusual after which a quiet period starts, or {@link #NEVER}
+   * @param afterNanos the nanoseconds without anything unusual after which a quiet period starts,
+   *     or {@link #NEVER}
    */
   public QuietPeriod(NanoClock clock, long afterNanos) {
     this(clock, afterNanos, null, clock.nanoTime());
   }
 
   /**
-   * Creates the tracker for one of many watched clusters. The cluster starts in a quiet period, which ends only if the cluster gets one of the limited slots for full-rate polling.
+   * Creates the tracker for one of many watched clusters. The cluster starts in a quiet period,
+   * which ends only if the cluster gets one of the limited slots for full-rate polling.
    *
    * @param limits the limits that all clusters share
    */
@@ -82,9 +86,11 @@ public final class QuietPeriod {
   }
 
   /**
-   * Returns whether the cluster is quiet, in which case the caller may sleep longer. The caller is woken when the quiet period ends.
+   * Returns whether the cluster is quiet, in which case the caller may sleep longer. The caller is
+   * woken when the quiet period ends.
    *
-   * <p>A concurrent disturbance is never missed. Either this method sees the disturbance, or the disturbing thread sees that it must wake the sleeping threads.
+   * <p>A concurrent disturbance is never missed. Either this method sees the disturbance, or the
+   * disturbing thread sees that it must wake the sleeping threads.
    */
   public boolean ease() {
     if (!at(clock.nanoTime())) {
@@ -94,9 +100,7 @@ public final class QuietPeriod {
     return at(clock.nanoTime());
   }
 
-  /**
-   * Ends the quiet period and switches to polling every second for the next 5s.
-   */
+  /** Ends the quiet period and switches to polling every second for the next 5s. */
   public void hurry() {
     long now = clock.nanoTime();
     boolean begins = !hurrying(now);
@@ -107,59 +111,53 @@ public final class QuietPeriod {
     }
   }
 
-  /**
-   * Returns whether {@link #hurry} was called within the last 5s.
-   */
+  /** Returns whether {@link #hurry} was called within the last 5s. */
   public boolean hurrying(long now) {
     return now - hurriedAt < INSPECTION_NANOS;
   }
 
-  /**
-   * Calls {@link #hurry} and also requests the readings that only {@code can-stop} needs.
-   */
+  /** Calls {@link #hurry} and also requests the readings that only {@code can-stop} needs. */
   public void inspect() {
     inspectedAt = clock.nanoTime();
     hurry();
   }
 
-  /**
-   * Returns whether {@link #inspect} was called within the last 5s.
-   */
+  /** Returns whether {@link #inspect} was called within the last 5s. */
   public boolean inspecting(long now) {
     return now - inspectedAt < INSPECTION_NANOS;
   }
 
-  /**
-   * Records that something unusual was seen, which ends the quiet period.
-   */
+  /** Records that something unusual was seen, which ends the quiet period. */
   public void disturb() {
     disturb(false);
   }
 
   /**
-   * Records a failure, which ends the quiet period. When many clusters compete for full-rate polling, a failure has priority over behavior that is only unusual.
+   * Records a failure, which ends the quiet period. When many clusters compete for full-rate
+   * polling, a failure has priority over behavior that is only unusual.
    */
   public void alarm() {
     disturb(true);
   }
 
   /**
-   * Records a suspected problem. When many clusters are watched, this requests full-rate polling to confirm or rule out the problem. With a single cluster, it does nothing.
+   * Records a suspected problem. When many clusters are watched, this requests full-rate polling to
+   * confirm or rule out the problem. With a single cluster, it does nothing.
    */
   public void suspect() {
-    if (attention != null) {
+    if (fullRateClusters != null) {
       disturb();
     }
   }
 
   private void disturb(boolean fails) {
     long now = clock.nanoTime();
-    if (attention != null) {
-      boolean turned = attention.turnsTo(this, fails, now);
+    if (fullRateClusters != null) {
+      boolean admitted = fullRateClusters.acquire(this, fails, now);
       if (ended) {
-        attention.leave(this); // a request was still in progress when the watch closed
+        fullRateClusters.leave(this); // a request was still in progress when the watch closed
       }
-      if (!turned) {
+      if (!admitted) {
         return;
       }
     }
@@ -170,7 +168,8 @@ public final class QuietPeriod {
   }
 
   /**
-   * Ends the quiet period if there is a critical finding, or a warning whose cause is not permanent. If this is the only watched cluster, any new finding also ends the quiet period.
+   * Ends the quiet period if there is a critical finding, or a warning whose cause is not
+   * permanent. If this is the only watched cluster, any new finding also ends the quiet period.
    */
   public void found(List<Finding> findings) {
     Set<String> now = new HashSet<>();
@@ -183,14 +182,12 @@ public final class QuietPeriod {
     }
     nothingFound = findings.stream().allMatch(finding -> finding.cause().permanent());
     Set<String> before = known.getAndSet(now);
-    if (worst != Severity.INFO || (attention == null && !before.containsAll(now))) {
+    if (worst != Severity.INFO || (fullRateClusters == null && !before.containsAll(now))) {
       disturb(worst == Severity.CRITICAL);
     }
   }
 
-  /**
-   * Returns whether the latest evaluation had no finding that needs frequent polling.
-   */
+  /** Returns whether the latest evaluation had no finding that needs frequent polling. */
   public boolean nothingFound() {
     return nothingFound;
   }
@@ -198,26 +195,22 @@ public final class QuietPeriod {
   /**
    * Registers a task that runs when the quiet period ends.
    *
-   * @param waking the task, which must be fast and may run on any thread
+   * @param wakeUpTask the task, which must be fast and may run on any thread
    */
-  public void add(Runnable waking) {
-    sleepers.add(waking);
+  public void add(Runnable wakeUpTask) {
+    sleepers.add(wakeUpTask);
   }
 
-  /**
-   * Records that the cluster is no longer watched and releases its slot for full-rate polling.
-   */
+  /** Records that the cluster is no longer watched and releases its slot for full-rate polling. */
   public void end() {
     ended = true;
-    if (attention != null) {
-      attention.leave(this);
+    if (fullRateClusters != null) {
+      fullRateClusters.leave(this);
     }
   }
 
-  /**
-   * Unregisters a task that was passed to {@code add}.
-   */
-  public void remove(Runnable waking) {
-    sleepers.remove(waking);
+  /** Unregisters a task that was passed to {@code add}. */
+  public void remove(Runnable wakeUpTask) {
+    sleepers.remove(wakeUpTask);
   }
 }

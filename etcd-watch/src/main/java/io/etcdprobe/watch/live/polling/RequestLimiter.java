@@ -3,37 +3,34 @@ package io.etcdprobe.watch.live.polling;
 import java.util.concurrent.Semaphore;
 
 /**
- * Limits the number of concurrent requests. Members that did not respond to their last request have a separate limit, so that they cannot delay requests to the other members. This class is thread-safe.
+ * Limits the number of concurrent requests. Members that did not respond to their last request have
+ * a separate limit, so that they cannot delay requests to the other members. This class is
+ * thread-safe.
  */
 public final class RequestLimiter {
 
-  /**
-   * A request that blocks until its response arrives.
-   */
+  /** A request that blocks until its response arrives. */
   public interface Request<T> {
 
-    /**
-     * Sends the request and returns the result.
-     */
+    /** Sends the request and returns the result. */
     T send() throws InterruptedException;
   }
 
-  private final Semaphore answering;
-  private final Semaphore silent;
+  private final Semaphore responsivePermits;
+  private final Semaphore unresponsivePermits;
 
   /**
    * Creates a limiter.
    *
-   * @param most the maximum number of concurrent requests. It applies separately to responsive members and to unresponsive members.
+   * @param maxConcurrent the maximum number of concurrent requests. It applies separately to
+   *     responsive members and to unresponsive members.
    */
-  RequestLimiter(int most) {
-    answering = new Semaphore(most, true);
-    silent = new Semaphore(most, true);
+  RequestLimiter(int maxConcurrent) {
+    responsivePermits = new Semaphore(maxConcurrent, true);
+    unresponsivePermits = new Semaphore(maxConcurrent, true);
   }
 
-  /**
-   * Returns a limiter with no limit, for watching a single cluster.
-   */
+  /** Returns a limiter with no limit, for watching a single cluster. */
   static RequestLimiter unlimited() {
     return new RequestLimiter(Integer.MAX_VALUE);
   }
@@ -41,15 +38,15 @@ public final class RequestLimiter {
   /**
    * Sends the request as soon as the limit allows it.
    *
-   * @param answers whether the member responded to its last request
+   * @param responsive whether the member responded to its last request
    */
-  public <T> T send(boolean answers, Request<T> request) throws InterruptedException {
-    Semaphore places = answers ? answering : silent;
-    places.acquire();
+  public <T> T send(boolean responsive, Request<T> request) throws InterruptedException {
+    Semaphore permits = responsive ? responsivePermits : unresponsivePermits;
+    permits.acquire();
     try {
       return request.send();
     } finally {
-      places.release();
+      permits.release();
     }
   }
 }

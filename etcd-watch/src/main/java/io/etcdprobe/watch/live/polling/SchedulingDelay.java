@@ -9,7 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects pauses of this process by measuring how late its threads wake up. It uses all polling threads and, optionally, a dedicated thread that sleeps for 25ms at a time.
+ * Detects pauses of this process by measuring how late its threads wake up. It uses all polling
+ * threads and, optionally, a dedicated thread that sleeps for 25ms at a time.
  */
 public final class SchedulingDelay implements AutoCloseable {
 
@@ -19,10 +20,8 @@ public final class SchedulingDelay implements AutoCloseable {
   private final SleepClock clock;
   private @Nullable Thread thread;
 
-  /**
-   * The next planned wake-up of the dedicated thread, as a {@code System.nanoTime} value.
-   */
-  private long wakes;
+  /** The next planned wake-up of the dedicated thread, as a {@code System.nanoTime} value. */
+  private long nextWakeUp;
 
   private volatile boolean closed;
 
@@ -30,11 +29,9 @@ public final class SchedulingDelay implements AutoCloseable {
     this.clock = clock;
   }
 
-  /**
-   * Starts the dedicated measuring thread. Call this method only once.
-   */
+  /** Starts the dedicated measuring thread. Call this method only once. */
   public synchronized void start() {
-    wakes = clock.nanoTime() + SLEEP_NANOS;
+    nextWakeUp = clock.nanoTime() + SLEEP_NANOS;
     thread = clock.start(Thread.ofPlatform().daemon().name("own-delay"), this::run);
   }
 
@@ -51,8 +48,8 @@ public final class SchedulingDelay implements AutoCloseable {
   }
 
   private synchronized long next() {
-    wakes = clock.nanoTime() + SLEEP_NANOS;
-    return wakes;
+    nextWakeUp = clock.nanoTime() + SLEEP_NANOS;
+    return nextWakeUp;
   }
 
   /**
@@ -89,13 +86,14 @@ public final class SchedulingDelay implements AutoCloseable {
   }
 
   /**
-   * Returns the longest pause within a period, in nanoseconds. If the dedicated thread is running, this includes a pause that it has not recorded yet.
+   * Returns the longest pause within a period, in nanoseconds. If the dedicated thread is running,
+   * this includes a pause that it has not recorded yet.
    *
    * @param from the start of the period, as a {@code System.nanoTime} value within the last minute
    * @param to the end of the period, on the same clock
    */
   public synchronized long within(long from, long to) {
-    long longest = thread == null ? 0 : Math.min(to - wakes, to - from);
+    long longest = thread == null ? 0 : Math.min(to - nextWakeUp, to - from);
     for (ProbeDelay delay : delays) {
       long begin = Math.min(delay.nanos(), delay.endNanos() - from);
       long end = Math.max(0, delay.endNanos() - to);
@@ -105,11 +103,12 @@ public final class SchedulingDelay implements AutoCloseable {
   }
 
   /**
-   * Returns whether a request took at least {@code nanos}, after subtracting the longest pause of this process during the request.
+   * Returns whether a request took at least {@code nanos}, after subtracting the longest pause of
+   * this process during the request.
    */
-  public boolean late(ReadResult<?> answer, long nanos) {
-    long later = answer.nanos() - nanos;
-    return later >= 0 && later >= within(answer.startNanos(), answer.endNanos());
+  public boolean late(ReadResult<?> response, long nanos) {
+    long later = response.nanos() - nanos;
+    return later >= 0 && later >= within(response.startNanos(), response.endNanos());
   }
 
   @Override

@@ -3,7 +3,8 @@ package io.etcdprobe.watch.live.polling;
 import io.etcdprobe.watch.live.timer.SleepClock;
 
 /**
- * Holds the limits that the watches of many clusters share in one process. Close it after closing the watches.
+ * Holds the limits that the watches of many clusters share in one process. Close it after closing
+ * the watches.
  *
  * @param ownDelay measures the pauses of this process
  * @param requestLimiter limits the number of concurrent requests
@@ -29,9 +30,7 @@ public record SharedLimits(
         new FullRateClusters(fullRate, QuietPeriod.AFTER_NANOS));
   }
 
-  /**
-   * Returns an instance that limits nothing, for a process that watches a single cluster.
-   */
+  /** Returns an instance that limits nothing, for a process that watches a single cluster. */
   public static SharedLimits none(SleepClock clock) {
     return new SharedLimits(
         new SchedulingDelay(clock),

@@ -7,36 +7,35 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * A monotonic clock that threads can sleep on. The watch uses one such clock for everything, normally {@link #SYSTEM}. Tests use a clock on which hours pass in milliseconds. The test clock must track which threads are awake, so threads are started and woken through the clock.
+ * A monotonic clock that threads can sleep on. The watch uses one such clock for everything,
+ * normally {@link #SYSTEM}. Tests use a clock on which hours pass in milliseconds. The test clock
+ * must track which threads are awake, so threads are started and woken through the clock.
  */
 public interface SleepClock extends NanoClock {
 
-  /**
-   * Returns the wall-clock time that goes with this clock, for timestamps.
-   */
+  /** Returns the wall-clock time that goes with this clock, for timestamps. */
   Instant instant();
 
-  /**
-   * The real clock of this machine.
-   */
+  /** The real clock of this machine. */
   SleepClock SYSTEM = new SystemClock();
 
-  /**
-   * Starts a thread that will sleep on this clock.
-   */
+  /** Starts a thread that will sleep on this clock. */
   Thread start(Thread.Builder thread, Runnable task);
 
   /**
-   * Sleeps for up to the given time. The thread may wake up early, either spuriously or because another thread {@linkplain #wake wakes} it.
+   * Sleeps for up to the given time. The thread may wake up early, either spuriously or because
+   * another thread {@linkplain #wake wakes} it.
    *
    * @param nanos the sleep time in nanoseconds. The method returns immediately if it is 0 or less.
-   * @param still whether the thread should still sleep. It is checked just before sleeping, so a wake-up is not lost if another thread changes the result and then wakes this thread.
+   * @param shouldSleep whether the thread should still sleep. It is checked just before sleeping,
+   *     so a wake-up is not lost if another thread changes the result and then wakes this thread.
    * @throws InterruptedException if the thread is interrupted before or during the sleep
    */
-  void nap(long nanos, BooleanSupplier still) throws InterruptedException;
+  void nap(long nanos, BooleanSupplier shouldSleep) throws InterruptedException;
 
   /**
-   * Wakes a thread that was started through this clock and is sleeping in {@code nap}. Does nothing if the thread is awake.
+   * Wakes a thread that was started through this clock and is sleeping in {@code nap}. Does nothing
+   * if the thread is awake.
    */
   void wake(Thread sleeper);
 
@@ -55,9 +54,7 @@ public interface SleepClock extends NanoClock {
     } while (left > 0);
   }
 
-  /**
-   * The real clock. It reads {@code System.nanoTime} and parks threads to make them sleep.
-   */
+  /** The real clock. It reads {@code System.nanoTime} and parks threads to make them sleep. */
   final class SystemClock implements SleepClock {
 
     private SystemClock() {}
@@ -78,12 +75,12 @@ public interface SleepClock extends NanoClock {
     }
 
     @Override
-    public void nap(long nanos, BooleanSupplier still) throws InterruptedException {
+    public void nap(long nanos, BooleanSupplier shouldSleep) throws InterruptedException {
       Thread sleeper = Thread.currentThread();
       if (nanos > 0 && !sleeper.isInterrupted()) {
         if (sleeper.isVirtual()) {
-          napByTimer(sleeper, nanos, still);
-        } else if (still.getAsBoolean()) {
+          napByTimer(sleeper, nanos, shouldSleep);
+        } else if (shouldSleep.getAsBoolean()) {
           LockSupport.parkNanos(this, nanos);
         }
       }
@@ -92,10 +89,10 @@ public interface SleepClock extends NanoClock {
       }
     }
 
-    private static void napByTimer(Thread sleeper, long nanos, BooleanSupplier still) {
+    private static void napByTimer(Thread sleeper, long nanos, BooleanSupplier shouldSleep) {
       long due = System.nanoTime() + nanos;
       Future<?> waking = Timer.after(nanos, () -> LockSupport.unpark(sleeper));
-      if (still.getAsBoolean()) {
+      if (shouldSleep.getAsBoolean()) {
         LockSupport.park(waking);
       }
       if (due - System.nanoTime() > 0) {

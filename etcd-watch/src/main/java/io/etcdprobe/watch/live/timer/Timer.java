@@ -7,7 +7,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * Runs delayed tasks and wakes other threads from one shared thread.
  *
- * <p>A virtual thread that sleeps on its own wakes the JDK's scheduler thread twice, once to register the sleep and once when the sleep ends. Here, a new task wakes the timer thread only if it is due before all other tasks, so a timeout that does not expire usually wakes no thread. This saves about ten wake-ups per second (see decision 0011).
+ * <p>A virtual thread that sleeps on its own wakes the JDK's scheduler thread twice, once to
+ * register the sleep and once when the sleep ends. Here, a new task wakes the timer thread only if
+ * it is due before all other tasks, so a timeout that does not expire usually wakes no thread. This
+ * saves about ten wake-ups per second (see decision 0011).
  *
  * <p>The timer thread is a daemon. It starts with the first task and exits after 10s without tasks.
  */
@@ -32,7 +35,8 @@ public final class Timer {
   /**
    * Runs a task after a delay. All tasks share one thread, so a task must not block.
    *
-   * @param nanos the delay on the monotonic clock in nanoseconds. The task runs immediately if it is 0 or less.
+   * @param nanos the delay on the monotonic clock in nanoseconds. The task runs immediately if it
+   *     is 0 or less.
    * @return a handle to cancel the task
    */
   public static Future<?> after(long nanos, Runnable task) {

@@ -21,26 +21,29 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * An authenticated TCP connection between two processes that have the same token. Any thread may send, but only one thread may receive.
+ * An authenticated TCP connection between two processes that have the same token. Any thread may
+ * send, but only one thread may receive.
  */
 public final class AuthenticatedConnection implements AutoCloseable {
 
   /**
-   * The maximum size of a response in bytes. The traces of one hour at 100 datagrams per second take 12 MB.
+   * The maximum size of a response in bytes. The traces of one hour at 100 datagrams per second
+   * take 12 MB.
    */
-  private static final int LONGEST_ANSWER = 64 << 20;
+  private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
   /**
    * The maximum size of a request in bytes. It limits the memory that a listener uses per client.
    */
-  private static final int LONGEST_QUESTION = 16 << 10;
+  private static final int MAX_REQUEST_BYTES = 16 << 10;
 
   /**
-   * The size of one chunk of a message. With all headers, a chunk fits in the smallest packet that an IPv6 path must carry.
+   * The size of one chunk of a message. With all headers, a chunk fits in the smallest packet that
+   * an IPv6 path must carry.
    */
-  private static final int PIECE_BYTES = 1000;
+  private static final int CHUNK_BYTES = 1000;
 
-  private static final int PIECE_MILLIS = 20_000;
+  private static final int CHUNK_TIMEOUT_MILLIS = 20_000;
 
   private static final byte[] MAGIC = "etcdprb1".getBytes(StandardCharsets.US_ASCII);
   private static final int NONCE_BYTES = 16;
@@ -52,7 +55,7 @@ public final class AuthenticatedConnection implements AutoCloseable {
   private final Token key;
   private final String ours;
   private final String theirs;
-  private final int longest;
+  private final int maxMessageBytes;
   private long sent;
   private long received;
 
@@ -63,20 +66,21 @@ public final class AuthenticatedConnection implements AutoCloseable {
     this.out = socket.getOutputStream();
     ours = client ? "client" : "server";
     theirs = client ? "server" : "client";
-    longest = client ? LONGEST_ANSWER : LONGEST_QUESTION;
+    maxMessageBytes = client ? MAX_RESPONSE_BYTES : MAX_REQUEST_BYTES;
   }
 
   /**
    * Connects to a listener and authenticates with the token.
    *
    * @param timeoutMillis the timeout for connecting, which applies again to the authentication
-   * @throws PreflightException if the connection is refused or times out, or if the remote side is not an etcd-probe listener or has a different token
+   * @throws PreflightException if the connection is refused or times out, or if the remote side is
+   *     not an etcd-probe listener or has a different token
    */
   public static AuthenticatedConnection call(
       InetSocketAddress address, Token token, int timeoutMillis) throws PreflightException {
     Socket socket = connect(address, timeoutMillis);
     try {
-      return prove(socket, token, timeoutMillis);
+      return authenticate(socket, token, timeoutMillis);
     } catch (SocketTimeoutException silent) {
       close(socket);
       throw new NoListenerException(
@@ -113,17 +117,17 @@ public final class AuthenticatedConnection implements AutoCloseable {
     }
   }
 
-  private static AuthenticatedConnection prove(Socket socket, Token token, int timeoutMillis)
+  private static AuthenticatedConnection authenticate(Socket socket, Token token, int timeoutMillis)
       throws IOException, PreflightException {
     socket.setSoTimeout(timeoutMillis);
     byte[] mine = nonce();
     ByteBuffer hello = ByteBuffer.allocate(MAGIC.length + NONCE_BYTES + Token.MAC_BYTES);
     hello.put(MAGIC).put(mine).put(token.mac("hello", MAGIC, mine));
     socket.getOutputStream().write(hello.array());
-    byte[] answer = new byte[NONCE_BYTES + Token.MAC_BYTES];
-    new DataInputStream(socket.getInputStream()).readFully(answer);
-    byte[] other = Arrays.copyOf(answer, NONCE_BYTES);
-    if (!token.proves(tail(answer), "server", mine, other)) {
+    byte[] response = new byte[NONCE_BYTES + Token.MAC_BYTES];
+    new DataInputStream(socket.getInputStream()).readFully(response);
+    byte[] other = Arrays.copyOf(response, NONCE_BYTES);
+    if (!token.verify(tail(response), "server", mine, other)) {
       throw new PreflightException("it has another token");
     }
     socket.getOutputStream().write(token.mac("client", mine, other));
@@ -131,7 +135,8 @@ public final class AuthenticatedConnection implements AutoCloseable {
   }
 
   /**
-   * Authenticates an accepted connection on the server side. Sends nothing until the client has proved that it has the token.
+   * Authenticates an accepted connection on the server side. Sends nothing until the client has
+   * proved that it has the token.
    *
    * @param nonces the nonces of earlier clients, used to detect replays
    * @param clock measures the authentication timeout
@@ -139,7 +144,7 @@ public final class AuthenticatedConnection implements AutoCloseable {
    * @throws PreflightException if authentication fails
    * @throws IOException if the connection fails or times out
    */
-  public static AuthenticatedConnection take(
+  public static AuthenticatedConnection accept(
       Socket socket, Token token, Nonces nonces, NanoClock clock, long withinNanos)
       throws PreflightException, IOException {
     long deadline = clock.nanoTime() + withinNanos;
@@ -149,17 +154,17 @@ public final class AuthenticatedConnection implements AutoCloseable {
     byte[] other = Arrays.copyOfRange(hello, MAGIC.length, MAGIC.length + NONCE_BYTES);
     boolean proved =
         Arrays.equals(MAGIC, Arrays.copyOf(hello, MAGIC.length))
-            && token.proves(tail(hello), "hello", MAGIC, other);
+            && token.verify(tail(hello), "hello", MAGIC, other);
     if (!proved || !nonces.fresh(other)) {
       throw new PreflightException("a stranger");
     }
     byte[] mine = nonce();
-    ByteBuffer answer = ByteBuffer.allocate(NONCE_BYTES + Token.MAC_BYTES);
-    answer.put(mine).put(token.mac("server", other, mine));
-    socket.getOutputStream().write(answer.array());
+    ByteBuffer response = ByteBuffer.allocate(NONCE_BYTES + Token.MAC_BYTES);
+    response.put(mine).put(token.mac("server", other, mine));
+    socket.getOutputStream().write(response.array());
     byte[] proof = new byte[Token.MAC_BYTES];
     readWithin(socket, proof, clock, deadline);
-    if (!token.proves(proof, "client", other, mine)) {
+    if (!token.verify(proof, "client", other, mine)) {
       throw new PreflightException("a stranger");
     }
     return new AuthenticatedConnection(socket, token.derive(other, mine), false);
@@ -193,7 +198,9 @@ public final class AuthenticatedConnection implements AutoCloseable {
   }
 
   /**
-   * Sends a message. A long message is sent in chunks, and each chunk waits until the previous one is acknowledged. This keeps all packets small, so the message arrives even on a path that drops large packets.
+   * Sends a message. A long message is sent in chunks, and each chunk waits until the previous one
+   * is acknowledged. This keeps all packets small, so the message arrives even on a path that drops
+   * large packets.
    *
    * @throws IOException if the connection fails or a chunk is not acknowledged in time
    */
@@ -202,28 +209,28 @@ public final class AuthenticatedConnection implements AutoCloseable {
     ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + body.length + Token.MAC_BYTES);
     frame.putInt(body.length).put(body).put(key.mac(ours, number(sent++), body));
     byte[] bytes = frame.array();
-    for (int at = 0; at < bytes.length; at += PIECE_BYTES) {
+    for (int at = 0; at < bytes.length; at += CHUNK_BYTES) {
       if (at > 0) {
-        socket.setSoTimeout(PIECE_MILLIS);
+        socket.setSoTimeout(CHUNK_TIMEOUT_MILLIS);
         in.readByte();
       }
-      out.write(bytes, at, Math.min(PIECE_BYTES, bytes.length - at));
+      out.write(bytes, at, Math.min(CHUNK_BYTES, bytes.length - at));
     }
   }
 
   private static byte[] deflated(byte[] bytes) throws IOException {
-    ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (DeflaterOutputStream deflater = new DeflaterOutputStream(packed)) {
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+    try (DeflaterOutputStream deflater = new DeflaterOutputStream(compressed)) {
       deflater.write(bytes);
     }
-    return packed.toByteArray();
+    return compressed.toByteArray();
   }
 
-  private byte[] inflated(byte[] packed) throws PreflightException {
-    try (InputStream inflater = new InflaterInputStream(new ByteArrayInputStream(packed))) {
-      byte[] bytes = inflater.readNBytes(longest);
+  private byte[] inflated(byte[] compressed) throws PreflightException {
+    try (InputStream inflater = new InflaterInputStream(new ByteArrayInputStream(compressed))) {
+      byte[] bytes = inflater.readNBytes(maxMessageBytes);
       if (inflater.read() >= 0) {
-        throw new PreflightException("sent a message of more than " + longest + " bytes");
+        throw new PreflightException("sent a message of more than " + maxMessageBytes + " bytes");
       }
       return bytes;
     } catch (IOException malformed) {
@@ -241,36 +248,37 @@ public final class AuthenticatedConnection implements AutoCloseable {
   public Message receive(int timeoutMillis) throws IOException, PreflightException {
     socket.setSoTimeout(timeoutMillis);
     int length = in.readInt();
-    if (length < 1 || length > longest) {
+    if (length < 1 || length > maxMessageBytes) {
       throw new PreflightException("sent a message of " + length + " bytes");
     }
-    byte[] frame = pieces(length + Token.MAC_BYTES);
+    byte[] frame = readChunks(length + Token.MAC_BYTES);
     byte[] body = Arrays.copyOf(frame, length);
-    if (!key.proves(tail(frame), theirs, number(received++), body)) {
+    if (!key.verify(tail(frame), theirs, number(received++), body)) {
       throw new PreflightException("sent a message that was modified in transit");
     }
     return RecordCodec.decode(inflated(body));
   }
 
   /**
-   * Reads the part of a message that follows the length field, and acknowledges each chunk except the last.
+   * Reads the part of a message that follows the length field, and acknowledges each chunk except
+   * the last.
    */
-  private byte[] pieces(int length) throws IOException {
+  private byte[] readChunks(int length) throws IOException {
     // The length is not authenticated yet, so memory is allocated as the bytes arrive.
     ByteArrayOutputStream frame = new ByteArrayOutputStream();
-    int next = PIECE_BYTES - Integer.BYTES;
+    int next = CHUNK_BYTES - Integer.BYTES;
     int left = length;
     while (left > 0) {
       if (left < length) {
         out.write(1);
       }
-      byte[] piece = in.readNBytes(Math.min(next, left));
-      if (piece.length < Math.min(next, left)) {
+      byte[] chunk = in.readNBytes(Math.min(next, left));
+      if (chunk.length < Math.min(next, left)) {
         throw new EOFException("the connection closed in the middle of a message");
       }
-      frame.writeBytes(piece);
-      left -= piece.length;
-      next = PIECE_BYTES;
+      frame.writeBytes(chunk);
+      left -= chunk.length;
+      next = CHUNK_BYTES;
     }
     return frame.toByteArray();
   }
@@ -278,17 +286,16 @@ public final class AuthenticatedConnection implements AutoCloseable {
   /**
    * Sends a request and waits for the response.
    *
-   * @throws PreflightException if the response has an unexpected type. If the remote side refused the request, the message is its reason.
+   * @throws PreflightException if the response has an unexpected type. If the remote side refused
+   *     the request, the message is its reason.
    */
-  public <T extends Message> T request(Message message, Class<T> answer, int timeoutMillis)
+  public <T extends Message> T request(Message message, Class<T> response, int timeoutMillis)
       throws IOException, PreflightException {
     send(message);
-    return expect(answer, timeoutMillis);
+    return expect(response, timeoutMillis);
   }
 
-  /**
-   * Receives a message of the given type. Fails in the same cases as {@link #request}.
-   */
+  /** Receives a message of the given type. Fails in the same cases as {@link #request}. */
   public <T extends Message> T expect(Class<T> type, int timeoutMillis)
       throws IOException, PreflightException {
     Message message = receive(timeoutMillis);
@@ -305,30 +312,22 @@ public final class AuthenticatedConnection implements AutoCloseable {
     return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
   }
 
-  /**
-   * Returns the key of this connection, which also authenticates datagrams.
-   */
+  /** Returns the key of this connection, which also authenticates datagrams. */
   Token key() {
     return key;
   }
 
-  /**
-   * Returns the raw input stream, for data other than messages.
-   */
+  /** Returns the raw input stream, for data other than messages. */
   public InputStream in() {
     return in;
   }
 
-  /**
-   * Returns the raw output stream, for data other than messages.
-   */
+  /** Returns the raw output stream, for data other than messages. */
   public OutputStream out() {
     return out;
   }
 
-  /**
-   * Returns the underlying socket.
-   */
+  /** Returns the underlying socket. */
   public Socket socket() {
     return socket;
   }

@@ -4,16 +4,12 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 
-/**
- * Describes a connection failure for the user.
- */
+/** Describes a connection failure for the user. */
 public final class ConnectionFailureText {
 
   private ConnectionFailureText() {}
 
-  /**
-   * Returns the reason for the failure, without a trailing period.
-   */
+  /** Returns the reason for the failure, without a trailing period. */
   public static String of(Exception failed) {
     return switch (failed) {
       case EOFException ended -> "the other side closed the connection";

@@ -21,29 +21,17 @@ public record Datagram(Kind kind, int number, int value, long cookie, int size, 
      * A datagram of the measurement stream. The response is an {@link #ANSWER} of the same size.
      */
     STREAM(1),
-    /**
-     * The response to a datagram of the measurement stream.
-     */
+    /** The response to a datagram of the measurement stream. */
     ANSWER(2),
-    /**
-     * A datagram of any size that tests the path MTU. The response is {@link #FITS}.
-     */
+    /** A datagram of any size that tests the path MTU. The response is {@link #FITS}. */
     LARGE(3),
-    /**
-     * Confirms that a {@code LARGE} datagram arrived. The value field holds its size.
-     */
+    /** Confirms that a {@code LARGE} datagram arrived. The value field holds its size. */
     FITS(4),
-    /**
-     * Requests a {@link #SAMPLE} of the size given in the value field.
-     */
+    /** Requests a {@link #SAMPLE} of the size given in the value field. */
     WANT(5),
-    /**
-     * The response to {@code WANT}, with the requested size.
-     */
+    /** The response to {@code WANT}, with the requested size. */
     SAMPLE(6),
-    /**
-     * Reports that the kernel refused to send a datagram of the requested size.
-     */
+    /** Reports that the kernel refused to send a datagram of the requested size. */
     REFUSED(7);
 
     private final byte code;

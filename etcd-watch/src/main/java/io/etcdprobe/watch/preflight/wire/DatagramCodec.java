@@ -23,15 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DatagramCodec {
 
-  /**
-   * The size of the header in bytes, which is also the minimum size of a datagram.
-   */
+  /** The size of the header in bytes, which is also the minimum size of a datagram. */
   public static final int HEADER_BYTES = 56;
 
-  /**
-   * The maximum UDP payload over IPv4, in bytes.
-   */
-  public static final int LONGEST_BYTES = 65_507;
+  /** The maximum UDP payload over IPv4, in bytes. */
+  public static final int MAX_BYTES = 65_507;
 
   private static final int MAGIC = 0x45504631;
   private static final int SESSION_AT = 8;
@@ -40,8 +36,8 @@ public final class DatagramCodec {
 
   private final Mac engine;
   private final long session;
-  private final ByteBuffer out = ByteBuffer.allocateDirect(LONGEST_BYTES);
-  private final byte[] payload = new byte[LONGEST_BYTES - HEADER_BYTES];
+  private final ByteBuffer out = ByteBuffer.allocateDirect(MAX_BYTES);
+  private final byte[] payload = new byte[MAX_BYTES - HEADER_BYTES];
   private final byte[] head = new byte[MAC_AT];
   private final byte[] mac = new byte[Token.MAC_BYTES];
   private final CRC32C crc = new CRC32C();
@@ -49,10 +45,10 @@ public final class DatagramCodec {
   /**
    * Creates the codec for one session.
    *
-   * @param conversation the connection that opened the session
+   * @param connection the connection that opened the session
    */
-  public DatagramCodec(AuthenticatedConnection conversation, long session) {
-    this(conversation.key(), session);
+  public DatagramCodec(AuthenticatedConnection connection, long session) {
+    this(connection.key(), session);
   }
 
   DatagramCodec(Token key, long session) {
@@ -68,7 +64,7 @@ public final class DatagramCodec {
   /**
    * Encodes a datagram.
    *
-   * @param size the length of the datagram, from {@link #HEADER_BYTES} to {@link #LONGEST_BYTES}
+   * @param size the length of the datagram, from {@link #HEADER_BYTES} to {@link #MAX_BYTES}
    * @return the encoded bytes. The buffer is reused, so send it before the next call.
    */
   public ByteBuffer write(Datagram.Kind kind, int number, int value, long cookie, int size) {
@@ -85,7 +81,8 @@ public final class DatagramCodec {
   }
 
   /**
-   * Returns the session ID of a datagram without authenticating it, or null if the datagram has a different format.
+   * Returns the session ID of a datagram without authenticating it, or null if the datagram has a
+   * different format.
    */
   public static @Nullable Long session(ByteBuffer in) {
     return in.remaining() < HEADER_BYTES || in.getInt(in.position()) != MAGIC

@@ -5,14 +5,10 @@ import io.etcdprobe.core.preflight.PathRecord;
 import io.etcdprobe.core.preflight.Ticks;
 import java.util.List;
 
-/**
- * A message exchanged over an authenticated connection.
- */
+/** A message exchanged over an authenticated connection. */
 public sealed interface Message {
 
-  /**
-   * Requests the listener's {@link Identity}.
-   */
+  /** Requests the listener's {@link Identity}. */
   record Identify() implements Message {}
 
   /**
@@ -42,19 +38,13 @@ public sealed interface Message {
       long bulkNanos)
       implements Message {}
 
-  /**
-   * The prober's current step, sent once per second.
-   */
+  /** The prober's current step, sent once per second. */
   record Step(String text) implements Message {}
 
-  /**
-   * The results of a probe, with one record for each target address.
-   */
+  /** The results of a probe, with one record for each target address. */
   record Records(List<PathRecord> paths) implements Message {}
 
-  /**
-   * The response to a refused request, with the reason.
-   */
+  /** The response to a refused request, with the reason. */
   record Refused(String reason) implements Message {}
 
   /**
@@ -73,15 +63,15 @@ public sealed interface Message {
    */
   record SessionOpened(long session, int mtu) implements Message {}
 
-  /**
-   * Ends the session and requests its {@link SessionRecord}.
-   */
+  /** Ends the session and requests its {@link SessionRecord}. */
   record EndSession() implements Message {}
 
   /**
-   * The listener's record of the datagrams that it received. Ticks are nanoseconds since the session started, and 0 means never.
+   * The listener's record of the datagrams that it received. Ticks are nanoseconds since the
+   * session started, and 0 means never.
    *
-   * @param startEpochNanos the start of the session on the listener's wall clock, in nanoseconds since 1970
+   * @param startEpochNanos the start of the session on the listener's wall clock, in nanoseconds
+   *     since 1970
    * @param taken when each datagram arrived
    * @param answered when each response was sent
    * @param duplicates the number of extra copies that arrived
@@ -99,14 +89,10 @@ public sealed interface Message {
       HostLoad host)
       implements Message {}
 
-  /**
-   * Asks the listener to respond to raw test messages on this connection until it is closed.
-   */
+  /** Asks the listener to respond to raw test messages on this connection until it is closed. */
   record Echo() implements Message {}
 
-  /**
-   * Tells the listener that raw bulk data will follow on this connection.
-   */
+  /** Tells the listener that raw bulk data will follow on this connection. */
   record ReceiveBulk() implements Message {}
 
   /**
@@ -126,8 +112,6 @@ public sealed interface Message {
    */
   record SendBulk(long bytes, long nanos) implements Message {}
 
-  /**
-   * Tells the client that the listener is ready for raw data.
-   */
+  /** Tells the client that the listener is ready for raw data. */
   record Ready() implements Message {}
 }

@@ -2,9 +2,7 @@ package io.etcdprobe.watch.preflight.wire;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Thrown when a host responds but runs no listener with this token.
- */
+/** Thrown when a host responds but runs no listener with this token. */
 public final class NoListenerException extends PreflightException {
 
   private static final long serialVersionUID = 1L;

@@ -18,9 +18,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Encodes and decodes messages. A message is written as its type number, followed by its record components in order. Numbers are big-endian, and lengths are ints.
+ * Encodes and decodes messages. A message is written as its type number, followed by its record
+ * components in order. Numbers are big-endian, and lengths are ints.
  *
- * <p>Components can be ints, longs, doubles, booleans, strings (in UTF-8), enums (by name), ticks (as deltas, which compress well), records, and lists of these.
+ * <p>Components can be ints, longs, doubles, booleans, strings (in UTF-8), enums (by name), ticks
+ * (as deltas, which compress well), records, and lists of these.
  */
 final class RecordCodec {
 
@@ -171,9 +173,7 @@ final class RecordCodec {
     return ((ParameterizedType) list).getActualTypeArguments()[0];
   }
 
-  /**
-   * Reads a length field and checks that enough bytes remain for that many elements.
-   */
+  /** Reads a length field and checks that enough bytes remain for that many elements. */
   private static int length(ByteBuffer in, int elementBytes) throws PreflightException {
     int length = in.getInt();
     if (length < 0 || length > in.remaining() / elementBytes) {

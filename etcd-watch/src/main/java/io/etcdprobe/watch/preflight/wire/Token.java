@@ -12,17 +12,15 @@ import java.util.Arrays;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * The secret that all members share. It is never sent over the network.
- */
+/** The secret that all members share. It is never sent over the network. */
 public final class Token {
 
   /** Length of a MAC in bytes. */
   public static final int MAC_BYTES = 16;
 
   private static final String ALGORITHM = "HmacSHA256";
-  private static final int SHORTEST = 16;
-  private static final int LONGEST = 4096;
+  private static final int MIN_CHARS = 16;
+  private static final int MAX_FILE_BYTES = 4096;
 
   private final SecretKeySpec key;
 
@@ -37,10 +35,10 @@ public final class Token {
    */
   public static Token of(String secret) throws PreflightException {
     String stripped = secret.strip();
-    if (stripped.length() < SHORTEST) {
+    if (stripped.length() < MIN_CHARS) {
       throw new PreflightException(
           "a token has at least "
-              + SHORTEST
+              + MIN_CHARS
               + " characters. Create one with: head -c 24 /dev/urandom | base64");
     }
     return new Token(stripped.getBytes(StandardCharsets.UTF_8));
@@ -49,12 +47,13 @@ public final class Token {
   /**
    * Reads a token from a file, ignoring leading and trailing whitespace.
    *
-   * @throws PreflightException with a message for the user if the file is unreadable or the token is too short or too long
+   * @throws PreflightException with a message for the user if the file is unreadable or the token
+   *     is too short or too long
    */
   public static Token read(Path file) throws PreflightException {
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(LONGEST + 1);
-      if (bytes.length > LONGEST) {
+      byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+      if (bytes.length > MAX_FILE_BYTES) {
         throw new PreflightException(file + " is too long for a token. Use another file.");
       }
       return of(new String(bytes, StandardCharsets.UTF_8));
@@ -71,9 +70,7 @@ public final class Token {
     }
   }
 
-  /**
-   * Derives the key for one connection from the nonces of both sides.
-   */
+  /** Derives the key for one connection from the nonces of both sides. */
   Token derive(byte[] clientNonce, byte[] serverNonce) {
     return new Token(full("key", clientNonce, serverNonce));
   }
@@ -81,31 +78,27 @@ public final class Token {
   /**
    * Computes the MAC of the given data.
    *
-   * @param word a label for the purpose of the MAC
+   * @param purpose a label for the purpose of the MAC
    */
-  byte[] mac(String word, byte[]... parts) {
-    return Arrays.copyOf(full(word, parts), MAC_BYTES);
+  byte[] mac(String purpose, byte[]... parts) {
+    return Arrays.copyOf(full(purpose, parts), MAC_BYTES);
   }
 
-  /**
-   * Returns whether a MAC is valid. The comparison takes constant time.
-   */
-  boolean proves(byte[] mac, String word, byte[]... parts) {
-    return MessageDigest.isEqual(mac, mac(word, parts));
+  /** Returns whether a MAC is valid. The comparison takes constant time. */
+  boolean verify(byte[] mac, String purpose, byte[]... parts) {
+    return MessageDigest.isEqual(mac, mac(purpose, parts));
   }
 
-  private byte[] full(String word, byte[]... parts) {
+  private byte[] full(String purpose, byte[]... parts) {
     Mac mac = engine();
-    mac.update(word.getBytes(StandardCharsets.UTF_8));
+    mac.update(purpose.getBytes(StandardCharsets.UTF_8));
     for (byte[] part : parts) {
       mac.update(part);
     }
     return mac.doFinal();
   }
 
-  /**
-   * Returns a new {@code Mac} that is initialized with this key. Only one thread may use it.
-   */
+  /** Returns a new {@code Mac} that is initialized with this key. Only one thread may use it. */
   Mac engine() {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);

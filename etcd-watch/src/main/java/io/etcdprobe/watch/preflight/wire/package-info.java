@@ -1,7 +1,8 @@
 /**
  * Implements the protocol between preflight listeners and probers.
  *
- * <p>Each side proves that it has the token before the other side sends any data. The client starts the handshake:
+ * <p>Each side proves that it has the token before the other side sends any data. The client starts
+ * the handshake:
  *
  * <pre>
  * client   "etcdprb1"  nonce of 16 bytes   MAC of both
@@ -9,9 +10,14 @@
  * client   MAC of both nonces
  * </pre>
  *
- * <p>A MAC is the first 16 bytes of an HMAC-SHA-256 with the token as the key. Its input is a label for the purpose, followed by the data. The server does not respond if the client's first MAC is wrong or its nonce was used before.
+ * <p>A MAC is the first 16 bytes of an HMAC-SHA-256 with the token as the key. Its input is a label
+ * for the purpose, followed by the data. The server does not respond if the client's first MAC is
+ * wrong or its nonce was used before.
  *
- * <p>Both sides then derive a connection key from the two nonces and exchange {@link io.etcdprobe.watch.preflight.wire.Message}s. Each message carries its length and a MAC of its direction, sequence number and bytes. Datagrams carry a MAC with the key of the connection that opened their session. Bulk data carries only a checksum.
+ * <p>Both sides then derive a connection key from the two nonces and exchange {@link
+ * io.etcdprobe.watch.preflight.wire.Message}s. Each message carries its length and a MAC of its
+ * direction, sequence number and bytes. Datagrams carry a MAC with the key of the connection that
+ * opened their session. Bulk data carries only a checksum.
  */
 @NullMarked
 package io.etcdprobe.watch.preflight.wire;

@@ -15,9 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests which credential files are accepted, and the error messages for invalid files.
- */
+/** Tests which credential files are accepted, and the error messages for invalid files. */
 @Timeout(120)
 class AccessIT {
 

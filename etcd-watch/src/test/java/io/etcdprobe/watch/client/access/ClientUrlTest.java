@@ -21,7 +21,8 @@ class ClientUrlTest {
     "http://[::ffff:10.0.0.1]:1, ::ffff:10.0.0.1, 1, [::ffff:10.0.0.1]:1",
     "http://etcd.example., etcd.example., 80, etcd.example.:80"
   })
-  void parsesHostAndPortFromNamesAndIpAddresses(String url, String host, int port, String authority) {
+  void parsesHostAndPortFromNamesAndIpAddresses(
+      String url, String host, int port, String authority) {
     ClientUrl read = ClientUrl.of(url);
 
     assertThat(read.host()).isEqualTo(host);

@@ -20,9 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests correct and incorrect rotation of credential files while they are in use.
- */
+/** Tests correct and incorrect rotation of credential files while they are in use. */
 @Timeout(120)
 class CredentialsIT {
 
@@ -36,12 +34,10 @@ class CredentialsIT {
 
   private Access access;
 
-  /**
-   * A nanosecond clock that overflows during the test, which a real one may also do.
-   */
+  /** A nanosecond clock that overflows during the test, which a real one may also do. */
   private final AtomicLong clock = new AtomicLong(Long.MAX_VALUE - Credentials.CHECK_NANOS);
 
-  private Instant dayTime = Instant.now();
+  private Instant wallClock = Instant.now();
 
   @BeforeAll
   static void makeKeys() throws Exception {
@@ -70,7 +66,7 @@ class CredentialsIT {
   }
 
   private Credentials read() throws AccessException {
-    return Credentials.of(access, clock::get, () -> dayTime);
+    return Credentials.of(access, clock::get, () -> wallClock);
   }
 
   private void refresh(Credentials credentials) {
@@ -79,13 +75,14 @@ class CredentialsIT {
   }
 
   /**
-   * Asserts that a problem is reported only after the second check, because the first may see a half-written file.
+   * Asserts that a problem is reported only after the second check, because the first may see a
+   * half-written file.
    */
-  private void expectNotice(Credentials credentials, String said) {
+  private void expectNotice(Credentials credentials, String expectedText) {
     refresh(credentials);
     assertThat(credentials.notices()).as("after one look").isEmpty();
     refresh(credentials);
-    assertThat(credentials.notices().toString()).contains(said);
+    assertThat(credentials.notices().toString()).contains(expectedText);
   }
 
   private void expectRotation(Credentials credentials, Identity before) {
@@ -100,7 +97,7 @@ class CredentialsIT {
     Identity before = credentials.identity();
     copy(first.certificate(), "tls.crt");
     for (int i = 0; i < 20; i++) {
-      credentials.passwordNow();
+      credentials.reloadPassword();
     }
     assertThat(credentials.identity()).isSameAs(before);
   }
@@ -149,18 +146,16 @@ class CredentialsIT {
     assertThat(credentials.identity()).isSameAs(before);
   }
 
-  /**
-   * Files can be unusable at boot, before a volume is mounted or the clock is set.
-   */
+  /** Files can be unusable at boot, before a volume is mounted or the clock is set. */
   @Test
   void waitsForFilesThatDoNotExistYet() throws Exception {
     Path key = used.resolve("tls.key");
     Files.delete(key);
     assertThatThrownBy(this::read).hasMessageContaining("tls.key does not exist");
 
-    Credentials credentials = Credentials.awaited(access, clock::get, () -> dayTime);
+    Credentials credentials = Credentials.awaited(access, clock::get, () -> wallClock);
     for (int i = 0; i < 3; i++) {
-      assertThat(Objects.requireNonNull(credentials.lacking()).text())
+      assertThat(Objects.requireNonNull(credentials.loadError()).text())
           .endsWith("tls.key does not exist");
       assertThat(credentials.notices())
           .singleElement()
@@ -172,12 +167,12 @@ class CredentialsIT {
 
     copy(first.key(), "tls.key");
     refresh(credentials);
-    assertThat(credentials.lacking()).isNull();
+    assertThat(credentials.loadError()).isNull();
     assertThat(credentials.notices()).isEmpty();
     assertThat(credentials.identity()).isNotSameAs(Identity.NONE);
 
     copy(second.key(), "tls.key");
-    assertThatThrownBy(() -> Credentials.awaited(access, clock::get, () -> dayTime))
+    assertThatThrownBy(() -> Credentials.awaited(access, clock::get, () -> wallClock))
         .as("a person has to mend it")
         .hasMessageContaining("does not match the certificate");
   }
@@ -204,15 +199,15 @@ class CredentialsIT {
 
   @Test
   void reportsExpiredClientCertificate() throws Exception {
-    Instant end = dayTime.plusSeconds(3);
+    Instant end = wallClock.plusSeconds(3);
     Pki.Pair brief = pki.issueUntil("brief", end);
     copy(brief.certificate(), "tls.crt");
     copy(brief.key(), "tls.key");
     Credentials credentials = read();
     assertThat(credentials.notices()).isEmpty();
-    assertThat(Objects.requireNonNull(credentials.certificateEnd()).getEpochSecond())
+    assertThat(Objects.requireNonNull(credentials.certificateExpiry()).getEpochSecond())
         .isEqualTo(end.getEpochSecond());
-    dayTime = end.plusSeconds(1);
+    wallClock = end.plusSeconds(1);
     assertThat(credentials.notices().toString()).contains("tls.crt expired at 2");
     ReadError refused = new ReadError(Kind.TLS, "the member refuses");
     assertThat(credentials.explained(refused).text())
@@ -233,10 +228,10 @@ class CredentialsIT {
     Thread writer = Thread.ofVirtual().start(() -> write(pipe, "secret"));
     Credentials credentials =
         Credentials.of(
-            new Access(null, null, null, null, "probe", null, pipe), clock::get, () -> dayTime);
+            new Access(null, null, null, null, "probe", null, pipe), clock::get, () -> wallClock);
     writer.join();
     clock.addAndGet(Credentials.CHECK_NANOS);
-    assertThat(credentials.passwordNow()).isEqualTo("secret");
+    assertThat(credentials.reloadPassword()).isEqualTo("secret");
     assertThat(credentials.notices()).isEmpty();
   }
 

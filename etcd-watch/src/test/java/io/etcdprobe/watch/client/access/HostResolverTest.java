@@ -61,7 +61,7 @@ class HostResolverTest {
       port = gone.http().getPort();
     }
     InetAddress refusing = InetAddress.ofLiteral("127.0.0.1");
-    InetAddress noWay = InetAddress.ofLiteral("2001:db8:dead::1");
+    InetAddress unreachable = InetAddress.ofLiteral("2001:db8:dead::1");
     try (MemberHttp member =
         new MemberHttp(
             () -> {
@@ -69,7 +69,7 @@ class HostResolverTest {
             },
             URI.create("http://etcd_2:" + port),
             Duration.ofSeconds(4),
-            name -> List.of(refusing, noWay))) {
+            name -> List.of(refusing, unreachable))) {
       SourceException fault =
           catchThrowableOfType(
               SourceException.class, () -> member.metrics(new MetricsParser(Set.of())));

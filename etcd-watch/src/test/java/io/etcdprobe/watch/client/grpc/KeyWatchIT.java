@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.client.grpc;
 
 import static io.etcdprobe.testing.Waits.await;
-import static io.etcdprobe.watch.client.grpc.Asked.answer;
-import static io.etcdprobe.watch.client.grpc.Asked.error;
+import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.answer;
+import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -41,9 +41,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests watching the keys of a real member. The last ordered test enables authentication.
- */
+/** Tests watching the keys of a real member. The last ordered test enables authentication. */
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
@@ -63,7 +61,7 @@ class KeyWatchIT {
   @BeforeParameterizedClassInvocation
   static void startMember(EtcdBuild given) throws Exception {
     given.require();
-    Asked.silenceLoggers();
+    GrpcTestSupport.silenceLoggers();
     threads = new GrpcThreads();
     etcd =
         EtcdMember.launch(given, Files.createTempDirectory(directory, "member"), "--bcrypt-cost=4");
@@ -81,16 +79,15 @@ class KeyWatchIT {
 
   private static KeyWatch watch(@Nullable String user, KeyWatch.Limit bytes) throws Exception {
     Access access = new Access(null, null, null, null, user, user == null ? null : "right");
-    return new KeyWatch(etcd.endpoint(), Credentials.of(access), Asked.PATIENT, threads, bytes);
+    return new KeyWatch(
+        etcd.endpoint(), Credentials.of(access), GrpcTestSupport.LONG_TIMEOUT, threads, bytes);
   }
 
   private static KeyWatch.Request keys(String prefix) {
     return KeyWatch.Request.forTop(prefix, false);
   }
 
-  /**
-   * Starts a watch and returns once the member has registered it.
-   */
+  /** Starts a watch and returns once the member has registered it. */
   private static CompletableFuture<ReadResult<KeyActivity>> started(
       KeyWatch watch, KeyWatch.Request request) throws Exception {
     await("the member has dropped the watch of the test before").until(() -> !isWatched());
@@ -108,7 +105,8 @@ class KeyWatchIT {
   }
 
   /**
-   * Writes keys during a watch until the watch stops itself or all rounds are done, and returns the counts.
+   * Writes keys during a watch until the watch stops itself or all rounds are done, and returns the
+   * counts.
    */
   private static KeyActivity watched(KeyWatch watch, String prefix, int rounds) throws Exception {
     CompletableFuture<ReadResult<KeyActivity>> result = started(watch, keys(prefix));
@@ -243,9 +241,9 @@ class KeyWatchIT {
   void spacesRepeatedWatchesToStayWithinRateLimits() {
     long second = 1_000_000_000L;
 
-    assertThat(KeyWatch.leastPeriodNanos(new KeyActivity(second, 20, 0, 20e6, 0, List.of())))
+    assertThat(KeyWatch.minPeriodNanos(new KeyActivity(second, 20, 0, 20e6, 0, List.of())))
         .isEqualTo(5 * second);
-    assertThat(KeyWatch.leastPeriodNanos(new KeyActivity(second, 4e4, 2e4, 1e6, 0, List.of())))
+    assertThat(KeyWatch.minPeriodNanos(new KeyActivity(second, 4e4, 2e4, 1e6, 0, List.of())))
         .isEqualTo(6 * second);
   }
 }

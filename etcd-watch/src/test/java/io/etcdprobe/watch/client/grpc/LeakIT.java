@@ -28,30 +28,32 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Checks that repeated gRPC and HTTP connection failures leak nothing. The failures are a closed port, a connection reset, a rejected TLS handshake and a server that never responds. At the end, threads, file descriptors and heap must be at the same level as after the first few hundred cycles. Use {@code -Dleak.cycles=10000} for a longer run.
+ * Checks that repeated gRPC and HTTP connection failures leak nothing. The failures are a closed
+ * port, a connection reset, a rejected TLS handshake and a server that never responds. At the end,
+ * threads, file descriptors and heap must be at the same level as after the first few hundred
+ * cycles. Use {@code -Dleak.cycles=10000} for a longer run.
  */
 @Timeout(600)
 class LeakIT {
 
   private static final int CYCLES = Integer.getInteger("leak.cycles", 2000);
-  private static final int SETTLED = 500;
+  private static final int WARMUP_CYCLES = 500;
   private static final Duration TIMEOUT = Duration.ofMillis(500);
-  private static final Duration IMPATIENT = Duration.ofMillis(4);
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(4);
 
   // A fatal TLS alert of type handshake_failure (RFC 8446, section 6).
   private static final byte[] REFUSAL = HexFormat.of().parseHex("15030300020228");
 
-  /**
-   * Holds the resource usage of the process after garbage collection.
-   */
-  private record Held(int threads, long descriptors, long heapBytes) {
+  /** Holds the resource usage of the process after garbage collection. */
+  private record ResourceUsage(int threads, long descriptors, long heapBytes) {
 
-    static Held now() throws IOException {
+    static ResourceUsage now() throws IOException {
       for (int i = 0; i < 3; i++) {
         System.gc();
       }
       long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-      return new Held(ManagementFactory.getThreadMXBean().getThreadCount(), openFiles(), heap);
+      return new ResourceUsage(
+          ManagementFactory.getThreadMXBean().getThreadCount(), openFiles(), heap);
     }
 
     private static long openFiles() throws IOException {
@@ -60,42 +62,40 @@ class LeakIT {
       }
     }
 
-    boolean exceeds(Held other) {
+    boolean exceeds(ResourceUsage other) {
       return threads > other.threads + 4
           || descriptors > other.descriptors + 8
           || heapBytes > other.heapBytes + (1 << 20);
     }
   }
 
-  /**
-   * A TCP server that handles every connection in the same way.
-   */
+  /** A TCP server that handles every connection in the same way. */
   private static final class Listener implements AutoCloseable {
 
-    private interface Treatment {
+    private interface ConnectionHandler {
       void of(Socket connection) throws IOException;
     }
 
     private final ServerSocket server = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
 
-    Listener(Treatment treatment) throws IOException {
-      Thread.ofVirtual().start(() -> accept(treatment));
+    Listener(ConnectionHandler handler) throws IOException {
+      Thread.ofVirtual().start(() -> accept(handler));
     }
 
-    private void accept(Treatment treatment) {
+    private void accept(ConnectionHandler handler) {
       while (!server.isClosed()) {
         try {
           Socket connection = server.accept();
-          Thread.ofVirtual().start(() -> treat(connection, treatment));
+          Thread.ofVirtual().start(() -> treat(connection, handler));
         } catch (IOException closed) {
           return;
         }
       }
     }
 
-    private static void treat(Socket connection, Treatment treatment) {
+    private static void treat(Socket connection, ConnectionHandler handler) {
       try (connection) {
-        treatment.of(connection);
+        handler.of(connection);
       } catch (IOException clientLeft) {
         return;
       }
@@ -128,31 +128,31 @@ class LeakIT {
 
   @Test
   void leaksNoResourcesAfterRepeatedConnectionFailures() throws Exception {
-    Asked.silenceLoggers();
+    GrpcTestSupport.silenceLoggers();
     URI nobody = URI.create("http://127.0.0.1:" + FreePorts.one());
     try (Listener resetting = new Listener(Listener::reset);
         Listener refusing = new Listener(Listener::refuse);
         Listener silent = new Listener(Listener::linger);
         MemberSources sources = new MemberSources(Access.PLAIN, TIMEOUT);
-        MemberSources impatient = new MemberSources(Access.PLAIN, IMPATIENT)) {
+        MemberSources impatient = new MemberSources(Access.PLAIN, SHORT_TIMEOUT)) {
       List<MemberSource> members =
           List.of(
               sources.source(nobody),
               sources.source(resetting.at("http")),
               sources.source(refusing.at("https")),
               impatient.source(silent.at("http")));
-      fail(members, SETTLED);
-      Held before = Held.now();
-      fail(members, CYCLES - SETTLED);
-      AtomicReference<Held> after = new AtomicReference<>(Held.now());
-      await("as little as before: " + before).until(() -> !look(after).exceeds(before));
+      fail(members, WARMUP_CYCLES);
+      ResourceUsage before = ResourceUsage.now();
+      fail(members, CYCLES - WARMUP_CYCLES);
+      AtomicReference<ResourceUsage> after = new AtomicReference<>(ResourceUsage.now());
+      await("as little as before: " + before).until(() -> !measure(after).exceeds(before));
       members.forEach(MemberSource::close);
     }
   }
 
-  private static Held look(AtomicReference<Held> held) {
+  private static ResourceUsage measure(AtomicReference<ResourceUsage> held) {
     try {
-      held.set(Held.now());
+      held.set(ResourceUsage.now());
     } catch (IOException unexpected) {
       throw new java.io.UncheckedIOException(unexpected);
     }
@@ -160,7 +160,8 @@ class LeakIT {
   }
 
   /**
-   * Sends failing gRPC and HTTP requests to each member from its own thread, for {@code cycles} cycles in total.
+   * Sends failing gRPC and HTTP requests to each member from its own thread, for {@code cycles}
+   * cycles in total.
    */
   private static void fail(List<MemberSource> members, int cycles) throws InterruptedException {
     AtomicLong answered = new AtomicLong();

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.client.grpc;
 
 import static io.etcdprobe.testing.Waits.await;
-import static io.etcdprobe.watch.client.grpc.Asked.answer;
-import static io.etcdprobe.watch.client.grpc.Asked.error;
+import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.answer;
+import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -45,7 +45,7 @@ class MemberAddressIT {
 
   private static final InetAddress IPV4 = InetAddress.ofLiteral("127.0.0.1");
   private static final InetAddress IPV6 = InetAddress.ofLiteral("::1");
-  private static final NameService NOBODY =
+  private static final NameService NO_DNS =
       host -> {
         throw new UnknownHostException(host);
       };
@@ -68,7 +68,7 @@ class MemberAddressIT {
   @BeforeAll
   static void startMember() throws Exception {
     Require.programs("etcd", "openssl");
-    Asked.silenceLoggers();
+    GrpcTestSupport.silenceLoggers();
     threads = new GrpcThreads();
     pki = Pki.make(directory, "ca");
     Pki.Pair member = pki.issue("member", "IP:::1,DNS:etcd_2,DNS:etcd-2.example");
@@ -83,8 +83,8 @@ class MemberAddressIT {
             "--advertise-client-urls=https://[::1]:" + port,
             "--cert-file=" + member.certificate(),
             "--key-file=" + member.key());
-    try (MemberGrpc asked = grpc("[::1]", null, NOBODY, Asked.PATIENT)) {
-      await("it leads").until(() -> !etcd.alive() || asked.linearizableRead("a").ok());
+    try (MemberGrpc client = grpc("[::1]", null, NO_DNS, GrpcTestSupport.LONG_TIMEOUT)) {
+      await("it leads").until(() -> !etcd.alive() || client.linearizableRead("a").ok());
     }
   }
 
@@ -116,8 +116,8 @@ class MemberAddressIT {
 
   private static void assertAnswers(String host, @Nullable String serverName, NameService names)
       throws Exception {
-    try (MemberGrpc grpc = grpc(host, serverName, names, Asked.PATIENT);
-        MemberHttp http = http(host, serverName, names, Asked.PATIENT)) {
+    try (MemberGrpc grpc = grpc(host, serverName, names, GrpcTestSupport.LONG_TIMEOUT);
+        MemberHttp http = http(host, serverName, names, GrpcTestSupport.LONG_TIMEOUT)) {
       assertThat(answer(grpc.status()).version()).startsWith("3.");
       assertThat(http.health().healthy()).isTrue();
     }
@@ -125,14 +125,14 @@ class MemberAddressIT {
 
   @Test
   void connectsToIpv6AddressListedInCertificate() throws Exception {
-    assertAnswers("[::1]", null, NOBODY);
-    assertAnswers("[0:0:0:0:0:0:0:1]", null, NOBODY);
+    assertAnswers("[::1]", null, NO_DNS);
+    assertAnswers("[0:0:0:0:0:0:0:1]", null, NO_DNS);
   }
 
   @ParameterizedTest
   @CsvSource({"etcd_2,", "etcd-2.example,", "other_name,::1", "other_name,etcd_2"})
-  void triesNextAddressWhenFirstRefusesConnection(
-      String host, @Nullable String serverName) throws Exception {
+  void triesNextAddressWhenFirstRefusesConnection(String host, @Nullable String serverName)
+      throws Exception {
     assertAnswers(host, serverName, name -> List.of(IPV4, IPV6));
     assertAnswers(host, serverName, name -> List.of(IPV6, IPV4));
   }
@@ -170,8 +170,8 @@ class MemberAddressIT {
   @Test
   void rejectsCertificateThatDoesNotMatchHostWithUnderscore() throws Exception {
     NameService names = name -> List.of(IPV6);
-    try (MemberGrpc grpc = grpc("etcd_3", null, names, Asked.PATIENT);
-        MemberHttp http = http("etcd_3", null, names, Asked.PATIENT)) {
+    try (MemberGrpc grpc = grpc("etcd_3", null, names, GrpcTestSupport.LONG_TIMEOUT);
+        MemberHttp http = http("etcd_3", null, names, GrpcTestSupport.LONG_TIMEOUT)) {
       assertThat(error(grpc.status(), Kind.TLS).text())
           .contains("the member's certificate is not valid for etcd_3");
       SourceException fault = catchThrowableOfType(SourceException.class, http::health);
@@ -182,8 +182,8 @@ class MemberAddressIT {
 
   @Test
   void reportsUnresolvableHostWithUnderscore() throws Exception {
-    try (MemberGrpc grpc = grpc("etcd_2", null, NOBODY, Asked.PATIENT);
-        MemberHttp http = http("etcd_2", null, NOBODY, Asked.PATIENT)) {
+    try (MemberGrpc grpc = grpc("etcd_2", null, NO_DNS, GrpcTestSupport.LONG_TIMEOUT);
+        MemberHttp http = http("etcd_2", null, NO_DNS, GrpcTestSupport.LONG_TIMEOUT)) {
       assertThat(error(grpc.status(), Kind.UNRESOLVABLE).text()).contains("cannot resolve etcd_2");
       SourceException fault = catchThrowableOfType(SourceException.class, http::health);
       assertThat(fault.kind()).isEqualTo(Kind.UNRESOLVABLE);

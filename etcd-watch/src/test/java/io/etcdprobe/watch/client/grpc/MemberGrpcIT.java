@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.client.grpc;
 
 import static io.etcdprobe.testing.Waits.await;
-import static io.etcdprobe.watch.client.grpc.Asked.answer;
-import static io.etcdprobe.watch.client.grpc.Asked.error;
+import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.answer;
+import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -45,7 +45,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests gRPC requests without TLS or authentication, against real members and servers that are not etcd.
+ * Tests gRPC requests without TLS or authentication, against real members and servers that are not
+ * etcd.
  */
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
@@ -66,7 +67,7 @@ class MemberGrpcIT {
   static void startMember(EtcdBuild given) throws Exception {
     given.require();
     Path home = Files.createTempDirectory(directory, "member");
-    Asked.silenceLoggers();
+    GrpcTestSupport.silenceLoggers();
     threads = new GrpcThreads();
     etcd = EtcdMember.launch(given, home);
     awaitLeader(etcd);
@@ -82,8 +83,8 @@ class MemberGrpcIT {
   }
 
   private static void awaitLeader(EtcdMember member) throws AccessException {
-    try (MemberGrpc asked = member(member.endpoint(), Duration.ofSeconds(2))) {
-      await("it leads").until(() -> !member.alive() || asked.linearizableRead("a").ok());
+    try (MemberGrpc client = member(member.endpoint(), Duration.ofSeconds(2))) {
+      await("it leads").until(() -> !member.alive() || client.linearizableRead("a").ok());
     }
   }
 
@@ -93,7 +94,7 @@ class MemberGrpcIT {
 
   @Test
   void readsKeysStatusAlarmsAndMembersFromHealthyMember() throws Exception {
-    try (MemberGrpc member = member(etcd.endpoint(), Asked.PATIENT)) {
+    try (MemberGrpc member = member(etcd.endpoint(), GrpcTestSupport.LONG_TIMEOUT)) {
       long revision = answer(member.emptyWrite("/etcd-probe/canary"));
       etcd.put("another", new byte[1]);
       assertThat(answer(member.linearizableRead("/etcd-probe/canary"))).isEqualTo(revision + 1);
@@ -120,7 +121,7 @@ class MemberGrpcIT {
 
   @Test
   void commitsTestWritesWithoutChangingTheStore() throws Exception {
-    try (MemberGrpc member = member(etcd.endpoint(), Asked.PATIENT)) {
+    try (MemberGrpc member = member(etcd.endpoint(), GrpcTestSupport.LONG_TIMEOUT)) {
       etcd.put("exists", new byte[] {'v'});
       long revision = answer(member.linearizableRead("exists"));
       long index = answer(member.status()).raftIndex();
@@ -135,9 +136,10 @@ class MemberGrpcIT {
   }
 
   @Test
-  void reportsCorruptAlarmByName(@TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
+  void reportsCorruptAlarmByName(@TempDir(factory = MemoryDirectory.class) Path data)
+      throws Exception {
     try (EtcdMember corrupt = EtcdMember.launch(build, data);
-        MemberGrpc member = member(corrupt.endpoint(), Asked.PATIENT)) {
+        MemberGrpc member = member(corrupt.endpoint(), GrpcTestSupport.LONG_TIMEOUT)) {
       awaitLeader(corrupt);
       corrupt.raiseAlarm("CORRUPT");
 
@@ -149,7 +151,7 @@ class MemberGrpcIT {
   @Test
   void reusesOneConnectionForAllCalls() throws Exception {
     try (Relay relay = new Relay(etcd.endpoint());
-        MemberGrpc member = member(relay.endpoint(), Asked.PATIENT)) {
+        MemberGrpc member = member(relay.endpoint(), GrpcTestSupport.LONG_TIMEOUT)) {
       for (int i = 0; i < 10; i++) {
         answer(member.status());
         answer(member.alarms());
@@ -161,10 +163,9 @@ class MemberGrpcIT {
   }
 
   @Test
-  void reportsFullDatabase(@TempDir(factory = MemoryDirectory.class) Path data)
-      throws Exception {
+  void reportsFullDatabase(@TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     try (EtcdMember small = EtcdMember.launch(build, data, "--quota-backend-bytes=65536");
-        MemberGrpc member = member(small.endpoint(), Asked.PATIENT)) {
+        MemberGrpc member = member(small.endpoint(), GrpcTestSupport.LONG_TIMEOUT)) {
       awaitLeader(small);
       assertThatThrownBy(() -> small.put("large", new byte[100_000]))
           .isInstanceOf(IOException.class);
@@ -179,27 +180,29 @@ class MemberGrpcIT {
 
   @Test
   void reportsConnectionRefused() throws Exception {
-    try (MemberGrpc member = member(nobody(), Asked.PATIENT)) {
+    try (MemberGrpc member = member(closedPort(), GrpcTestSupport.LONG_TIMEOUT)) {
       ReadResult<?> refused = member.status();
       assertThat(error(refused, Kind.REFUSED).text()).contains("connection refused");
-      assertThat(refused.nanos()).isLessThan(Asked.PATIENT.toNanos() / 2);
+      assertThat(refused.nanos()).isLessThan(GrpcTestSupport.LONG_TIMEOUT.toNanos() / 2);
     }
   }
 
   @Test
   void reportsUnreachableNetwork() throws Exception {
-    try (MemberGrpc member = member(URI.create("http://224.0.0.1:2379"), Asked.PATIENT)) {
+    try (MemberGrpc member =
+        member(URI.create("http://224.0.0.1:2379"), GrpcTestSupport.LONG_TIMEOUT)) {
       assertThat(error(member.status(), Kind.NO_ROUTE).text()).contains("network is unreachable");
     }
   }
 
-  private static URI nobody() throws IOException {
+  private static URI closedPort() throws IOException {
     return URI.create("http://127.0.0.1:" + FreePorts.one());
   }
 
   @Test
   void reportsUnresolvableHost() throws Exception {
-    try (MemberGrpc member = member(URI.create("http://no-such-host.invalid:1"), Asked.PATIENT)) {
+    try (MemberGrpc member =
+        member(URI.create("http://no-such-host.invalid:1"), GrpcTestSupport.LONG_TIMEOUT)) {
       error(member.status(), Kind.UNRESOLVABLE);
       error(member.emptyWrite("a"), Kind.UNRESOLVABLE);
     }
@@ -228,15 +231,15 @@ class MemberGrpcIT {
                 URI.create("http://127.0.0.1:" + silent.getLocalPort()), Duration.ofMinutes(5))) {
       CompletableFuture<ReadResult<StatusReading>> outcome = new CompletableFuture<>();
       CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
-      Thread asking =
+      Thread caller =
           Thread.ofVirtual()
               .start(() -> {
                 outcome.complete(member.status());
                 interrupted.complete(Thread.currentThread().isInterrupted());
               });
-      await("waits for the answer").until(() -> asking.getState() == Thread.State.WAITING);
+      await("waits for the answer").until(() -> caller.getState() == Thread.State.WAITING);
       assertThat(outcome).isNotDone();
-      asking.interrupt();
+      caller.interrupt();
       assertThat(outcome.get(40, TimeUnit.SECONDS).ok()).isFalse();
       assertThat(interrupted.get(40, TimeUnit.SECONDS)).as("the thread still knows").isTrue();
     }
@@ -248,7 +251,7 @@ class MemberGrpcIT {
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
     server.start();
     URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-    try (MemberGrpc member = member(endpoint, Asked.PATIENT)) {
+    try (MemberGrpc member = member(endpoint, GrpcTestSupport.LONG_TIMEOUT)) {
       for (int i = 0; i < 5; i++) {
         error(member.status(), Kind.NOT_ETCD);
       }
@@ -280,7 +283,7 @@ class MemberGrpcIT {
   void reconnectsAfterMemberIsKilledAndRestarted(
       @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     try (EtcdMember killed = EtcdMember.launch(build, data);
-        MemberGrpc member = member(killed.endpoint(), Asked.PATIENT)) {
+        MemberGrpc member = member(killed.endpoint(), GrpcTestSupport.LONG_TIMEOUT)) {
       awaitLeader(killed);
       answer(member.emptyWrite("/etcd-probe/canary"));
       killed.kill();
@@ -327,7 +330,7 @@ class MemberGrpcIT {
 
   @Test
   void leaksNoThreadsOrDescriptorsWhenConnectionsAreRefused() throws Exception {
-    try (MemberGrpc member = member(nobody(), Asked.PATIENT)) {
+    try (MemberGrpc member = member(closedPort(), GrpcTestSupport.LONG_TIMEOUT)) {
       for (int i = 0; i < 20; i++) {
         error(member.status(), Kind.REFUSED);
       }
@@ -353,7 +356,7 @@ class MemberGrpcIT {
 
   @Test
   void doesNotLoadVertx() throws Exception {
-    try (MemberGrpc member = member(etcd.endpoint(), Asked.PATIENT)) {
+    try (MemberGrpc member = member(etcd.endpoint(), GrpcTestSupport.LONG_TIMEOUT)) {
       answer(member.status());
       Path histogram = Files.createTempFile(directory, "classes", ".txt");
       Programs.run(
@@ -375,7 +378,8 @@ class MemberGrpcIT {
     GrpcThreads own = new GrpcThreads();
     try (own;
         MemberGrpc member =
-            new MemberGrpc(etcd.endpoint(), Credentials.of(Access.PLAIN), Asked.PATIENT, own)) {
+            new MemberGrpc(
+                etcd.endpoint(), Credentials.of(Access.PLAIN), GrpcTestSupport.LONG_TIMEOUT, own)) {
       answer(member.status());
     }
     assertThat(own.loops().isTerminated()).isTrue();
@@ -384,7 +388,7 @@ class MemberGrpcIT {
 
   @Test
   void failsRequestsAfterClose() throws Exception {
-    MemberGrpc member = member(etcd.endpoint(), Asked.PATIENT);
+    MemberGrpc member = member(etcd.endpoint(), GrpcTestSupport.LONG_TIMEOUT);
     answer(member.status());
     member.close();
     error(member.status(), Kind.OTHER);

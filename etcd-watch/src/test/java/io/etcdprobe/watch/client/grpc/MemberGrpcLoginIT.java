@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.client.grpc;
 
 import static io.etcdprobe.testing.Waits.await;
-import static io.etcdprobe.watch.client.grpc.Asked.answer;
-import static io.etcdprobe.watch.client.grpc.Asked.error;
+import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.answer;
+import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.watch.member.ReadError;
@@ -32,9 +32,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests gRPC requests against a real member with authentication enabled.
- */
+/** Tests gRPC requests against a real member with authentication enabled. */
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
@@ -54,11 +52,11 @@ class MemberGrpcLoginIT {
   static void startMember(EtcdBuild given) throws Exception {
     given.require();
     Path home = Files.createTempDirectory(directory, "member");
-    Asked.silenceLoggers();
+    GrpcTestSupport.silenceLoggers();
     threads = new GrpcThreads();
     etcd = EtcdMember.launch(given, home, "--bcrypt-cost=4");
-    try (MemberGrpc asked = member(null, null)) {
-      await("it leads").until(() -> !etcd.alive() || asked.linearizableRead("a").ok());
+    try (MemberGrpc client = member(null, null)) {
+      await("it leads").until(() -> !etcd.alive() || client.linearizableRead("a").ok());
     }
     etcd.ctl("user", "add", "root:rootpw");
     etcd.ctl("role", "add", "probe");
@@ -86,7 +84,7 @@ class MemberGrpcLoginIT {
     return new MemberGrpc(
         etcd.endpoint(),
         Credentials.of(new Access(null, null, null, null, user, password)),
-        Asked.PATIENT,
+        GrpcTestSupport.LONG_TIMEOUT,
         threads);
   }
 
@@ -96,15 +94,13 @@ class MemberGrpcLoginIT {
       long revision = answer(member.emptyWrite(KEY));
       assertThat(answer(member.linearizableRead(KEY))).isGreaterThanOrEqualTo(revision);
       assertThat(answer(member.serializableRead(KEY))).isGreaterThanOrEqualTo(revision);
-      assertTold(member.status(), Kind.FORBIDDEN, "require root");
-      assertTold(member.alarms(), Kind.FORBIDDEN, "require root");
-      assertTold(member.members(), Kind.FORBIDDEN, "require root");
+      assertAllowedOrDenied(member.status(), Kind.FORBIDDEN, "require root");
+      assertAllowedOrDenied(member.alarms(), Kind.FORBIDDEN, "require root");
+      assertAllowedOrDenied(member.members(), Kind.FORBIDDEN, "require root");
     }
   }
 
-  /**
-   * The cluster has only one member, so it transfers the leadership to itself.
-   */
+  /** The cluster has only one member, so it transfers the leadership to itself. */
   @Test
   void movesTheLeadershipWithTheRootRole() throws Exception {
     try (MemberGrpc admin = member("admin", "right");
@@ -122,9 +118,10 @@ class MemberGrpcLoginIT {
   }
 
   /**
-   * Asserts success or the expected denial. etcd 3.4 must allow the request, but later releases may deny it.
+   * Asserts success or the expected denial. etcd 3.4 must allow the request, but later releases may
+   * deny it.
    */
-  private void assertTold(ReadResult<?> outcome, Kind refusal, String reason) {
+  private void assertAllowedOrDenied(ReadResult<?> outcome, Kind refusal, String reason) {
     if (outcome.error() == null || build.toString().startsWith("etcd 3.4")) {
       answer(outcome);
     } else {
@@ -139,7 +136,7 @@ class MemberGrpcLoginIT {
             new MemberGrpc(
                 relay.endpoint(),
                 Credentials.of(new Access(null, null, null, null, "probe", "right")),
-                Asked.PATIENT,
+                GrpcTestSupport.LONG_TIMEOUT,
                 threads)) {
       long before = logins();
       for (int i = 0; i < 50; i++) {
@@ -151,7 +148,8 @@ class MemberGrpcLoginIT {
   }
 
   /**
-   * Returns the number of Authenticate requests that the member has received, according to its metrics.
+   * Returns the number of Authenticate requests that the member has received, according to its
+   * metrics.
    */
   private static long logins() throws Exception {
     Pattern counter =
@@ -173,7 +171,7 @@ class MemberGrpcLoginIT {
             .contains("the user probe does not exist, or the password is wrong");
       }
       assertThat(logins()).as("a refusal is remembered for a while").isEqualTo(before + 1);
-      assertTold(member.status(), Kind.UNAUTHENTICATED, "or the password is wrong");
+      assertAllowedOrDenied(member.status(), Kind.UNAUTHENTICATED, "or the password is wrong");
     }
     try (MemberGrpc member = member("stranger", "right")) {
       error(member.linearizableRead(KEY), Kind.UNAUTHENTICATED);
@@ -260,7 +258,7 @@ class MemberGrpcLoginIT {
             new Access(null, null, null, null, user, null, passwordFile),
             () -> 60 * System.nanoTime(), // Files are reread every 50ms.
             InstantSource.system());
-    return new MemberGrpc(etcd.endpoint(), credentials, Asked.PATIENT, threads);
+    return new MemberGrpc(etcd.endpoint(), credentials, GrpcTestSupport.LONG_TIMEOUT, threads);
   }
 
   @Test
@@ -270,7 +268,7 @@ class MemberGrpcLoginIT {
             new MemberGrpc(
                 open.endpoint(),
                 Credentials.of(new Access(null, null, null, null, "probe", "right")),
-                Asked.PATIENT,
+                GrpcTestSupport.LONG_TIMEOUT,
                 threads)) {
       await("it leads").until(() -> !open.alive() || member.linearizableRead("a").ok());
       answer(member.emptyWrite(KEY));

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.client.grpc;
 
 import static io.etcdprobe.testing.Waits.await;
-import static io.etcdprobe.watch.client.grpc.Asked.answer;
-import static io.etcdprobe.watch.client.grpc.Asked.error;
+import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.answer;
+import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.watch.member.ReadError.Kind;
@@ -30,16 +30,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests TLS against a real member that requires client certificates.
- */
+/** Tests TLS against a real member that requires client certificates. */
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
 class MemberGrpcTlsIT {
 
   /**
-   * The number of attempts per test, because a failure late in a TLS 1.3 handshake can surface in several ways.
+   * The number of attempts per test, because a failure late in a TLS 1.3 handshake can surface in
+   * several ways.
    */
   private static final int ATTEMPTS = 20;
 
@@ -57,7 +56,7 @@ class MemberGrpcTlsIT {
   static void startMember(EtcdBuild given) throws Exception {
     given.require();
     Path home = Files.createTempDirectory(directory, "member");
-    Asked.silenceLoggers();
+    GrpcTestSupport.silenceLoggers();
     threads = new GrpcThreads();
     pki = Pki.make(home, "ca");
     strangers = Pki.make(home, "strangers");
@@ -71,8 +70,8 @@ class MemberGrpcTlsIT {
             "--key-file=" + member.key(),
             "--client-cert-auth",
             "--trusted-ca-file=" + pki.caFile());
-    try (MemberGrpc asked = member(access(pki, probe, null))) {
-      await("it leads").until(() -> !etcd.alive() || asked.linearizableRead("a").ok());
+    try (MemberGrpc client = member(access(pki, probe, null))) {
+      await("it leads").until(() -> !etcd.alive() || client.linearizableRead("a").ok());
     }
   }
 
@@ -96,10 +95,11 @@ class MemberGrpcTlsIT {
   }
 
   private static MemberGrpc member(Access access) throws AccessException {
-    return new MemberGrpc(etcd.endpoint(), Credentials.of(access), Asked.PATIENT, threads);
+    return new MemberGrpc(
+        etcd.endpoint(), Credentials.of(access), GrpcTestSupport.LONG_TIMEOUT, threads);
   }
 
-  private static void assertTlsTrouble(Access access, String reason) throws AccessException {
+  private static void assertTlsError(Access access, String reason) throws AccessException {
     try (MemberGrpc member = member(access)) {
       for (int i = 0; i < ATTEMPTS; i++) {
         assertThat(error(member.status(), Kind.TLS).text()).contains(reason);
@@ -135,7 +135,7 @@ class MemberGrpcTlsIT {
   @ParameterizedTest
   @ValueSource(strings = {"etcd-1.etcd", "a.b.wild.test", "wild.test", "127.0.0.2"})
   void rejectsCertificateThatDoesNotMatchServerName(String name) throws Exception {
-    assertTlsTrouble(access(pki, probe, name), "the member's certificate is not valid for " + name);
+    assertTlsError(access(pki, probe, name), "the member's certificate is not valid for " + name);
     SourceException fault =
         Assertions.catchThrowableOfType(
             SourceException.class, () -> readOverHttp(access(pki, probe, name)));
@@ -146,35 +146,36 @@ class MemberGrpcTlsIT {
   private static boolean readOverHttp(Access access) throws Exception {
     Credentials credentials = Credentials.of(access);
     try (MemberHttp member =
-        new MemberHttp(credentials::sslContext, etcd.endpoint(), Asked.PATIENT)) {
+        new MemberHttp(credentials::sslContext, etcd.endpoint(), GrpcTestSupport.LONG_TIMEOUT)) {
       return member.health().healthy();
     }
   }
 
   @Test
   void rejectsMemberCertificateFromUnknownCa() throws Exception {
-    assertTlsTrouble(access(strangers, probe, null), "signed by an unknown CA");
-    assertTlsTrouble(
+    assertTlsError(access(strangers, probe, null), "signed by an unknown CA");
+    assertTlsError(
         new Access(null, probe.certificate(), probe.key(), null, null, null),
         "signed by an unknown CA");
   }
 
   @Test
   void reportsMissingClientCertificate() throws Exception {
-    assertTlsTrouble(access(pki, null, null), "client certificate");
+    assertTlsError(access(pki, null, null), "client certificate");
   }
 
   @Test
   void reportsRejectedClientCertificate() throws Exception {
     Pki.Pair stranger = strangers.issue("stranger", "DNS:probe");
-    assertTlsTrouble(access(pki, stranger, null), "client certificate");
+    assertTlsError(access(pki, stranger, null), "client certificate");
   }
 
   @Test
   void suggestsHttpsWhenPortRequiresTls() throws Exception {
     URI plain = URI.create(etcd.endpoint().toString().replace("https", "http"));
     try (MemberGrpc member =
-        new MemberGrpc(plain, Credentials.of(Access.PLAIN), Asked.PATIENT, threads)) {
+        new MemberGrpc(
+            plain, Credentials.of(Access.PLAIN), GrpcTestSupport.LONG_TIMEOUT, threads)) {
       for (int i = 0; i < ATTEMPTS; i++) {
         assertThat(error(member.status(), Kind.OTHER).text()).contains("TLS, use https://");
       }
@@ -191,7 +192,11 @@ class MemberGrpcTlsIT {
         await("it answers").until(() -> up.status().ok());
       }
       try (MemberGrpc member =
-          new MemberGrpc(tls, Credentials.of(access(pki, probe, null)), Asked.PATIENT, threads)) {
+          new MemberGrpc(
+              tls,
+              Credentials.of(access(pki, probe, null)),
+              GrpcTestSupport.LONG_TIMEOUT,
+              threads)) {
         for (int i = 0; i < ATTEMPTS; i++) {
           assertThat(error(member.status(), Kind.OTHER).text()).contains("TLS, use http://");
         }

@@ -11,9 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Creates a test CA and issues certificates with openssl.
- */
+/** Creates a test CA and issues certificates with openssl. */
 public final class Pki {
 
   private final Path directory;
@@ -24,9 +22,7 @@ public final class Pki {
     this.ca = ca;
   }
 
-  /**
-   * Holds the paths of a certificate and its key.
-   */
+  /** Holds the paths of a certificate and its key. */
   public record Pair(Path certificate, Path key) {}
 
   public static Pki make(Path directory, String ca) throws IOException, InterruptedException {
@@ -51,9 +47,7 @@ public final class Pki {
     return directory.resolve(ca + ".crt");
   }
 
-  /**
-   * Issues a certificate signed by this CA.
-   */
+  /** Issues a certificate signed by this CA. */
   public Pair issue(String name, String subjectAlternativeName)
       throws IOException, InterruptedException {
     return issue(name, subjectAlternativeName, "EC", "-days", "2");
@@ -88,9 +82,7 @@ public final class Pki {
     return new Pair(directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
   }
 
-  /**
-   * Issues a client certificate that expires at the given time, rounded down to seconds.
-   */
+  /** Issues a client certificate that expires at the given time, rounded down to seconds. */
   public Pair issueUntil(String name, Instant end) throws IOException, InterruptedException {
     key(name, "EC");
     openssl("req", "-new", "-key", name + ".key", "-subj", "/CN=" + name, "-out", name + ".csr");

@@ -9,9 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * A TCP proxy that forwards traffic to a member and counts the connections.
- */
+/** A TCP proxy that forwards traffic to a member and counts the connections. */
 final class Relay implements AutoCloseable {
 
   private final ServerSocket server;

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.client.grpc;
 
 import static io.etcdprobe.testing.Waits.await;
-import static io.etcdprobe.watch.client.grpc.Asked.answer;
-import static io.etcdprobe.watch.client.grpc.Asked.error;
+import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.answer;
+import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.NanoClock;
@@ -41,7 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RotationIT {
 
   /**
-   * A clock that runs 60 times faster than real time, so that files are reread every 50ms instead of every 3s.
+   * A clock that runs 60 times faster than real time, so that files are reread every 50ms instead
+   * of every 3s.
    */
   private static final NanoClock FAST = () -> 60 * System.nanoTime();
 
@@ -62,7 +63,7 @@ class RotationIT {
   @BeforeAll
   static void makeKeys() throws Exception {
     Require.programs("etcd", "openssl");
-    Asked.silenceLoggers();
+    GrpcTestSupport.silenceLoggers();
     old = Pki.make(made, "old");
     young = Pki.make(made, "young");
     both = made.resolve("both.crt");
@@ -104,20 +105,18 @@ class RotationIT {
         "--trusted-ca-file=" + both);
   }
 
-  /**
-   * Sends gRPC and HTTP requests in a loop and records the failures.
-   */
-  private static final class Asking implements AutoCloseable {
+  /** Sends gRPC and HTTP requests in a loop and records the failures. */
+  private static final class RequestLoop implements AutoCloseable {
 
-    private final AtomicInteger answers = new AtomicInteger();
+    private final AtomicInteger responses = new AtomicInteger();
     private final List<ReadResult<?>> failures = new CopyOnWriteArrayList<>();
     private final Thread thread;
 
-    Asking(MemberSource member) {
-      thread = Thread.ofVirtual().start(() -> ask(member));
+    RequestLoop(MemberSource member) {
+      thread = Thread.ofVirtual().start(() -> sendRequests(member));
     }
 
-    private void ask(MemberSource member) {
+    private void sendRequests(MemberSource member) {
       try {
         while (!Thread.interrupted()) {
           note(member.status());
@@ -131,15 +130,15 @@ class RotationIT {
 
     private void note(ReadResult<?> outcome) {
       if (outcome.ok()) {
-        answers.incrementAndGet();
+        responses.incrementAndGet();
       } else if (!Thread.currentThread().isInterrupted()) {
         failures.add(outcome);
       }
     }
 
-    void awaitAnswers(int more) {
-      int before = answers.get();
-      await("answers").until(() -> answers.get() >= before + more);
+    void awaitResponses(int more) {
+      int before = responses.get();
+      await("answers").until(() -> responses.get() >= before + more);
     }
 
     @Override
@@ -159,15 +158,15 @@ class RotationIT {
         MemberSource member =
             sources.source(URI.create(relay.endpoint().toString().replace("http", "https")))) {
       await("it leads").until(() -> !etcd.alive() || member.linearizableRead("a").ok());
-      try (Asking asking = new Asking(member)) {
-        asking.awaitAnswers(20);
+      try (RequestLoop requests = new RequestLoop(member)) {
+        requests.awaitResponses(20);
         int connections = relay.accepted();
         Identity before = credentials.identity();
         use(both, young.issue("young-probe", "DNS:probe"));
         await("rotated").until(() -> credentials.identity() != before);
         await("connected anew").until(() -> relay.accepted() >= connections + 2);
-        asking.awaitAnswers(20);
-        assertThat(asking.failures).as("no question suffered").isEmpty();
+        requests.awaitResponses(20);
+        assertThat(requests.failures).as("no question suffered").isEmpty();
       }
       etcd.kill();
       etcd.restart(

@@ -16,16 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the status fields added in etcd 3.6, using responses recorded from a 3.6.13 member.
- */
+/** Tests the status fields added in etcd 3.6, using responses recorded from a 3.6.13 member. */
 class StatusFieldsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"leader", "follower"})
   void parsesFieldsOfRecordedStatus(String role) throws Exception {
     String json = recorded(role);
-    StatusResponse answer =
+    StatusResponse response =
         StatusResponse.newBuilder()
             .setHeader(
                 ResponseHeader.newBuilder()
@@ -37,7 +35,7 @@ class StatusFieldsTest {
                     text(json, "storageVersion"), Long.parseLong(text(json, "dbSizeQuota")), null))
             .build();
 
-    StatusReading status = MemberGrpc.status(StatusResponse.parseFrom(answer.toByteArray()));
+    StatusReading status = MemberGrpc.status(StatusResponse.parseFrom(response.toByteArray()));
 
     assertThat(status.version()).isEqualTo("3.6.13");
     assertThat(status.storageVersion()).isEqualTo("3.6.0");
@@ -67,10 +65,10 @@ class StatusFieldsTest {
   @ParameterizedTest
   @ValueSource(longs = {-1, 0, Long.MAX_VALUE, Long.MIN_VALUE})
   void returnsNullForDisabledQuota(long quota) {
-    StatusResponse answer =
+    StatusResponse response =
         StatusResponse.newBuilder().setUnknownFields(fields("3.6.0", quota, null)).build();
 
-    assertThat(MemberGrpc.status(answer).quotaBytes()).isNull();
+    assertThat(MemberGrpc.status(response).quotaBytes()).isNull();
   }
 
   @Test

@@ -12,7 +12,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Holds a test key and its certificate, signed by a dedicated CA and generated with the JDK's keytool.
+ * Holds a test key and its certificate, signed by a dedicated CA and generated with the JDK's
+ * keytool.
  */
 public final class Keys {
 
@@ -28,7 +29,8 @@ public final class Keys {
   /**
    * Generates a CA, a key and a certificate.
    *
-   * @param subjectAlternativeName the name in keytool syntax, such as {@code ip:127.0.0.1} or {@code dns:member}
+   * @param subjectAlternativeName the name in keytool syntax, such as {@code ip:127.0.0.1} or
+   *     {@code dns:member}
    * @param options additional options for -genkeypair
    */
   public static Keys make(
@@ -84,9 +86,7 @@ public final class Keys {
     return context;
   }
 
-  /**
-   * Returns a TLS context that has no certificate and trusts only the CAs of the given keys.
-   */
+  /** Returns a TLS context that has no certificate and trusts only the CAs of the given keys. */
   public static SSLContext withoutKeys(Keys... others)
       throws IOException, GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");

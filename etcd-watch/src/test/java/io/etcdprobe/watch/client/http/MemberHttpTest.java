@@ -38,9 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the HTTP client against well-behaved and misbehaving servers.
- */
+/** Tests the HTTP client against well-behaved and misbehaving servers. */
 @Timeout(120)
 class MemberHttpTest {
 
@@ -207,7 +205,8 @@ class MemberHttpTest {
   // ---- Connection failures
 
   /**
-   * The kernel rejects a TCP connection to a multicast address with the same error as for a missing route.
+   * The kernel rejects a TCP connection to a multicast address with the same error as for a missing
+   * route.
    */
   @Test
   void reportsUnreachableNetwork() throws Exception {
@@ -238,9 +237,7 @@ class MemberHttpTest {
     assertThat(fault).hasMessageContaining("cannot resolve member.invalid");
   }
 
-  /**
-   * A connection timeout shows that a host is down only if the host had enough time to respond.
-   */
+  /** A connection timeout shows that a host is down only if the host had enough time to respond. */
   @ParameterizedTest
   @CsvSource({"127.0.0.1,REFUSED", "slow.example,TIMEOUT"})
   void timesOutWhenConnectionAttemptsAreDropped(String host, Kind kind) throws Exception {
@@ -415,12 +412,12 @@ class MemberHttpTest {
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n",
         "\u001b[2J\r\n\r\n"
       })
-  void reportsNonHttpResponseAsNotEtcd(String answer) throws Exception {
+  void reportsNonHttpResponseAsNotEtcd(String response) throws Exception {
     SourceException fault =
         faultOf(
             connection -> {
               RawServer.request(connection);
-              RawServer.send(connection, answer);
+              RawServer.send(connection, response);
             },
             LONG);
     assertThat(fault.kind()).isEqualTo(Kind.NOT_ETCD);
@@ -474,20 +471,20 @@ class MemberHttpTest {
   void stopsWhenInterrupted(String part) throws Exception {
     for (Thread.Builder kind : new Thread.Builder[] {Thread.ofPlatform(), Thread.ofVirtual()}) {
       AtomicReference<Throwable> thrown = new AtomicReference<>();
-      CountDownLatch said = new CountDownLatch(1);
+      CountDownLatch sent = new CountDownLatch(1);
       try (RawServer server =
           new RawServer(connection -> {
             RawServer.request(connection);
             RawServer.send(connection, part);
-            said.countDown();
+            sent.countDown();
             RawServer.linger(connection);
           })) {
         MemberHttp member = member(server, LONG);
-        Thread asking = kind.start(() -> thrown.set(catchThrowable(() -> member.metrics(PARSER))));
-        said.await();
-        asking.interrupt();
-        asking.join(Duration.ofSeconds(10));
-        assertThat(asking.isAlive()).isFalse();
+        Thread caller = kind.start(() -> thrown.set(catchThrowable(() -> member.metrics(PARSER))));
+        sent.await();
+        caller.interrupt();
+        caller.join(Duration.ofSeconds(10));
+        assertThat(caller.isAlive()).isFalse();
         assertThat(thrown.get()).isInstanceOf(InterruptedException.class);
         await("the connection is given up").until(() -> server.ended() == 1);
       }

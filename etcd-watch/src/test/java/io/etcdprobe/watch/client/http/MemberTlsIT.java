@@ -25,9 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests TLS over HTTP, including the error messages when one side does not trust the other.
- */
+/** Tests TLS over HTTP, including the error messages when one side does not trust the other. */
 @Timeout(120)
 class MemberTlsIT {
 

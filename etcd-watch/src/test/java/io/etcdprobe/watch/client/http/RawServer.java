@@ -15,12 +15,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class RawServer implements AutoCloseable {
 
-  /**
-   * Handles one connection to the test server.
-   */
+  /** Handles one connection to the test server. */
   @FunctionalInterface
   public interface Script {
-    void play(Socket connection) throws IOException;
+    void handle(Socket connection) throws IOException;
   }
 
   private final ServerSocket server;
@@ -43,16 +41,16 @@ public final class RawServer implements AutoCloseable {
         Socket connection = server.accept();
         accepted.incrementAndGet();
         open.add(connection);
-        Thread.ofVirtual().start(() -> play(script, connection));
+        Thread.ofVirtual().start(() -> handle(script, connection));
       } catch (IOException closed) {
         return;
       }
     }
   }
 
-  private void play(Script script, Socket connection) {
+  private void handle(Script script, Socket connection) {
     try (connection) {
-      script.play(connection);
+      script.handle(connection);
     } catch (IOException clientLeft) {
       return;
     } finally {
@@ -61,9 +59,7 @@ public final class RawServer implements AutoCloseable {
     }
   }
 
-  /**
-   * Reads the request line and headers. Returns false if the client disconnected first.
-   */
+  /** Reads the request line and headers. Returns false if the client disconnected first. */
   public static boolean request(Socket connection) throws IOException {
     int newlines = 0;
     while (newlines < 2) {
@@ -85,7 +81,7 @@ public final class RawServer implements AutoCloseable {
    * Returns a script that sends the same response to every request and keeps the connection open.
    */
   public static Script answering(String status, String headers, String body) {
-    String answer =
+    String response =
         "HTTP/1.1 "
             + status
             + "\r\nContent-Length: "
@@ -96,14 +92,12 @@ public final class RawServer implements AutoCloseable {
             + body;
     return connection -> {
       while (request(connection)) {
-        send(connection, answer);
+        send(connection, response);
       }
     };
   }
 
-  /**
-   * Reads and discards input until the client disconnects.
-   */
+  /** Reads and discards input until the client disconnects. */
   public static void linger(Socket connection) throws IOException {
     while (connection.getInputStream().read() >= 0) {
       continue;
@@ -122,9 +116,7 @@ public final class RawServer implements AutoCloseable {
     return accepted.get();
   }
 
-  /**
-   * Returns the number of connections that have been closed, by the client or by the script.
-   */
+  /** Returns the number of connections that have been closed, by the client or by the script. */
   public int ended() {
     return ended.get();
   }

@@ -24,9 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests all HTTP endpoints of a real member, and the error after the member is killed.
- */
+/** Tests all HTTP endpoints of a real member, and the error after the member is killed. */
 @Timeout(120)
 class RealMemberIT {
 
@@ -36,7 +34,8 @@ class RealMemberIT {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void readsMetricsRaftStatusAndHealthFromRealMember(EtcdBuild build, @TempDir Path directory) throws Exception {
+  void readsMetricsRaftStatusAndHealthFromRealMember(EtcdBuild build, @TempDir Path directory)
+      throws Exception {
     build.require();
     try (EtcdMember real = EtcdMember.launch(build, directory);
         MemberHttp member =

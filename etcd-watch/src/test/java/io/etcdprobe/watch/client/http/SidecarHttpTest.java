@@ -17,36 +17,32 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the client that reads reports from a sidecar's listener.
- */
+/** Tests the client that reads reports from a sidecar's listener. */
 class SidecarHttpTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /**
-   * The Date header for the time of the verdict in {@link VerdictParserTest}.
-   */
+  /** The Date header for the time of the verdict in {@link VerdictParserTest}. */
   private static final String THEN = "Date: Fri, 18 Dec 2026 19:00:00 GMT\r\n";
 
   private static final String MINUTES_LATER = "Date: Fri, 18 Dec 2026 19:05:00 GMT\r\n";
 
-  private static SidecarVerdict ask(Access access, URI address) throws Exception {
+  private static SidecarVerdict fetchVerdict(Access access, URI address) throws Exception {
     return SidecarHttp.lastVerdict(
-        Credentials.of(access), address, TIMEOUT, SidecarHttp.OLDEST, false);
+        Credentials.of(access), address, TIMEOUT, SidecarHttp.MAX_REPORT_AGE, false);
   }
 
   @Test
   void returnsVerdictAndSendsBasicAuth() throws Exception {
     String page = VerdictParserTest.page();
-    AtomicReference<String> asked = new AtomicReference<>("");
+    AtomicReference<String> request = new AtomicReference<>("");
     RawServer.Script script =
         connection -> {
           ByteArrayOutputStream head = new ByteArrayOutputStream();
           while (!head.toString(StandardCharsets.US_ASCII).endsWith("\r\n\r\n")) {
             head.write(connection.getInputStream().read());
           }
-          asked.set(head.toString(StandardCharsets.US_ASCII));
+          request.set(head.toString(StandardCharsets.US_ASCII));
           RawServer.send(
               connection,
               "HTTP/1.1 200 OK\r\n"
@@ -59,14 +55,14 @@ class SidecarHttpTest {
     try (RawServer server = new RawServer(script)) {
       Access user = new Access(null, null, null, null, "Aladdin", "open sesame");
 
-      assertThat(ask(user, server.http()).member()).isEqualTo("m1");
+      assertThat(fetchVerdict(user, server.http()).member()).isEqualTo("m1");
       // The credentials are the example from RFC 7617.
-      assertThat(asked.get())
+      assertThat(request.get())
           .startsWith("GET /api/v1/status HTTP/1.1\r\n")
           .contains("\r\nAuthorization: Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ==\r\n");
 
-      assertThat(ask(Access.PLAIN, server.http()).member()).isEqualTo("m1");
-      assertThat(asked.get()).doesNotContain("Authorization");
+      assertThat(fetchVerdict(Access.PLAIN, server.http()).member()).isEqualTo("m1");
+      assertThat(request.get()).doesNotContain("Authorization");
     }
   }
 
@@ -83,7 +79,8 @@ class SidecarHttpTest {
   void explainsWhyNoVerdictIsAvailable(String status, String reason) throws Exception {
     try (RawServer server = new RawServer(RawServer.answering(status, "", "{}"))) {
       assertThat(
-              catchThrowableOfType(SourceException.class, () -> ask(Access.PLAIN, server.http())))
+              catchThrowableOfType(
+                  SourceException.class, () -> fetchVerdict(Access.PLAIN, server.http())))
           .hasMessageStartingWith(server.http().toString())
           .hasMessageContaining(reason)
           .hasMessageNotContainingAny("\n", "the member");
@@ -95,7 +92,8 @@ class SidecarHttpTest {
     try (RawServer server =
         new RawServer(RawServer.answering("200 OK", MINUTES_LATER, VerdictParserTest.page()))) {
       assertThat(
-              catchThrowableOfType(SourceException.class, () -> ask(Access.PLAIN, server.http())))
+              catchThrowableOfType(
+                  SourceException.class, () -> fetchVerdict(Access.PLAIN, server.http())))
           .hasMessageContaining("the sidecar's last report is 300s old");
     }
   }
@@ -104,7 +102,8 @@ class SidecarHttpTest {
   void reportsThatNoSidecarIsListening() {
     assertThat(
             catchThrowableOfType(
-                SourceException.class, () -> ask(Access.PLAIN, URI.create("http://127.0.0.1:1"))))
+                SourceException.class,
+                () -> fetchVerdict(Access.PLAIN, URI.create("http://127.0.0.1:1"))))
         .hasMessageStartingWith("http://127.0.0.1:1: no sidecar listens there");
   }
 }

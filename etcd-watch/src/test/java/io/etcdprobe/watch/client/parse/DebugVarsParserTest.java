@@ -20,9 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the parser for /debug/vars.
- */
+/** Tests the parser for /debug/vars. */
 @Timeout(60)
 class DebugVarsParserTest {
 

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
-/**
- * Loads responses that were recorded from real members.
- */
+/** Loads responses that were recorded from real members. */
 public final class Golden {
 
   private Golden() {}

@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the parser for /health.
- */
+/** Tests the parser for /health. */
 class HealthParserTest {
 
   private static InputStream stream(String text) {
@@ -44,9 +42,9 @@ class HealthParserTest {
   @Test
   void sanitizesAndTruncatesReason() throws Exception {
     String reason = "\\u001b[2Jdisk\\n\\n gone \\u202e" + "x".repeat(500);
-    HealthReading answer =
+    HealthReading response =
         HealthParser.health(503, stream("{\"health\":\"false\",\"reason\":\"" + reason + "\"}"));
-    assertThat(answer.reason()).startsWith("?[2Jdisk gone ?x").endsWith("x...").hasSize(163);
+    assertThat(response.reason()).startsWith("?[2Jdisk gone ?x").endsWith("x...").hasSize(163);
   }
 
   @ParameterizedTest

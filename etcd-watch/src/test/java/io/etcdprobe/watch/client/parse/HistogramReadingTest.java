@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the validation, copying and addition of histogram readings.
- */
+/** Tests the validation, copying and addition of histogram readings. */
 class HistogramReadingTest {
 
   private static final double INF = Double.POSITIVE_INFINITY;

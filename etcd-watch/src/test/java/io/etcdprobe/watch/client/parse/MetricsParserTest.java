@@ -28,9 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the parser for /metrics with real pages, edge cases of the format and hostile input.
- */
+/** Tests the parser for /metrics with real pages, edge cases of the format and hostile input. */
 @Timeout(60)
 class MetricsParserTest {
 
@@ -258,9 +256,7 @@ class MetricsParserTest {
     assertThat(page.value("grpc_server_handled_total")).isEmpty();
   }
 
-  /**
-   * etcd counts a lease keepalive stream as Unavailable when the client closes it.
-   */
+  /** etcd counts a lease keepalive stream as Unavailable when the client closes it. */
   @Test
   void excludesStreamsFromFailedRequests() throws Exception {
     MetricsPage page =
@@ -275,9 +271,7 @@ class MetricsParserTest {
         .containsExactly(entry("OK", 3.0));
   }
 
-  /**
-   * The pages for 3.4 and 3.5 were recorded from members that served no gRPC requests.
-   */
+  /** The pages for 3.4 and 3.5 were recorded from members that served no gRPC requests. */
   @ParameterizedTest
   @CsvSource({"3.4.23, 0", "3.5.16, 0", "3.6.13, 3803", "3.7.0, 3803"})
   void parsesClientLoadMetricsOfEveryVersion(String version, double puts) throws Exception {
@@ -469,9 +463,7 @@ class MetricsParserTest {
 
   // ---- Lines that etcd does not write
 
-  /**
-   * Returns lines that etcd does not write, either in other formats or malformed.
-   */
+  /** Returns lines that etcd does not write, either in other formats or malformed. */
   static Stream<String> linesOfOthers() {
     String much = "x".repeat(70_000);
     return Stream.of(
@@ -522,7 +514,8 @@ class MetricsParserTest {
   }
 
   /**
-   * Returns the forms of a sample that Prometheus accepts, each with its expected value and To label.
+   * Returns the forms of a sample that Prometheus accepts, each with its expected value and To
+   * label.
    */
   static Stream<Arguments> spellings() {
     String name = SENT_FAILURES;
@@ -549,8 +542,7 @@ class MetricsParserTest {
 
   @ParameterizedTest
   @MethodSource("spellings")
-  void parsesWantedSampleInEveryValidForm(String line, double value, String to)
-      throws Exception {
+  void parsesWantedSampleInEveryValidForm(String line, double value, String to) throws Exception {
     assertThat(parse(LEADER + line + "\n").byLabel(SENT_FAILURES, "To"))
         .containsExactly(entry(to, value));
   }
@@ -683,9 +675,7 @@ class MetricsParserTest {
         .containsExactly(entry("a", 1.0));
   }
 
-  /**
-   * Returns a stream that starts with the prefix and then repeats the text forever.
-   */
+  /** Returns a stream that starts with the prefix and then repeats the text forever. */
   private static InputStream endless(String prefix, String text) {
     byte[] first = prefix.getBytes(StandardCharsets.UTF_8);
     byte[] then = text.getBytes(StandardCharsets.UTF_8);

@@ -15,17 +15,13 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/**
- * Tests that a valid metrics page is parsed back unchanged, regardless of its layout.
- */
+/** Tests that a valid metrics page is parsed back unchanged, regardless of its layout. */
 class MetricsRoundTripTest {
 
   private static final MetricsParser PARSER =
       new MetricsParser(Set.of("etcd_server_value", "etcd_labelled", "etcd_histogram"));
 
-  /**
-   * The line ending, whitespace and other formatting choices of a metrics page.
-   */
+  /** The line ending, whitespace and other formatting choices of a metrics page. */
   record Layout(String lineEnd, String timestamp, String blank, boolean types, int chunk) {}
 
   @Provide
@@ -145,9 +141,7 @@ class MetricsRoundTripTest {
     return label.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
   }
 
-  /**
-   * Returns a stream that delivers the page a few bytes at a time, as a network does.
-   */
+  /** Returns a stream that delivers the page a few bytes at a time, as a network does. */
   private static InputStream inChunks(String page, int chunk) {
     return new ByteArrayInputStream(page.getBytes(StandardCharsets.UTF_8)) {
       @Override

@@ -29,9 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 public class VerdictParserTest {
 
-  /**
-   * Returns a report with every field that the parser reads, plus one unknown field.
-   */
+  /** Returns a report with every field that the parser reads, plus one unknown field. */
   public static String page() {
     return """
     {"schema":"etcd-probe/sidecar/v1","member":"m1","novel":[1,{"a":null}],

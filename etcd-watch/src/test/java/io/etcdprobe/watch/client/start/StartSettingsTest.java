@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests that flags, environment variables and the configuration file are read with etcd's precedence.
+ * Tests that flags, environment variables and the configuration file are read with etcd's
+ * precedence.
  */
 class StartSettingsTest {
 
@@ -96,9 +97,7 @@ class StartSettingsTest {
     assertThat(of("etcd --heartbeat-interval=0")).isNull();
   }
 
-  /**
-   * Kubespray and OpenShift configure members through environment variables.
-   */
+  /** Kubespray and OpenShift configure members through environment variables. */
   @Test
   void readsEnvironmentButPrefersFlags() {
     Map<String, String> environment =
@@ -119,15 +118,13 @@ class StartSettingsTest {
         .isEqualTo(timing(500, 5000));
   }
 
-  /**
-   * With no flags, variables or configuration file, the member must be using etcd's defaults.
-   */
+  /** With no flags, variables or configuration file, the member must be using etcd's defaults. */
   @Test
   void usesDefaultsWhenNothingIsSet() {
     StartSettings settings = StartSettings.of(List.of("etcd"), Map.of());
 
     assertThat(settings.reading().timing()).isEqualTo(ElectionTiming.DEFAULT);
-    assertThat(settings.fits(ClientUrl.of("http://127.0.0.1:2379"))).isEqualTo(2);
+    assertThat(settings.matchScore(ClientUrl.of("http://127.0.0.1:2379"))).isEqualTo(2);
     assertThat(settings.http()).isNull();
   }
 
@@ -168,7 +165,8 @@ class StartSettingsTest {
   })
   void scoresEndpointAgainstListenUrls(String urls, String endpoint, int fits) {
     assertThat(
-            StartSettings.ofFile(Map.of("listen-client-urls", urls)).fits(ClientUrl.of(endpoint)))
+            StartSettings.ofFile(Map.of("listen-client-urls", urls))
+                .matchScore(ClientUrl.of(endpoint)))
         .isEqualTo(fits);
   }
 

@@ -15,9 +15,7 @@ class GluedLinesTest {
         .formatted(second, second + 2);
   }
 
-  /**
-   * The line breaks may be anywhere, as long as they do not split a word.
-   */
+  /** The line breaks may be anywhere, as long as they do not split a word. */
   @Test
   void recoversLinesAfterRandomRewrapping() throws IOException {
     List<String> lines = new ArrayList<>();
@@ -61,8 +59,8 @@ class GluedLinesTest {
 
   @Test
   void detectsOnlyLogsWithoutLineBreaks() {
-    assertThat(GluedLines.begins(line(1) + "\n" + line(2) + "\n" + line(3) + "\n")).isFalse();
-    assertThat(GluedLines.begins("m1 | " + line(1) + "\nm1 | " + line(2))).isFalse();
-    assertThat(GluedLines.begins(line(1) + line(2) + line(3))).isTrue();
+    assertThat(GluedLines.matches(line(1) + "\n" + line(2) + "\n" + line(3) + "\n")).isFalse();
+    assertThat(GluedLines.matches("m1 | " + line(1) + "\nm1 | " + line(2))).isFalse();
+    assertThat(GluedLines.matches(line(1) + line(2) + line(3))).isTrue();
   }
 }

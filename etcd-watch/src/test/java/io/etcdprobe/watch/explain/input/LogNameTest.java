@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests parsing of the log paths that collectors and users choose.
- */
+/** Tests parsing of the log paths that collectors and users choose. */
 class LogNameTest {
 
   private static LogName of(String path) {

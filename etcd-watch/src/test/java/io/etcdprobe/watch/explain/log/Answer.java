@@ -17,7 +17,8 @@ import java.util.Locale;
 import java.util.StringJoiner;
 
 /**
- * Summarizes the result of {@code explain} for assertions: the status, and the culprit and cause of each incident.
+ * Summarizes the result of {@code explain} for assertions: the status, and the culprit and cause of
+ * each incident.
  */
 final class Answer {
 
@@ -38,16 +39,12 @@ final class Answer {
     return text(reader.explain("test"));
   }
 
-  /**
-   * Returns the summary for a single log named {@code m1.log}.
-   */
+  /** Returns the summary for a single log named {@code m1.log}. */
   static String of(String log) {
     return text(explained(log));
   }
 
-  /**
-   * Returns the full explanation for a single log named {@code m1.log}.
-   */
+  /** Returns the full explanation for a single log named {@code m1.log}. */
   static Explanation explained(String log) {
     HistoryReader reader = reader();
     reader.read(new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)), "m1.log");

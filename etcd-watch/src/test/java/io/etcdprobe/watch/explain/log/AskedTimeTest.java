@@ -16,9 +16,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests which data {@code --from} and {@code --to} exclude.
- */
+/** Tests which data {@code --from} and {@code --to} exclude. */
 class AskedTimeTest {
 
   private static final Path LOGS =
@@ -75,9 +73,7 @@ class AskedTimeTest {
     assertThat(explanation.status()).isEqualTo(Status.UNKNOWN);
   }
 
-  /**
-   * The log has client errors from before the range and one from inside it.
-   */
+  /** The log has client errors from before the range and one from inside it. */
   @Test
   void reportsOnlyClientErrorsInTheRange() {
     HistoryReader reader = reader("2026-12-18T19:00:00Z", "2026-12-18T20:00:00Z");
@@ -92,9 +88,7 @@ class AskedTimeTest {
         .endsWith("a client could not reach 10.0.0.2:2379: connection refused (k3s.log:3)");
   }
 
-  /**
-   * The log covers only the first minutes of the night.
-   */
+  /** The log covers only the first minutes of the night. */
   @Test
   void reportsUnknownWhenLogsDoNotCoverTheRange() {
     String healthy =

@@ -26,9 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests which files in a support bundle belong to members, and how the members are named.
- */
+/** Tests which files in a support bundle belong to members, and how the members are named. */
 class BundlesTest {
 
   private static final String FIRST = "8211f1d0f64f3269";
@@ -53,9 +51,7 @@ class BundlesTest {
     return zap(time, "raft/raft", "\"" + id + " became follower at term 9\"");
   }
 
-  /**
-   * Returns the startup lines in which a member logs its own ID and a peer's ID.
-   */
+  /** Returns the startup lines in which a member logs its own ID and a peer's ID. */
   private static String member(String time, String cluster, String id, String peer) {
     String ids = "\"cluster-id\":\"%s\",\"local-member-id\":\"%s\"".formatted(cluster, id);
     return zap(time, "etcdserver/raft", "\"restarting local member\"," + ids)
@@ -357,19 +353,19 @@ class BundlesTest {
         zap("30:00", "mvcc/kvstore_compaction", "\"finished scheduled compaction\"")
             .repeat(5_000)
             .getBytes(StandardCharsets.UTF_8);
-    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
     if (name.endsWith(".gz")) {
-      try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
+      try (GZIPOutputStream gzip = new GZIPOutputStream(compressed)) {
         gzip.write(log);
       }
     } else {
-      packed.writeBytes(StoreFormatsTest.entry("m1.log", log));
-      packed.writeBytes(new byte[1024]);
+      compressed.writeBytes(StoreFormatsTest.entry("m1.log", log));
+      compressed.writeBytes(new byte[1024]);
     }
-    Path file = Files.write(directory.resolve(name), packed.toByteArray());
+    Path file = Files.write(directory.resolve(name), compressed.toByteArray());
     assertThat(Answer.of(List.of(file))).isEqualTo("QUIET");
 
-    Files.write(file, Arrays.copyOf(packed.toByteArray(), packed.size() * 3 / 4));
+    Files.write(file, Arrays.copyOf(compressed.toByteArray(), compressed.size() * 3 / 4));
     assertThat(Answer.of(List.of(file))).isEqualTo("UNKNOWN");
   }
 

@@ -7,9 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ByteSearchTest {
 
-  /**
-   * Bytes that differ in one bit, and bytes after the end of the range, must not match.
-   */
+  /** Bytes that differ in one bit, and bytes after the end of the range, must not match. */
   @Test
   void matchesStringIndexOf() {
     Random random = new Random(3);

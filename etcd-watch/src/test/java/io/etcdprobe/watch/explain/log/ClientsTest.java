@@ -6,9 +6,7 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.evidence.ClientRequests;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests finding the clients of slow requests from etcd's {@code request stats} lines.
- */
+/** Tests finding the clients of slow requests from etcd's {@code request stats} lines. */
 class ClientsTest {
 
   private static final String SLOW =

@@ -17,9 +17,7 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how the impact of an incident is derived from API server and controller logs.
- */
+/** Tests how the impact of an incident is derived from API server and controller logs. */
 class ControlPlaneTest {
 
   private static final Path RUNS =

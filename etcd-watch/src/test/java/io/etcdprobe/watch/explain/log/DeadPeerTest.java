@@ -15,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests metrics of three members that are scraped every 15s. One member is killed at 10 minutes and returns at 15. While it is down, etcd keeps recording the last round-trip time to it.
+ * Tests metrics of three members that are scraped every 15s. One member is killed at 10 minutes and
+ * returns at 15. While it is down, etcd keeps recording the last round-trip time to it.
  */
 class DeadPeerTest {
 
@@ -24,12 +25,14 @@ class DeadPeerTest {
   private static final int BACK = 900;
 
   /**
-   * Simulates a host that disappeared without closing its connections, so the peer still counts as active.
+   * Simulates a host that disappeared without closing its connections, so the peer still counts as
+   * active.
    */
   private static final String STILL_ACTIVE = "etcd_network_active_peers 1";
 
   /**
-   * The second at which a scrape of member b fails even if b is running, so that there is always an incident.
+   * The second at which a scrape of member b fails even if b is running, so that there is always an
+   * incident.
    */
   private static final int MISSED = 660;
 
@@ -37,7 +40,8 @@ class DeadPeerTest {
    * Generates the metrics and returns their explanation.
    *
    * @param killed whether member b is killed; otherwise its link is slow during that time
-   * @param unreached the metric in which the other members report that b is unreachable; empty for none, or {@link #STILL_ACTIVE} if they still report b as active
+   * @param unreached the metric in which the other members report that b is unreachable; empty for
+   *     none, or {@link #STILL_ACTIVE} if they still report b as active
    */
   private static Explanation explained(boolean killed, String unreached) {
     StringBuilder dump = new StringBuilder();
@@ -77,18 +81,19 @@ class DeadPeerTest {
   }
 
   /**
-   * Returns the round-trip histogram, with two samples every 30s, or every 5s while the peer is down.
+   * Returns the round-trip histogram, with two samples every 30s, or every 5s while the peer is
+   * down.
    */
   private static String roundTrips(String labels, long time, int second, boolean killed) {
-    int quick = 2 * (Math.min(second, KILLED) / 30) + 2 * (Math.max(0, second - BACK) / 30);
+    int fast = 2 * (Math.min(second, KILLED) / 30) + 2 * (Math.max(0, second - BACK) / 30);
     int slow = 2 * (Math.clamp(second - KILLED, 0, BACK - KILLED) / (killed ? 5 : 30));
     String name = "etcd_network_peer_round_trip_time_seconds";
     String to = "{To=\"2\"," + labels;
-    return "%s_bucket{To=\"2\",le=\"0.0512\",%s%d %d\n".formatted(name, labels, quick, time)
-        + "%s_bucket{To=\"2\",le=\"0.2048\",%s%d %d\n".formatted(name, labels, quick + slow, time)
-        + "%s_bucket{To=\"2\",le=\"+Inf\",%s%d %d\n".formatted(name, labels, quick + slow, time)
-        + "%s_sum%s%s %d\n".formatted(name, to, 0.001 * quick + 0.15 * slow, time)
-        + "%s_count%s%d %d\n".formatted(name, to, quick + slow, time);
+    return "%s_bucket{To=\"2\",le=\"0.0512\",%s%d %d\n".formatted(name, labels, fast, time)
+        + "%s_bucket{To=\"2\",le=\"0.2048\",%s%d %d\n".formatted(name, labels, fast + slow, time)
+        + "%s_bucket{To=\"2\",le=\"+Inf\",%s%d %d\n".formatted(name, labels, fast + slow, time)
+        + "%s_sum%s%s %d\n".formatted(name, to, 0.001 * fast + 0.15 * slow, time)
+        + "%s_count%s%d %d\n".formatted(name, to, fast + slow, time);
   }
 
   @ParameterizedTest

@@ -7,13 +7,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests short log excerpts that lack context, timestamps or line endings. The cases are modeled on public bug reports, but the lines are made up.
+ * Tests short log excerpts that lack context, timestamps or line endings. The cases are modeled on
+ * public bug reports, but the lines are made up.
  */
 class ExcerptsTest {
 
-  /**
-   * A member that gets no votes is not necessarily at fault, so the peer's log is needed.
-   */
+  /** A member that gets no votes is not necessarily at fault, so the peer's log is needed. */
   @Test
   void doesNotBlameMemberThatOnlyGetsNoVotes() {
     StringBuilder log = new StringBuilder();
@@ -39,7 +38,8 @@ class ExcerptsTest {
   }
 
   /**
-   * Rejected clients are normal in a full log, but in an excerpt of only these lines they are the user's problem.
+   * Rejected clients are normal in a full log, but in an excerpt of only these lines they are the
+   * user's problem.
    */
   @Test
   void reportsCertificateErrorWhenExcerptHasNothingElse() {
@@ -56,7 +56,8 @@ class ExcerptsTest {
   }
 
   /**
-   * A few late heartbeats are harmless in a full log, but in an excerpt of only these lines they are the user's problem.
+   * A few late heartbeats are harmless in a full log, but in an excerpt of only these lines they
+   * are the user's problem.
    */
   @Test
   void reportsMinorProblemOnlyInShortExcerpt() {
@@ -82,9 +83,7 @@ class ExcerptsTest {
         .isEqualTo("EXPLAINED\nm1: disk-stall");
   }
 
-  /**
-   * A slow read may be waiting for the leader, but a slow apply depends only on this member.
-   */
+  /** A slow read may be waiting for the leader, but a slow apply depends only on this member. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -122,9 +121,7 @@ class ExcerptsTest {
     assertThat(Answer.of(line + "\n").replace('\n', ' ')).isEqualTo(answer);
   }
 
-  /**
-   * k0s wraps etcd's output in its own log lines.
-   */
+  /** k0s wraps etcd's output in its own log lines. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -154,9 +151,7 @@ class ExcerptsTest {
         .isEqualTo("EXPLAINED\nm1: disk-stall");
   }
 
-  /**
-   * Up to etcd 2.3, Go's HTTP server wrote to etcd's log.
-   */
+  /** Up to etcd 2.3, Go's HTTP server wrote to etcd's log. */
   @Test
   void reportsTooManyOpenFiles() {
     assertThat(
@@ -166,9 +161,7 @@ class ExcerptsTest {
         .isEqualTo("EXPLAINED\ncp7: open-files");
   }
 
-  /**
-   * Excerpts of a metrics page often lack the last histogram bucket.
-   */
+  /** Excerpts of a metrics page often lack the last histogram bucket. */
   @Test
   void readsPartialHistogram() {
     String bucket = "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"%s\"} %d\n";
@@ -189,9 +182,7 @@ class ExcerptsTest {
         .isEqualTo("UNKNOWN\n71 late heartbeats; 1 slow request");
   }
 
-  /**
-   * An error that does not indicate a cluster problem is quoted verbatim.
-   */
+  /** An error that does not indicate a cluster problem is quoted verbatim. */
   @Test
   void quotesFirstErrorWhenThereIsNoIncident() {
     String line = "2026-12-01 06:30:0%d.123456 %s | %s\n";
@@ -218,9 +209,7 @@ class ExcerptsTest {
     return Answer.explained(log).unknown();
   }
 
-  /**
-   * Some builds of etcd use different names for zap's fields.
-   */
+  /** Some builds of etcd use different names for zap's fields. */
   @Test
   void readsRenamedZapFields() {
     assertThat(
@@ -230,9 +219,7 @@ class ExcerptsTest {
         .isEqualTo("EXPLAINED\netcd-m7: disk-stall");
   }
 
-  /**
-   * The mail client replaced the original line breaks with its own, even inside a timestamp.
-   */
+  /** The mail client replaced the original line breaks with its own, even inside a timestamp. */
   @Test
   void readsLogRewrappedByMailClient() {
     String mail =
@@ -248,9 +235,7 @@ class ExcerptsTest {
     assertThat(Answer.of(mail)).isEqualTo("EXPLAINED\nm1: disk-stall\nnobody, ask 91bc3c39");
   }
 
-  /**
-   * A restarting member logs "added member" again for members that joined long ago.
-   */
+  /** A restarting member logs "added member" again for members that joined long ago. */
   @Test
   void distinguishesNeverStartedMemberFromDownMember() {
     String added =

@@ -31,9 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
 
-/**
- * Tests directories and archives with duplicate file names or damaged files.
- */
+/** Tests directories and archives with duplicate file names or damaged files. */
 class FoldersTest {
 
   private static final String STALL =
@@ -46,9 +44,7 @@ class FoldersTest {
       new HistoryReader(
           new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
 
-  /**
-   * The collector uses the same file name on every node.
-   */
+  /** The collector uses the same file name on every node. */
   @Test
   void distinguishesMembersWhoseMetricsFilesShareAName() throws IOException {
     for (int member = 1; member <= 3; member++) {
@@ -63,9 +59,9 @@ class FoldersTest {
             """
                 .formatted(member, member == 1 ? 9 * scrape : 0, 1_797_000_000L + 15 * scrape));
       }
-      Path folder = Files.createDirectory(directory.resolve("node" + member));
-      Files.writeString(folder.resolve("metrics.txt"), metrics);
-      reader.read(folder);
+      Path nodeDirectory = Files.createDirectory(directory.resolve("node" + member));
+      Files.writeString(nodeDirectory.resolve("metrics.txt"), metrics);
+      reader.read(nodeDirectory);
     }
 
     Explanation explanation = reader.explain("test");
@@ -110,9 +106,7 @@ class FoldersTest {
         .doesNotContain("null");
   }
 
-  /**
-   * The unread file may be the log of the member that caused the incident.
-   */
+  /** The unread file may be the log of the member that caused the incident. */
   @Test
   void reportsWhichFileInDirectoryWasNotRead() throws IOException {
     Files.writeString(directory.resolve("list.txt"), "milk\nbread\n");
@@ -204,12 +198,12 @@ class FoldersTest {
   @ValueSource(strings = {"log.gz", "tar.gz"})
   void readsSmallCompressedFileUpToTruncation(String type) throws IOException {
     byte[] log = STALL.getBytes(StandardCharsets.UTF_8);
-    ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (OutputStream out = new GZIPOutputStream(packed, true)) {
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(compressed, true)) {
       out.write(type.equals("tar.gz") ? StoreFormatsTest.entry("m1.log", log) : log);
       out.flush();
 
-      assertReportsTruncationAndKeepsTheStall(packed.toByteArray(), packed.size());
+      assertReportsTruncationAndKeepsTheStall(compressed.toByteArray(), compressed.size());
     }
   }
 
@@ -229,11 +223,11 @@ class FoldersTest {
 
   @Test
   void reportsFileInDirectoryTruncatedInFirstLine() throws IOException {
-    ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (OutputStream out = new GZIPOutputStream(packed, true)) {
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(compressed, true)) {
       out.write(STALL.getBytes(StandardCharsets.UTF_8), 0, 20);
       out.flush();
-      Files.write(directory.resolve("m2.log.gz"), packed.toByteArray());
+      Files.write(directory.resolve("m2.log.gz"), compressed.toByteArray());
     }
     reader.read(directory);
 

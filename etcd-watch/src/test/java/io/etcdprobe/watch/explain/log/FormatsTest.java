@@ -33,9 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the same log lines in the export formats of different log stores and tools.
- */
+/** Tests the same log lines in the export formats of different log stores and tools. */
 class FormatsTest {
 
   private static final Path FORMATS =
@@ -64,9 +62,7 @@ class FormatsTest {
     return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
-  /**
-   * Returns the events of all incidents, without member names.
-   */
+  /** Returns the events of all incidents, without member names. */
   static List<String> events(Explanation explanation) {
     return explanation.incidents().stream()
         .flatMap(incident ->
@@ -91,9 +87,7 @@ class FormatsTest {
         .toList();
   }
 
-  /**
-   * Returns etcd's original lines, extracted from Docker's JSON records.
-   */
+  /** Returns etcd's original lines, extracted from Docker's JSON records. */
   private static List<String> plain() throws IOException {
     List<String> lines = new ArrayList<>();
     for (String line : Files.readAllLines(FORMATS.resolve("docker-json-file.log"))) {
@@ -115,9 +109,7 @@ class FormatsTest {
         .toList();
   }
 
-  /**
-   * If no field or prefix names the member, it is identified by its ID.
-   */
+  /** If no field or prefix names the member, it is identified by its ID. */
   @ParameterizedTest
   @CsvSource({
     "azure-log-analytics.csv, m1",
@@ -145,9 +137,7 @@ class FormatsTest {
     assertThat(culprit.confidence()).isEqualTo(Confidence.HIGH);
   }
 
-  /**
-   * Before etcd 3.4, the timestamp comes from the journal and etcd writes only the message.
-   */
+  /** Before etcd 3.4, the timestamp comes from the journal and etcd writes only the message. */
   @ParameterizedTest
   @CsvSource({
     "journalctl-o-json-capnslog.json, m1",
@@ -210,9 +200,7 @@ class FormatsTest {
     assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
   }
 
-  /**
-   * Different ways to format the fields of a JSON record.
-   */
+  /** Different ways to format the fields of a JSON record. */
   private enum Layout {
     LINES((one, other) -> one + "," + other, "{%s}\n"),
     SPACES((one, other) -> one + " , " + other, "{ %s }\n"),
@@ -256,9 +244,7 @@ class FormatsTest {
     }
   }
 
-  /**
-   * Returns the source text of each field in a JSON object.
-   */
+  /** Returns the source text of each field in a JSON object. */
   private static List<String> fields(String record) throws IOException {
     List<String> fields = new ArrayList<>();
     try (JsonParser json = new JsonFactory().createParser(record)) {
@@ -274,9 +260,7 @@ class FormatsTest {
     return fields;
   }
 
-  /**
-   * The ways in which terminals and mail clients wrap long lines.
-   */
+  /** The ways in which terminals and mail clients wrap long lines. */
   private enum Wrap {
     TERMINAL_80(line -> line.replaceAll("(.{80})(?=.)", "$1\n")),
     TERMINAL_132(line -> line.replaceAll("(.{132})(?=.)", "$1\n")),
@@ -303,9 +287,7 @@ class FormatsTest {
     }
   }
 
-  /**
-   * The input is a ticket that contains log lines pretty-printed by jq.
-   */
+  /** The input is a ticket that contains log lines pretty-printed by jq. */
   @Test
   void readsPrettyPrintedJsonInsideText() throws IOException {
     String json = Files.readString(FORMATS.resolve("jq-pretty.json"));

@@ -32,9 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests real etcd logs, both unchanged and in the forms in which users collect them.
- */
+/** Tests real etcd logs, both unchanged and in the forms in which users collect them. */
 class HistoryReaderTest {
 
   private static final Path LOGS =
@@ -58,28 +56,26 @@ class HistoryReaderTest {
     return explanation.incidents().getFirst().culprit().orElseThrow();
   }
 
-  /**
-   * An extracted archive may contain a symbolic link to a file that only root can read.
-   */
+  /** An extracted archive may contain a symbolic link to a file that only root can read. */
   @Test
   void doesNotFollowLinksOutOfDirectory() throws Exception {
-    Path folder = Files.createDirectories(directory.resolve("bundle/logs")).getParent();
+    Path logDirectory = Files.createDirectories(directory.resolve("bundle/logs")).getParent();
     String stall =
         "{\"level\":\"warn\",\"ts\":\"2026-12-01T03:17:00.1Z\",\"caller\":\"wal/wal.go:805\","
             + "\"msg\":\"slow fdatasync\",\"took\":\"4.2s\",\"expected-duration\":\"1s\"}\n";
-    Files.writeString(folder.resolve("logs/m1.log"), stall);
-    Files.createSymbolicLink(folder.resolve("current"), Path.of("logs"));
+    Files.writeString(logDirectory.resolve("logs/m1.log"), stall);
+    Files.createSymbolicLink(logDirectory.resolve("current"), Path.of("logs"));
     Path other = Files.writeString(directory.resolve("m2.log"), stall);
-    Files.createSymbolicLink(folder.resolve("m2.log"), other);
+    Files.createSymbolicLink(logDirectory.resolve("m2.log"), other);
 
-    Explanation explanation = explained(folder);
+    Explanation explanation = explained(logDirectory);
 
     assertThat(explanation.sources())
         .extracting(SourceFacts::name, SourceFacts::lines, SourceFacts::problem)
         .containsExactlyInAnyOrder(
             tuple("logs/m1.log", 1L, null),
             tuple(
-                folder.toString(),
+                logDirectory.toString(),
                 0L,
                 "has a link that leads outside it (not followed). Pass link targets separately"));
   }
@@ -96,9 +92,7 @@ class HistoryReaderTest {
     assertThat(explanation.members()).hasSize(3);
   }
 
-  /**
-   * The inputs are log lines from etcd 3.4.23 and 3.5.30.
-   */
+  /** The inputs are log lines from etcd 3.4.23 and 3.5.30. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -120,9 +114,7 @@ class HistoryReaderTest {
     assertThat(culprit(explained(file)).cause()).isEqualTo(Cause.MAINTENANCE);
   }
 
-  /**
-   * The ways in which tools prefix or wrap each log line.
-   */
+  /** The ways in which tools prefix or wrap each log line. */
   private enum Wrapping {
     JOURNALD((member, line) -> "Dec 18 19:32:31 host-" + member + " etcd[812]: " + line),
     SYSLOG((member, line) -> "2026-12-18T19:32:31.5+00:00 host-" + member + " etcd[812]: " + line),
@@ -150,16 +142,16 @@ class HistoryReaderTest {
       if (jsonOnly && version.equals("3.4.23")) {
         continue;
       }
-      Path folder = Files.createDirectory(directory.resolve(version));
+      Path logDirectory = Files.createDirectory(directory.resolve(version));
       for (Path log : logs(version)) {
         String name = name(log);
         write(
-            folder.resolve(name + ".log"),
+            logDirectory.resolve(name + ".log"),
             Files.readAllLines(log).stream().map(line -> wrapping.wrap.apply(name, line)).toList());
       }
 
       Explanation plain = explained(LOGS.resolve(version));
-      Explanation wrapped = explained(folder);
+      Explanation wrapped = explained(logDirectory);
 
       assertThat(culprit(wrapped).member()).isEqualTo(culprit(plain).member());
       assertThat(culprit(wrapped).cause()).isEqualTo(Cause.DISK_STALL);
@@ -245,9 +237,9 @@ class HistoryReaderTest {
     Path result =
         Files.writeString(
             directory.resolve("disk.json"), "{\n  \"schema\" : \"etcd-probe/disk/v1\"\n}\n");
-    Path packed = Files.writeString(directory.resolve("m1.log.bz2"), "BZh9");
+    Path compressed = Files.writeString(directory.resolve("m1.log.bz2"), "BZh9");
 
-    Explanation explanation = explained(other, result, packed);
+    Explanation explanation = explained(other, result, compressed);
 
     assertThat(explanation.status()).isEqualTo(Status.UNKNOWN);
     assertThat(explanation.sources())
@@ -260,14 +252,14 @@ class HistoryReaderTest {
 
   @Test
   void keepsEventsFromTruncatedLog() throws IOException {
-    ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
       for (int i = 0; i < 20; i++) {
         out.write(Files.readAllBytes(LOGS.resolve("3.5.30").resolve("m3.log")));
         out.write('\n');
       }
     }
-    byte[] cut = java.util.Arrays.copyOf(packed.toByteArray(), packed.size() * 3 / 4);
+    byte[] cut = java.util.Arrays.copyOf(compressed.toByteArray(), compressed.size() * 3 / 4);
 
     HistoryReader reader = new HistoryReader(ALL);
     reader.read(new ByteArrayInputStream(cut), "m3.log.gz");
@@ -316,7 +308,8 @@ class HistoryReaderTest {
   }
 
   /**
-   * Prometheus marks a failed scrape with NaN. Counting that as a scrape would suggest that the process was still running.
+   * Prometheus marks a failed scrape with NaN. Counting that as a scrape would suggest that the
+   * process was still running.
    */
   @Test
   void ignoresMarkerOfFailedScrape() throws IOException {

@@ -19,9 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests truncated, damaged and invalid exports.
- */
+/** Tests truncated, damaged and invalid exports. */
 class HostileFormatsTest {
 
   private static final Path FORMATS =
@@ -37,9 +35,7 @@ class HostileFormatsTest {
     }
   }
 
-  /**
-   * A truncated file may show fewer members, but never additional ones.
-   */
+  /** A truncated file may show fewer members, but never additional ones. */
   @ParameterizedTest
   @MethodSource("formats")
   void findsNoExtraMembersInTruncatedFile(Path format) throws IOException {
@@ -55,9 +51,7 @@ class HostileFormatsTest {
     }
   }
 
-  /**
-   * Returns the members that logged events, except those without a name or pod.
-   */
+  /** Returns the members that logged events, except those without a name or pod. */
   private static List<String> names(Explanation explanation) {
     return explanation.incidents().stream()
         .map(Incident::course)
@@ -104,9 +98,7 @@ class HostileFormatsTest {
     assertThat(explanation.incidents()).isEmpty();
   }
 
-  /**
-   * An oversized record from another program must not hide the etcd lines after it.
-   */
+  /** An oversized record from another program must not hide the etcd lines after it. */
   @Test
   void findsLineAfterOversizedRecord() {
     String wrapped = "{\"log\":\"" + STALL.replace("\"", "\\\"") + "\"}\n";
@@ -119,9 +111,7 @@ class HostileFormatsTest {
     assertThat(explanation.incidents()).hasSize(1);
   }
 
-  /**
-   * Without {@code --all}, {@code journalctl -o json} replaces long messages with null.
-   */
+  /** Without {@code --all}, {@code journalctl -o json} replaces long messages with null. */
   @Test
   void reportsOmittedLongLines() {
     String log =

@@ -17,9 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests etcd 3.4 logs under systemd, where etcd omits its own timestamp and package name.
- */
+/** Tests etcd 3.4 logs under systemd, where etcd omits its own timestamp and package name. */
 class JournalTest {
 
   private static final Path LOGS =

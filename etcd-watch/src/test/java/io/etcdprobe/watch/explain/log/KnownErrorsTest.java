@@ -45,9 +45,7 @@ class KnownErrorsTest {
     return KnownErrors.entries().stream().map(entry -> Named.of(entry.title(), entry));
   }
 
-  /**
-   * Returns an example error in every log format in which it can appear.
-   */
+  /** Returns an example error in every log format in which it can appear. */
   private static List<String> lines(ErrorEntry entry, String example) {
     String escaped = example.replace("\"", "\\\"");
     String zap =
@@ -161,9 +159,7 @@ class KnownErrorsTest {
         .endsWith(": data-damaged");
   }
 
-  /**
-   * etcd logs flag errors first, so no other line shows that the log is from etcd.
-   */
+  /** etcd logs flag errors first, so no other line shows that the log is from etcd. */
   @Test
   void readsErrorsInTheFlags() {
     String usage =

@@ -11,9 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests how single log lines about leader changes and heartbeats are interpreted.
- */
+/** Tests how single log lines about leader changes and heartbeats are interpreted. */
 class LeaderLinesTest {
 
   private static final String A = "8211f1d0f64f3269";

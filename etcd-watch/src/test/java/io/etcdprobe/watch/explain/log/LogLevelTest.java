@@ -13,9 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests logs of members that run with {@code --log-level=warn}, which omit elections.
- */
+/** Tests logs of members that run with {@code --log-level=warn}, which omit elections. */
 class LogLevelTest {
 
   private static final Path LOGS =

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests one file that holds the logs of three members, where the messages do not contain member names.
+ * Tests one file that holds the logs of three members, where the messages do not contain member
+ * names.
  */
 class MembersInOneLogTest {
 
@@ -45,10 +46,8 @@ class MembersInOneLogTest {
     }
   }
 
-  /**
-   * Returns all lines interleaved by time, as printed by a tool that follows all members.
-   */
-  private List<Line> inTurns() {
+  /** Returns all lines interleaved by time, as printed by a tool that follows all members. */
+  private List<Line> interleaved() {
     List<Line> lines = new ArrayList<>();
     logs.forEach((member, log) -> log.forEach(text -> lines.add(new Line(member, text))));
     lines.sort(Comparator.comparing(line -> line.text.substring(line.text.indexOf("\"ts\":"))));
@@ -60,7 +59,8 @@ class MembersInOneLogTest {
   }
 
   /**
-   * Asserts that m3 is the culprit, since all slow fdatasyncs and late heartbeats in these logs are from m3.
+   * Asserts that m3 is the culprit, since all slow fdatasyncs and late heartbeats in these logs are
+   * from m3.
    */
   private static void assertBelongsToTheThird(Explanation explanation) {
     assertThat(explanation.members()).as("%s", explanation.members()).hasSize(3);
@@ -71,9 +71,7 @@ class MembersInOneLogTest {
                 .containsAnyOf("m3", "10.0.0.3", "2001:470::3"));
   }
 
-  /**
-   * The prefixes that different tools add to each line.
-   */
+  /** The prefixes that different tools add to each line. */
   private enum Prefix {
     STERN((member, line) -> "etcd-" + member + " etcd " + line),
     STERN_IN_COLOUR(
@@ -131,7 +129,8 @@ class MembersInOneLogTest {
   @EnumSource(Prefix.class)
   void assignsEachLineToMemberInItsPrefix(Prefix prefix) {
     StringBuilder all = new StringBuilder();
-    inTurns().forEach(line -> all.append(prefix.before.apply(line.member, line.text)).append('\n'));
+    interleaved()
+        .forEach(line -> all.append(prefix.before.apply(line.member, line.text)).append('\n'));
 
     assertBelongsToTheThird(explained(all.toString()));
   }
@@ -178,9 +177,7 @@ class MembersInOneLogTest {
     assertBelongsToTheThird(explained(all.toString()));
   }
 
-  /**
-   * Lines filtered with {@code grep warn} have no member ID that could correct a wrong heading.
-   */
+  /** Lines filtered with {@code grep warn} have no member ID that could correct a wrong heading. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -207,7 +204,7 @@ class MembersInOneLogTest {
   @Test
   void blamesNobodyWhenMembersCannotBeDistinguished() {
     StringBuilder all = new StringBuilder();
-    inTurns().forEach(line -> all.append(line.text).append('\n'));
+    interleaved().forEach(line -> all.append(line.text).append('\n'));
 
     Explanation explanation = explained(all.toString());
 

@@ -14,9 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that each etcd warning and error is either used as evidence or deliberately ignored.
- */
+/** Tests that each etcd warning and error is either used as evidence or deliberately ignored. */
 class MessagesTest {
 
   private static final Path LIST =

@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests Prometheus data that has native histograms or no histograms.
- */
+/** Tests Prometheus data that has native histograms or no histograms. */
 class NativeHistogramTest {
 
   private static final Path METRICS =
@@ -49,9 +47,7 @@ class NativeHistogramTest {
         .startsWith("lacks etcd_disk_wal_fsync_duration_seconds, so disk latency is unknown");
   }
 
-  /**
-   * Many late heartbeats indicate CPU starvation only if the disk is known to be fast.
-   */
+  /** Many late heartbeats indicate CPU starvation only if the disk is known to be fast. */
   @Test
   void hasLowConfidenceInCpuStarvationWhenDiskLatencyIsUnknown() throws IOException {
     String metrics = Files.readString(METRICS.resolve("query-without-histograms.json"));

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests a volume with no space for the next WAL segment. etcd logs this once, hours before it exits.
+ * Tests a volume with no space for the next WAL segment. etcd logs this once, hours before it
+ * exits.
  */
 class NoSegmentTest {
 

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the log of a single member in a three-member cluster, under various failures. The first five logs are from etcd 3.7.1, and the others from 3.4.23 and 3.5.30.
+ * Tests the log of a single member in a three-member cluster, under various failures. The first
+ * five logs are from etcd 3.7.1, and the others from 3.4.23 and 3.5.30.
  */
 class OneMembersLogTest {
 
@@ -44,7 +45,8 @@ class OneMembersLogTest {
   }
 
   /**
-   * The disk of leader m3 stalled. Its log is missing, and the log of m2 is truncated at each line in turn.
+   * The disk of leader m3 stalled. Its log is missing, and the log of m2 is truncated at each line
+   * in turn.
    */
   @Test
   void doesNotBlameFollowerWhenALogIsTruncated(@TempDir Path directory) throws IOException {

@@ -13,9 +13,7 @@ import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests a directory of pod logs, only some of which are from etcd.
- */
+/** Tests a directory of pod logs, only some of which are from etcd. */
 class OtherProgramsTest {
 
   private static final String CLIENT =
@@ -28,17 +26,13 @@ class OtherProgramsTest {
       "2026-12-18T19:32:31.1Z stderr F"
           + " {\"level\":\"info\",\"ts\":\"2026-12-18T19:32:31.000Z\",\"caller\":\"cmd/main.go:63\",\"msg\":\"reconciled\"}\n";
 
-  /**
-   * A line in the format of the etcd 3.4 client.
-   */
+  /** A line in the format of the etcd 3.4 client. */
   private static final String OLD_CLIENT =
       CLIENT
           .replace("\"logger\":\"etcd-client\",", "")
           .replace("v3@v3.5.30/retry_interceptor.go:63", "clientv3/retry_interceptor.go:61");
 
-  /**
-   * Errors from an operator that start with the same words as etcd's.
-   */
+  /** Errors from an operator that start with the same words as etcd's. */
   private static final String FAILED_OPERATOR =
       OPERATOR.replace("info", "error").replace("reconciled", "failed to start controller")
           + "2026-12-18T19:32:31.1Z stderr F 2026-12-18T19:32:31.000Z\tERROR\tsetup\tcmd/main.go:63"
@@ -47,9 +41,9 @@ class OtherProgramsTest {
   @TempDir Path pods;
 
   private void write(String pod, String container, String text) throws IOException {
-    Path folder = pods.resolve("kube-system_" + pod + "_" + "0f".repeat(16)).resolve(container);
-    Files.createDirectories(folder);
-    Files.writeString(folder.resolve("0.log"), text);
+    Path directory = pods.resolve("kube-system_" + pod + "_" + "0f".repeat(16)).resolve(container);
+    Files.createDirectories(directory);
+    Files.writeString(directory.resolve("0.log"), text);
   }
 
   private Explanation explained() throws IOException {
@@ -60,9 +54,7 @@ class OtherProgramsTest {
     return reader.explain("test");
   }
 
-  /**
-   * If a member fails to join or etcd is down, users often have only client logs.
-   */
+  /** If a member fails to join or etcd is down, users often have only client logs. */
   @Test
   void reportsClientErrorWhenThereIsNoEtcdLog() throws IOException {
     write(
@@ -84,7 +76,8 @@ class OtherProgramsTest {
   }
 
   /**
-   * The kubelet and containerd also log gRPC errors, which may mention etcd when they pull its image.
+   * The kubelet and containerd also log gRPC errors, which may mention etcd when they pull its
+   * image.
    */
   @Test
   void ignoresGrpcErrorsThatAreNotFromEtcdClients() throws IOException {

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests real logs with a planned leader transfer at 08:53:58, and another at 08:54 from a leader with a slow disk.
+ * Tests real logs with a planned leader transfer at 08:53:58, and another at 08:54 from a leader
+ * with a slow disk.
  */
 class PlannedMovesTest {
 
@@ -82,9 +83,7 @@ class PlannedMovesTest {
         .containsExactly(slow + " moved the leadership to " + next + " on request");
   }
 
-  /**
-   * The transfer request never reached the target, as happens when the leader's disk hangs.
-   */
+  /** The transfer request never reached the target, as happens when the leader's disk hangs. */
   @ParameterizedTest
   @ValueSource(strings = {"3.4.23", "3.5.30"})
   void countsElectionAfterIncompleteLeaderTransfer(String version) throws IOException {

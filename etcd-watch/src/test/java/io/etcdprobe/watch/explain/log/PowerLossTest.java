@@ -11,7 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a power loss, where the log stops without a final line and continues after the host restarts.
+ * Tests a power loss, where the log stops without a final line and continues after the host
+ * restarts.
  */
 class PowerLossTest {
 
@@ -29,9 +30,7 @@ class PowerLossTest {
         .formatted(time, message, field, value);
   }
 
-  /**
-   * Explains the given files of member c, together with the logs of two healthy peers.
-   */
+  /** Explains the given files of member c, together with the logs of two healthy peers. */
   private static Explanation explained(List<String> files, List<String> texts) {
     HistoryReader reader =
         new HistoryReader(

@@ -10,9 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests records from several watches, and from one watch of several clusters.
- */
+/** Tests records from several watches, and from one watch of several clusters. */
 class ProbeRecordsTest {
 
   private final HistoryReader reader =

@@ -20,25 +20,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests which problems prevent a QUIET result after a healthy start, and which must not be blamed on a member.
+ * Tests which problems prevent a QUIET result after a healthy start, and which must not be blamed
+ * on a member.
  */
 class QuietTest {
 
   private static final Path LOGS =
       Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "explain", "log", "one-log");
 
-  /**
-   * A time one hour after the healthy log, in seconds since the epoch.
-   */
+  /** A time one hour after the healthy log, in seconds since the epoch. */
   private static final long LATER = Instant.parse("2026-12-21T08:20:00Z").getEpochSecond();
 
   private static String healthy() throws IOException {
     return Files.readString(LOGS.resolve("healthy.log"));
   }
 
-  /**
-   * Returns log lines that repeat one warning every second.
-   */
+  /** Returns log lines that repeat one warning every second. */
   private static String warnings(String message, int seconds) {
     return repeated(
         seconds,
@@ -52,9 +49,7 @@ class QuietTest {
     return IntStream.range(0, times).mapToObj(text).collect(Collectors.joining());
   }
 
-  /**
-   * Returns samples of one series from m3, at 15s intervals.
-   */
+  /** Returns samples of one series from m3, at 15s intervals. */
   private static String scrapes(int count, String series, IntFunction<Integer> value) {
     String labelled =
         series.contains("{")
@@ -107,7 +102,8 @@ class QuietTest {
           systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL | EXPLAINED m1: member-down
           systemd[1]: backup-etcd.service: Main process exited, code=killed, status=9/KILL | QUIET
           """)
-  void detectsExitOfEtcdButNotOfOtherProcessesInJournal(String line, String answer) throws IOException {
+  void detectsExitOfEtcdButNotOfOtherProcessesInJournal(String line, String answer)
+      throws IOException {
     String journal = healthy().replaceAll("(?m)^\\{", "Dec 21 07:14:52 m1 k3s[812]: {");
 
     assertThat(Answer.of(journal + "Dec 21 07:20:00 m1 " + line + "\n").replace('\n', ' '))
@@ -155,9 +151,7 @@ class QuietTest {
     assertThat(status(scrapes(2, "etcd_server_has_leader", _ -> 1))).isEqualTo(Status.QUIET);
   }
 
-  /**
-   * The member may have no leader because both of its peers are down.
-   */
+  /** The member may have no leader because both of its peers are down. */
   @Test
   void doesNotBlameOnlyScrapedMemberForMissingLeader() {
     assertThat(status(scrapes(8, "etcd_server_has_leader", _ -> 0))).isEqualTo(Status.OPEN);

@@ -12,34 +12,39 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests logs from public bug reports. Each case has {@code truth.txt}, with its source and the real cause, and {@code answer.txt}, with the expected result.
+ * Tests logs from public bug reports. Each case has {@code truth.txt}, with its source and the real
+ * cause, and {@code answer.txt}, with the expected result.
  */
 class ReportedIncidentsTest {
 
   private static final Path REPORTS =
       Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "explain", "log", "reports");
 
-  private static final Set<String> BESIDE = Set.of("truth.txt", "answer.txt");
+  private static final Set<String> METADATA_FILES = Set.of("truth.txt", "answer.txt");
 
   static List<String> reports() throws IOException {
-    try (Stream<Path> folders = Files.list(REPORTS)) {
-      return folders.map(folder -> String.valueOf(folder.getFileName())).sorted().toList();
+    try (Stream<Path> directories = Files.list(REPORTS)) {
+      return directories
+          .map(directory -> String.valueOf(directory.getFileName()))
+          .sorted()
+          .toList();
     }
   }
 
   @ParameterizedTest
   @MethodSource("reports")
   void matchesExpectedResultForEachPublicReport(String report) throws IOException {
-    Path folder = REPORTS.resolve(report);
+    Path directory = REPORTS.resolve(report);
     List<Path> lines;
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       lines =
           files
-              .filter(file -> !BESIDE.contains(String.valueOf(file.getFileName())))
+              .filter(file -> !METADATA_FILES.contains(String.valueOf(file.getFileName())))
               .sorted()
               .toList();
     }
 
-    assertThat(Answer.of(lines)).isEqualTo(Files.readString(folder.resolve("answer.txt")).strip());
+    assertThat(Answer.of(lines))
+        .isEqualTo(Files.readString(directory.resolve("answer.txt")).strip());
   }
 }

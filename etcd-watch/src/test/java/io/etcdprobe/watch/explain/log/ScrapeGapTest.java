@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests missing scrapes. The members are scraped every 15s, at offsets of 5s from each other.
- */
+/** Tests missing scrapes. The members are scraped every 15s, at offsets of 5s from each other. */
 class ScrapeGapTest {
 
   private static final long BEGIN = 1_797_000_000;

@@ -14,9 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests slow request messages in the log formats of etcd 3.5 and 3.4.
- */
+/** Tests slow request messages in the log formats of etcd 3.5 and 3.4. */
 class SlowReadsTest {
 
   private static final String ZAP =
@@ -38,9 +36,7 @@ class SlowReadsTest {
     return reader.explain("test");
   }
 
-  /**
-   * Returns a 40s log with 67 lists of all pods and 13 lease reads that the lists delayed.
-   */
+  /** Returns a 40s log with 67 lists of all pods and 13 lease reads that the lists delayed. */
   private static String log(String line, String quote, int size) {
     StringBuilder log = new StringBuilder();
     for (int i = 0; i < 80; i++) {
@@ -105,9 +101,7 @@ class SlowReadsTest {
         .satisfies(blame -> assertThat(blame.cause()).isEqualTo(Cause.OVERLOAD));
   }
 
-  /**
-   * Reads of a few kilobytes cannot overload a member, so something else made them slow.
-   */
+  /** Reads of a few kilobytes cannot overload a member, so something else made them slow. */
   @Test
   void doesNotBlameClientsForSlowSmallReads() {
     Explanation explanation = explained(log(ZAP, "\\\"", 31_000));
@@ -116,9 +110,7 @@ class SlowReadsTest {
     assertThat(explanation.blames()).isEmpty();
   }
 
-  /**
-   * Many small reads were slower than the only large list.
-   */
+  /** Many small reads were slower than the only large list. */
   @Test
   void doesNotBlameClientsForOneLargeListAmongSlowReads() {
     StringBuilder log = new StringBuilder();
@@ -135,9 +127,7 @@ class SlowReadsTest {
     assertThat(explanation.blames()).isEmpty();
   }
 
-  /**
-   * All lists of these keys were slow, but only one took over a second.
-   */
+  /** All lists of these keys were slow, but only one took over a second. */
   @Test
   void doesNotBlameClientsWhenOnlyOneListTookASecond() {
     String pods = "key:\\\"/registry/pods/\\\" range_end:\\\"/registry/pods0\\\" ";
@@ -163,9 +153,7 @@ class SlowReadsTest {
         .satisfies(blame -> assertThat(blame.cause()).isEqualTo(Cause.DISK_STALL));
   }
 
-  /**
-   * Docker escapes the angle brackets around the parts of a request.
-   */
+  /** Docker escapes the angle brackets around the parts of a request. */
   @Test
   void readsSlowWritesFromDockerJsonAsFromPlainLog() {
     String put = "header:<ID:1 > put:<key:\\\"/registry/configmaps/a/b&c\\\" value_size:9000 >";

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests single lines that state a cause directly, from capnslog, zap, Go and the kernel. The cases are modeled on public bug reports, but the lines are made up.
+ * Tests single lines that state a cause directly, from capnslog, zap, Go and the kernel. The cases
+ * are modeled on public bug reports, but the lines are made up.
  */
 class StatedCausesTest {
 
@@ -106,9 +107,7 @@ class StatedCausesTest {
     assertThat(Answer.of(line + "\n")).isEqualTo("EXPLAINED\n" + answer);
   }
 
-  /**
-   * The kernel names the killed process a few lines after its container.
-   */
+  /** The kernel names the killed process a few lines after its container. */
   @Test
   void blamesOomKilledContainerOnlyWhenProcessIsEtcd() {
     String killed =
@@ -127,9 +126,7 @@ class StatedCausesTest {
         .isEqualTo("EXPLAINED\nm1: out-of-memory");
   }
 
-  /**
-   * Slow reads have their own message, and other methods are slow by design.
-   */
+  /** Slow reads have their own message, and other methods are slow by design. */
   @ParameterizedTest
   @CsvSource({
     "/etcdserverpb.KV/Txn,OPEN",
@@ -147,9 +144,7 @@ class StatedCausesTest {
     assertThat(Answer.of(zap("warn", 0, "v3rpc/interceptor.go:197", fields))).startsWith(status);
   }
 
-  /**
-   * Any Go program can panic.
-   */
+  /** Any Go program can panic. */
   @ParameterizedTest
   @CsvSource({"etcdserver/server.go:1,EXPLAINED m1: data-damaged", "cmd/main.go:1,UNKNOWN"})
   void attributesPanicToEtcdOnlyAfterEtcdLines(String caller, String answer) {
@@ -161,9 +156,7 @@ class StatedCausesTest {
     assertThat(Answer.of(log).replace('\n', ' ')).isEqualTo(answer);
   }
 
-  /**
-   * The page ID in the panic looks like a timestamp in nanoseconds.
-   */
+  /** The page ID in the panic looks like a timestamp in nanoseconds. */
   @Test
   void givesPanicTheTimestampOfPreviousLine() {
     HistoryReader reader =
@@ -180,9 +173,7 @@ class StatedCausesTest {
         .containsExactly(Instant.parse("2026-12-01T06:30:07.100Z"));
   }
 
-  /**
-   * None of these lines indicates a cluster problem, and some show that the cluster works.
-   */
+  /** None of these lines indicates a cluster problem, and some show that the cluster works. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -26,9 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Tests interleaved lines of three members in the export formats of log stores and collectors.
- */
+/** Tests interleaved lines of three members in the export formats of log stores and collectors. */
 class StoreFormatsTest {
 
   /**
@@ -52,7 +50,8 @@ class StoreFormatsTest {
     }
 
     /**
-     * Fills in a record template, where M is the member, T the time, L the JSON-escaped line and C the CSV-quoted line.
+     * Fills in a record template, where M is the member, T the time, L the JSON-escaped line and C
+     * the CSV-quoted line.
      */
     String in(String record) {
       return record
@@ -78,9 +77,7 @@ class StoreFormatsTest {
         .collect(Collectors.joining(between, before, after));
   }
 
-  /**
-   * The export formats of different log stores.
-   */
+  /** The export formats of different log stores. */
   private enum Store {
     SPLUNK_JSON(lines ->
         all(
@@ -162,9 +159,7 @@ class StoreFormatsTest {
                 + "\"fields\":{\"job\":\"etcd\",\"pod\":\"<M>\"}}",
             ",",
             "]")),
-    /**
-     * The output of {@code aws logs get-query-results}.
-     */
+    /** The output of {@code aws logs get-query-results}. */
     CLOUDWATCH_RESULTS(lines ->
         all(
             lines,
@@ -254,22 +249,25 @@ class StoreFormatsTest {
     }
   }
 
-  private static byte[] packed(byte[] content) throws IOException {
-    ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+  private static byte[] gzipped(byte[] content) throws IOException {
+    ByteArrayOutputStream gzipped = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(gzipped)) {
       out.write(content);
     }
-    return packed.toByteArray();
+    return gzipped.toByteArray();
   }
 
   private static byte[] mustGather() throws IOException {
     ByteArrayOutputStream tar = new ByteArrayOutputStream();
-    String folder = "must-gather.local.5421342344627712289/quay-io-openshift-release-dev/";
-    tar.write(entry(folder + "version", "4.17\n".getBytes(StandardCharsets.UTF_8)));
+    String directory = "must-gather.local.5421342344627712289/quay-io-openshift-release-dev/";
+    tar.write(entry(directory + "version", "4.17\n".getBytes(StandardCharsets.UTF_8)));
     for (byte[] each :
         apart((member, lines) ->
             entry(
-                folder + "namespaces/openshift-etcd/pods/" + member + "/etcd/etcd/logs/current.log",
+                directory
+                    + "namespaces/openshift-etcd/pods/"
+                    + member
+                    + "/etcd/etcd/logs/current.log",
                 FormatsTest.bytes(lines)))) {
       tar.write(each);
     }
@@ -279,7 +277,7 @@ class StoreFormatsTest {
 
   @Test
   void readsArchiveLikeItsSourceDirectory() throws IOException {
-    Explanation explanation = FormatsTest.explained(packed(mustGather()));
+    Explanation explanation = FormatsTest.explained(gzipped(mustGather()));
 
     assertTheSame(explanation);
     assertThat(explanation.sources()).hasSize(4);
@@ -296,9 +294,7 @@ class StoreFormatsTest {
     assertThat(cut.members()).isNotEmpty();
   }
 
-  /**
-   * Guards against archives such as {@code r.tar.gz}, which contains itself.
-   */
+  /** Guards against archives such as {@code r.tar.gz}, which contains itself. */
   @Test
   void stopsAtArchiveNestingLimit() throws IOException {
     byte[] archive = mustGather();

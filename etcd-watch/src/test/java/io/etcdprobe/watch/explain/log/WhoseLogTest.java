@@ -17,9 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests logs whose file names do not identify their member.
- */
+/** Tests logs whose file names do not identify their member. */
 class WhoseLogTest {
 
   private static final Path LOGS =
@@ -48,8 +46,9 @@ class WhoseLogTest {
   @Test
   void distinguishesMembersWithSameFileNameInDifferentDirectories() throws IOException {
     for (String member : List.of("m1", "m2", "m3")) {
-      Path folder = Files.createDirectory(directory.resolve(member));
-      Files.copy(LOGS.resolve("3.5.30").resolve(member + ".log"), folder.resolve("etcd.log"));
+      Path memberDirectory = Files.createDirectory(directory.resolve(member));
+      Files.copy(
+          LOGS.resolve("3.5.30").resolve(member + ".log"), memberDirectory.resolve("etcd.log"));
     }
 
     assertNamesTheLeader(
@@ -58,15 +57,13 @@ class WhoseLogTest {
     assertNamesTheLeader(explained(List.of(directory)));
   }
 
-  /**
-   * A log excerpt may not contain the member's name.
-   */
+  /** A log excerpt may not contain the member's name. */
   @Test
   void distinguishesUnnamedMembers() throws IOException {
     for (String node : List.of("node1", "node2", "node3")) {
-      Path folder = Files.createDirectory(directory.resolve(node));
+      Path memberDirectory = Files.createDirectory(directory.resolve(node));
       Files.writeString(
-          folder.resolve("etcd.log"),
+          memberDirectory.resolve("etcd.log"),
           "2026-12-18 20:04:00.166712 W | wal: sync duration of 1.2s, expected less than 1s\n");
     }
 

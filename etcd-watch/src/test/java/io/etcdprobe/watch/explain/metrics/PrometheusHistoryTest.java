@@ -41,9 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests {@code explain} against the Prometheus setups of different distributions and providers.
- */
+/** Tests {@code explain} against the Prometheus setups of different distributions and providers. */
 class PrometheusHistoryTest {
 
   private static final Map<String, String> NONE = Map.of();
@@ -105,9 +103,7 @@ class PrometheusHistoryTest {
     assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
   }
 
-  /**
-   * The target labels in different monitoring setups.
-   */
+  /** The target labels in different monitoring setups. */
   private enum Setup {
     KUBE_PROMETHEUS("etcd-cp1") {
       @Override
@@ -143,18 +139,14 @@ class PrometheusHistoryTest {
             "cluster_id", "local");
       }
     },
-    /**
-     * Manually listed endpoints, as used for Talos and k3s.
-     */
+    /** Manually listed endpoints, as used for Talos and k3s. */
     LISTED("10.0.0.1:2381") {
       @Override
       Map<String, String> labels(String ip, int number) {
         return Map.of("job", "kube-etcd", "instance", ip + ":2381");
       }
     },
-    /**
-     * One agent per host, because etcd serves its metrics only on localhost.
-     */
+    /** One agent per host, because etcd serves its metrics only on localhost. */
     AGENTS("cp1") {
       @Override
       Map<String, String> labels(String ip, int number) {
@@ -204,9 +196,7 @@ class PrometheusHistoryTest {
     }
   }
 
-  /**
-   * Cilium, Patroni and other tools run their own etcd clusters.
-   */
+  /** Cilium, Patroni and other tools run their own etcd clusters. */
   @Test
   void distinguishesClustersByMembersWithoutClusterLabel() throws Exception {
     List<Series> both = new ArrayList<>(kubeadm(NONE).series('a'));
@@ -237,9 +227,7 @@ class PrometheusHistoryTest {
         .hasMessageContaining("'instance=~\"\\\\[fd00::a1\\\\]:2381|\\\\[fd00::a2\\\\]:2381\"'");
   }
 
-  /**
-   * Each member is alone in its cluster, so no member reports a peer.
-   */
+  /** Each member is alone in its cluster, so no member reports a peer. */
   @ParameterizedTest
   @ValueSource(strings = {"abc", "" + ScrapedCluster.DEFAULTS + ScrapedCluster.DEFAULTS + "c"})
   void distinguishesSingleMemberClusters(String clusters) throws Exception {
@@ -255,9 +243,7 @@ class PrometheusHistoryTest {
     assertThatThrownBy(() -> explained(all)).hasMessageContaining("has metrics of 3 etcd clusters");
   }
 
-  /**
-   * k3s is a single binary, so its agents also export etcd's metrics, all as zero.
-   */
+  /** k3s is a single binary, so its agents also export etcd's metrics, all as zero. */
   @Test
   void doesNotTreatProgramsThatEmbedEtcdAsMembers() throws Exception {
     List<Series> all = new ArrayList<>(kubeadm(NONE).quiet().series('a'));
@@ -279,9 +265,7 @@ class PrometheusHistoryTest {
     assertThat(explanation.members()).hasSize(3);
   }
 
-  /**
-   * Two Prometheus servers scrape the same members, and each is down at a different time.
-   */
+  /** Two Prometheus servers scrape the same members, and each is down at a different time. */
   @Test
   void blamesNobodyWhenOneOfTwoScrapersWasDown() throws Exception {
     for (String dropped : List.of("nothing", "etcd_server_id")) {
@@ -315,7 +299,8 @@ class PrometheusHistoryTest {
             .series('a');
     try (ScriptedPrometheus whole = new ScriptedPrometheus(gap);
         ScriptedPrometheus part =
-            new ScriptedPrometheus(gap).saying("\"warnings\":[\"No StoreAPIs matched\"],")) {
+            new ScriptedPrometheus(gap)
+                .withExtraFields("\"warnings\":[\"No StoreAPIs matched\"],")) {
       assertThat(explained(whole, "").incidents().getFirst().course())
           .anySatisfy(event -> assertThat(event.type()).isEqualTo(EventType.UNANSWERED));
       Explanation explanation = explained(part, "");
@@ -327,9 +312,7 @@ class PrometheusHistoryTest {
     }
   }
 
-  /**
-   * Some setups drop all histogram buckets to save money, which hides a slow disk.
-   */
+  /** Some setups drop all histogram buckets to save money, which hides a slow disk. */
   @Test
   void doesNotTreatDroppedBucketsAsFastDisk() throws Exception {
     Explanation explanation =
@@ -345,9 +328,7 @@ class PrometheusHistoryTest {
                 + " a rule drops it (metricRelabelings)");
   }
 
-  /**
-   * Many setups drop the metrics that start with process_.
-   */
+  /** Many setups drop the metrics that start with process_. */
   @Test
   void detectsRestartFromCounterReset() throws Exception {
     List<Series> series = new ArrayList<>();
@@ -370,7 +351,8 @@ class PrometheusHistoryTest {
   }
 
   /**
-   * Google's servers reject a regular expression for the metric name, and other servers reject large queries.
+   * Google's servers reject a regular expression for the metric name, and other servers reject
+   * large queries.
    */
   @Test
   void adaptsQueriesToServerLimits() throws Exception {
@@ -425,9 +407,7 @@ class PrometheusHistoryTest {
         .contains("--listen-metrics-urls");
   }
 
-  /**
-   * The peers still refer to the replaced member by its old ID.
-   */
+  /** The peers still refer to the replaced member by its old ID. */
   @Test
   void resolvesOldIdOfReplacedMemberToItsName() throws Exception {
     List<Series> all = new ArrayList<>();
@@ -468,7 +448,8 @@ class PrometheusHistoryTest {
   }
 
   /**
-   * Returns data in the format of {@code curl http://victoria:8428/api/v1/export -d 'match[]={job="kube-etcd"}'}.
+   * Returns data in the format of {@code curl http://victoria:8428/api/v1/export -d
+   * 'match[]={job="kube-etcd"}'}.
    */
   private static InputStream export(Predicate<String> name) {
     StringBuilder export = new StringBuilder();
@@ -506,9 +487,7 @@ class PrometheusHistoryTest {
     assertDiskOf("etcd-cp1", several.explain("test"));
   }
 
-  /**
-   * Each pod is recreated partway through and has a different label from then on.
-   */
+  /** Each pod is recreated partway through and has a different label from then on. */
   @Test
   void recognizesMemberAfterLabelChange() throws Exception {
     ScrapedCluster before = kubeadm(NONE).quiet();

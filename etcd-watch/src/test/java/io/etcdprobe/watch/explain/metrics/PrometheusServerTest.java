@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests URL handling and the errors for responses without samples.
- */
+/** Tests URL handling and the errors for responses without samples. */
 class PrometheusServerTest {
 
   private static PrometheusServer server(String url, Map<String, String> headers)
@@ -49,9 +47,7 @@ class PrometheusServerTest {
     assertThat(server(url, Map.of()).address()).isEqualTo(address);
   }
 
-  /**
-   * Starts a server that returns the same response to every request.
-   */
+  /** Starts a server that returns the same response to every request. */
   private static HttpServer answering(
       int status, Map<String, String> headers, String body, Map<String, String> asked)
       throws IOException {
@@ -186,9 +182,7 @@ class PrometheusServerTest {
         .query("up", 1_000_000_000L, new MetricsDump(Set.of()));
   }
 
-  /**
-   * kubectl supports this too, for example through {@code ssh -D 1080}.
-   */
+  /** kubectl supports this too, for example through {@code ssh -D 1080}. */
   @Test
   void usesSocksProxy() {
     Map<String, String> environment = Map.of("HTTPS_PROXY", "socks5://127.0.0.1");

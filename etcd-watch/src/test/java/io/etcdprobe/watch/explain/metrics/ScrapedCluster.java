@@ -9,7 +9,9 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * Generates 20 minutes of Prometheus data for a cluster of three members. The first member is the leader. After ten minutes its disk stalls, and the second member takes over. This record is immutable.
+ * Generates 20 minutes of Prometheus data for a cluster of three members. The first member is the
+ * leader. After ten minutes its disk stalls, and the second member takes over. This record is
+ * immutable.
  *
  * @param labels the target labels of each member
  * @param stepSeconds the scrape interval, in seconds
@@ -29,14 +31,10 @@ record ScrapedCluster(
   static final char DEFAULTS = 'D';
   private static final int STALL = 605;
 
-  /**
-   * Holds a series and its samples, keyed by time in seconds since the epoch.
-   */
+  /** Holds a series and its samples, keyed by time in seconds since the epoch. */
   record Series(String name, Map<String, String> labels, Map<Long, Double> samples) {}
 
-  /**
-   * Creates a cluster with a disk stall and a complete scrape every 15s.
-   */
+  /** Creates a cluster with a disk stall and a complete scrape every 15s. */
   static ScrapedCluster of(List<Map<String, String>> labels) {
     return new ScrapedCluster(labels, 15, true, (member, second) -> true, name -> true);
   }
@@ -61,7 +59,8 @@ record ScrapedCluster(
   /**
    * Returns all series of the cluster.
    *
-   * @param cluster the first character of the member IDs, unique per cluster, or {@link #DEFAULTS} for a single member that was started with etcd's defaults
+   * @param cluster the first character of the member IDs, unique per cluster, or {@link #DEFAULTS}
+   *     for a single member that was started with etcd's defaults
    */
   List<Series> series(char cluster) {
     List<Series> all = new ArrayList<>();
@@ -104,7 +103,8 @@ record ScrapedCluster(
   }
 
   /**
-   * Adds the WAL fsync histogram. There are ten fdatasyncs per second of up to 2ms, and those during the stall take 2s to 4s.
+   * Adds the WAL fsync histogram. There are ten fdatasyncs per second of up to 2ms, and those
+   * during the stall take 2s to 4s.
    */
   private void fdatasyncs(List<Series> all, int member) {
     String name = "etcd_disk_wal_fsync_duration_seconds";

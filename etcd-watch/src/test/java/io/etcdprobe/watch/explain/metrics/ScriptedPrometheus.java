@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A fake Prometheus server that evaluates range selectors. It can also reject queries, as some compatible servers do.
+ * A fake Prometheus server that evaluates range selectors. It can also reject queries, as some
+ * compatible servers do.
  */
 final class ScriptedPrometheus implements AutoCloseable {
 
@@ -26,27 +27,23 @@ final class ScriptedPrometheus implements AutoCloseable {
   private static final Pattern MATCHER =
       Pattern.compile("(\\w+)(=~|=)\"((?:[^\"\\\\]|\\\\.)*)\",?");
 
-  /**
-   * Holds the status code and body of an HTTP response.
-   */
+  /** Holds the status code and body of an HTTP response. */
   record Answer(int status, String body) {}
 
-  /**
-   * Overrides the server's response to a query, or returns null to keep the normal response.
-   */
-  interface Habit {
+  /** Overrides the server's response to a query, or returns null to keep the normal response. */
+  interface ResponseOverride {
     Answer to(String query, int seconds);
   }
 
   private final HttpServer server;
   private final List<Series> series;
-  private final Habit habit;
+  private final ResponseOverride override;
   final List<String> requests = new CopyOnWriteArrayList<>();
   private String extra = "";
 
-  ScriptedPrometheus(List<Series> series, Habit habit) throws IOException {
+  ScriptedPrometheus(List<Series> series, ResponseOverride override) throws IOException {
     this.series = series;
-    this.habit = habit;
+    this.override = override;
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::handle);
     server.start();
@@ -56,10 +53,8 @@ final class ScriptedPrometheus implements AutoCloseable {
     this(series, (query, seconds) -> null);
   }
 
-  /**
-   * Adds JSON fields to every response, such as {@code "warnings":["x"],}.
-   */
-  ScriptedPrometheus saying(String fields) {
+  /** Adds JSON fields to every response, such as {@code "warnings":["x"],}. */
+  ScriptedPrometheus withExtraFields(String fields) {
     extra = fields;
     return this;
   }
@@ -70,13 +65,13 @@ final class ScriptedPrometheus implements AutoCloseable {
 
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
-      String question =
+      String queryString =
           exchange.getRequestMethod().equals("GET")
               ? exchange.getRequestURI().getRawQuery()
               : new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
       requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath());
       Map<String, String> parameters = new HashMap<>();
-      for (String each : question.split("&", -1)) {
+      for (String each : queryString.split("&", -1)) {
         String[] parts = each.split("=", 2);
         parameters.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
       }
@@ -93,7 +88,7 @@ final class ScriptedPrometheus implements AutoCloseable {
       return new Answer(400, "{\"status\":\"error\",\"error\":\"parse error: " + query + "\"}");
     }
     int seconds = Integer.parseInt(parts.group(3));
-    Answer special = habit.to(query, seconds);
+    Answer special = override.to(query, seconds);
     if (special != null) {
       return special;
     }

@@ -37,9 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Tests a fleet of scripted three-member clusters, using a fake clock.
- */
+/** Tests a fleet of scripted three-member clusters, using a fake clock. */
 @Timeout(ScriptedClock.TEST_SECONDS)
 class FleetTest {
 
@@ -50,14 +48,12 @@ class FleetTest {
   private final ScriptedClock clock = new ScriptedClock();
   private final SharedLimits sharedLimits = SharedLimits.of(clock, FULL_RATE, 1000);
   private final Map<URI, ScriptedMember> members = new HashMap<>();
-  private final List<URI> askedSidecars = new ArrayList<>();
+  private final List<URI> queriedSidecars = new ArrayList<>();
   private final Fleet fleet =
       Fleet.start(clock, ROUND, sharedLimits, this::open, this::sidecar, ignored -> {});
 
-  /**
-   * The report that the sidecars return, or null if no sidecar is listening.
-   */
-  private @Nullable WatchReport ofSidecars;
+  /** The report that the sidecars return, or null if no sidecar is listening. */
+  private @Nullable WatchReport sidecarReport;
 
   @AfterEach
   void close() {
@@ -102,11 +98,11 @@ class FleetTest {
   }
 
   private WatchReport sidecar(ClusterPlan plan, URI address) throws SourceException {
-    askedSidecars.add(address);
-    if (ofSidecars == null) {
+    queriedSidecars.add(address);
+    if (sidecarReport == null) {
       throw new SourceException(ReadError.Kind.REFUSED, "no sidecar listens there");
     }
-    return ofSidecars;
+    return sidecarReport;
   }
 
   private void follow(int from, int to) {
@@ -133,10 +129,10 @@ class FleetTest {
     return finding.member() + " " + finding.cause().key();
   }
 
-  private int questions(int from, int to) {
+  private int requestCount(int from, int to) {
     return IntStream.range(from, to)
         .flatMap(number ->
-            List.of("1", "2", "3").stream().mapToInt(id -> member("c" + number, id).questions))
+            List.of("1", "2", "3").stream().mapToInt(id -> member("c" + number, id).requestCount))
         .sum();
   }
 
@@ -144,13 +140,13 @@ class FleetTest {
   void evaluatesAllClustersAndPollsEachOncePerRound() {
     follow(0, 4);
     seconds(20);
-    int before = questions(0, 4);
+    int before = requestCount(0, 4);
     seconds(60);
 
     assertThat(fleet.report().count(WatchStatus.OK)).isEqualTo(4);
     // Each of the 12 members gets four rounds of two to eight requests, plus one linearizable read
     // per second.
-    assertThat(questions(0, 4) - before).isBetween(12 * (60 + 4), 12 * (60 + 4 * 8));
+    assertThat(requestCount(0, 4) - before).isBetween(12 * (60 + 4), 12 * (60 + 4 * 8));
   }
 
   @Test
@@ -171,9 +167,7 @@ class FleetTest {
     assertThat(found("c3")).isEmpty();
   }
 
-  /**
-   * Only a member's sidecar can see the processes on that member's machine.
-   */
+  /** Only a member's sidecar can see the processes on that member's machine. */
   @Test
   void queriesSidecarForProcessesThatUseAStalledDisk() {
     Contributor backup =
@@ -200,16 +194,16 @@ class FleetTest {
             "",
             null,
             List.of(backup));
-    ofSidecars = WatchReport.unknown(clock.instant()).withFindings(List.of(stalls));
+    sidecarReport = WatchReport.unknown(clock.instant()).withFindings(List.of(stalls));
     follow(0, 1);
     seconds(35);
-    assertThat(askedSidecars).as("nothing is wrong").isEmpty();
+    assertThat(queriedSidecars).as("nothing is wrong").isEmpty();
 
     member("c0", "2").stall(1.2);
     seconds(20);
 
-    assertThat(askedSidecars).contains(URI.create("http://m2.c0:9579")).hasSizeLessThan(4);
-    assertThat(Set.copyOf(askedSidecars)).hasSize(1);
+    assertThat(queriedSidecars).contains(URI.create("http://m2.c0:9579")).hasSizeLessThan(4);
+    assertThat(Set.copyOf(queriedSidecars)).hasSize(1);
     ClusterState cluster = fleet.report().clusters().getFirst();
     Finding finding = cluster.worst().orElseThrow();
     assertThat(finding.contributors()).containsExactly(backup);
@@ -232,9 +226,7 @@ class FleetTest {
     assertThat(cluster.trouble()).isEqualTo("the sidecar of m2: no sidecar listens there");
   }
 
-  /**
-   * The faults that a test can inject into a member.
-   */
+  /** The faults that a test can inject into a member. */
   private enum Fault {
     LEADER_HANGS("1", member -> member.hangs = true),
     FOLLOWER_HANGS("2", member -> member.hangs = true),
@@ -253,7 +245,8 @@ class FleetTest {
   }
 
   /**
-   * The faults start 3s after a round. A fleet checks for a first symptom every second, and requests the remaining data only after it sees one.
+   * The faults start 3s after a round. A fleet checks for a first symptom every second, and
+   * requests the remaining data only after it sees one.
    */
   @Test
   void detectsEachFaultAlmostAsFastAsADedicatedWatch() {
@@ -302,29 +295,27 @@ class FleetTest {
   void hangingClustersDoNotDelayOtherClusters() {
     follow(0, 14);
     seconds(20);
-    int before = questions(7, 14);
+    int before = requestCount(7, 14);
     seconds(60);
-    int usual = questions(7, 14) - before;
+    int usual = requestCount(7, 14) - before;
     for (int cluster = 0; cluster < 7; cluster++) {
       for (String id : List.of("1", "2", "3")) {
         member("c" + cluster, id).hangs = true;
       }
     }
     seconds(30);
-    before = questions(7, 14);
-    int hanging = questions(0, 7);
+    before = requestCount(7, 14);
+    int hanging = requestCount(0, 7);
     seconds(60);
 
-    assertThat(questions(7, 14) - before).isBetween(usual * 9 / 10, usual * 11 / 10);
+    assertThat(requestCount(7, 14) - before).isBetween(usual * 9 / 10, usual * 11 / 10);
     assertThat(fleet.report().count(WatchStatus.OK)).isEqualTo(7);
-    assertThat(questions(0, 7) - hanging)
+    assertThat(requestCount(0, 7) - hanging)
         .as("six of them are looked at closely, the other is asked one question a round")
         .isLessThan(FULL_RATE * 60 * 3 * 4 + 3 * 10);
   }
 
-  /**
-   * Only a limited number of clusters can be polled every second.
-   */
+  /** Only a limited number of clusters can be polled every second. */
   @Test
   void detectsDownMembersInMoreClustersThanCanBePolledAtFullRate() {
     int clusters = 2 * FULL_RATE;
@@ -340,9 +331,7 @@ class FleetTest {
     }
   }
 
-  /**
-   * When the probe itself is paused, all responses are late although no member is at fault.
-   */
+  /** When the probe itself is paused, all responses are late although no member is at fault. */
   @Test
   void doesNotPollFasterAfterProbeItselfWasPaused() {
     follow(0, 3);
@@ -350,14 +339,14 @@ class FleetTest {
       member.takes = 80_000_000;
     }
     seconds(120);
-    int before = questions(0, 3);
+    int before = requestCount(0, 3);
     seconds(30);
-    int usual = questions(0, 3) - before;
-    before = questions(0, 3);
-    clock.standStill(SECOND);
+    int usual = requestCount(0, 3) - before;
+    before = requestCount(0, 3);
+    clock.pauseProcess(SECOND);
     seconds(29);
 
-    assertThat(questions(0, 3) - before).isLessThan(usual * 5 / 4);
+    assertThat(requestCount(0, 3) - before).isLessThan(usual * 5 / 4);
   }
 
   @Test
@@ -380,9 +369,9 @@ class FleetTest {
     }
     seconds(20);
 
-    int before = questions(0, 5);
+    int before = requestCount(0, 5);
     seconds(30);
-    assertThat(questions(0, 5)).as("who left is asked nothing").isEqualTo(before);
+    assertThat(requestCount(0, 5)).as("who left is asked nothing").isEqualTo(before);
     assertThat(member("c0", "1").closed).isTrue();
     assertThat(fleet.report().count(WatchStatus.OK)).isEqualTo(3);
   }

@@ -25,9 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the sidecar queries for a two-member cluster, using a fake clock.
- */
+/** Tests the sidecar queries for a two-member cluster, using a fake clock. */
 class SidecarsTest {
 
   private static final long HOUR = 3600_000_000_000L;
@@ -51,9 +49,7 @@ class SidecarsTest {
           clock,
           this::answer);
 
-  /**
-   * The findings that each sidecar returns, or null if no sidecar responds.
-   */
+  /** The findings that each sidecar returns, or null if no sidecar responds. */
   private @Nullable List<Finding> found;
 
   private SourceException fault = REFUSED;
@@ -92,9 +88,7 @@ class SidecarsTest {
         null);
   }
 
-  /**
-   * Returns a report with these findings, after the sidecars' responses have been added to it.
-   */
+  /** Returns a report with these findings, after the sidecars' responses have been added to it. */
   private WatchReport completed(Finding... findings) {
     WatchReport report =
         new WatchReport(
@@ -139,9 +133,7 @@ class SidecarsTest {
         .isEqualTo("the sidecar of m2: no sidecar listens there");
   }
 
-  /**
-   * Unlike {@code watch --sidecar}, a fleet has no option for a sidecar password.
-   */
+  /** Unlike {@code watch --sidecar}, a fleet has no option for a sidecar password. */
   @Test
   void explainsThatAFleetSendsNoPassword() {
     fault = new SourceException(Kind.UNAUTHENTICATED, "give --user and --password-file");

@@ -27,7 +27,7 @@ class KeysOnDemandTest {
   private static final long SECOND = 1_000_000_000L;
 
   private final ScriptedClock clock = new ScriptedClock();
-  private final List<URI> asked = new ArrayList<>();
+  private final List<URI> watchedEndpoints = new ArrayList<>();
   private String written = "/registry/configmaps/kube-system/auth";
   private int valueBytes = 300_000;
   private boolean refuses;
@@ -36,7 +36,7 @@ class KeysOnDemandTest {
   private final KeysOnDemand keys = new KeysOnDemand(clock, this::watch, true);
 
   private ReadResult<KeyActivity> watch(URI endpoint, long nanos) throws InterruptedException {
-    asked.add(endpoint);
+    watchedEndpoints.add(endpoint);
     long start = clock.nanoTime();
     if (refuses) {
       return ReadResult.failed(start, start, new ReadError(ReadError.Kind.FORBIDDEN, "no"));
@@ -49,14 +49,14 @@ class KeysOnDemandTest {
     return ReadResult.answered(start, clock.nanoTime(), counter.over(nanos));
   }
 
-  private static Finding finding(Cause cause, String text, String figure) {
+  private static Finding finding(Cause cause, String text, String metric) {
     return new Finding(
         "m1",
         cause,
         Severity.WARNING,
         Instant.EPOCH,
         text,
-        List.of(new Evidence(figure, 1, "metric")),
+        List.of(new Evidence(metric, 1, "metric")),
         "advice");
   }
 
@@ -142,13 +142,13 @@ class KeysOnDemandTest {
       keys.look(Set.of(Cause.DISK_SLOW), MEMBER);
       clock.run(SECOND);
     }
-    assertThat(asked).isEmpty();
+    assertThat(watchedEndpoints).isEmpty();
 
     for (int second = 0; second < 1000; second++) {
       keys.look(Set.of(Cause.DISK_SLOW, Cause.OVERLOAD), MEMBER);
       clock.run(SECOND);
     }
-    assertThat(asked).containsExactly(MEMBER, MEMBER, MEMBER, MEMBER);
+    assertThat(watchedEndpoints).containsExactly(MEMBER, MEMBER, MEMBER, MEMBER);
   }
 
   @Test
@@ -175,7 +175,7 @@ class KeysOnDemandTest {
       clock.run(SECOND);
       assertThat(texts(growing, NO_SPACE)).noneMatch(text -> text.contains("Most written"));
     }
-    assertThat(asked).as("one more sample after the growth was measured").hasSize(2);
+    assertThat(watchedEndpoints).as("one more sample after the growth was measured").hasSize(2);
   }
 
   @Test

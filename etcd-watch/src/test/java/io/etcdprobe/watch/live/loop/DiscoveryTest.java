@@ -95,9 +95,7 @@ class DiscoveryTest {
     assertThat(found()).containsExactly("http://lb:2379");
   }
 
-  /**
-   * This happens when all members are started with an address copied from an example.
-   */
+  /** This happens when all members are started with an address copied from an example. */
   @Test
   void reportsUnwatchedMemberWhenAllAdvertiseTheSameUrl() {
     String same = GIVEN.toString();
@@ -113,9 +111,7 @@ class DiscoveryTest {
         });
   }
 
-  /**
-   * Connecting to an unencrypted URL would send the password in clear text.
-   */
+  /** Connecting to an unencrypted URL would send the password in clear text. */
   @Test
   void skipsUnencryptedUrlsUnlessAConfiguredEndpointIsUnencrypted() {
     URI secure = URI.create("https://10.0.0.1:2379");
@@ -167,7 +163,8 @@ class DiscoveryTest {
   }
 
   /**
-   * Checks with random member lists and random members at each address that discovery converges and keeps the configured endpoints.
+   * Checks with random member lists and random members at each address that discovery converges and
+   * keeps the configured endpoints.
    */
   @Test
   void convergesForRandomMemberLists() {

@@ -32,9 +32,7 @@ class KubernetesSamplerTest {
   private final KubernetesSampler sampler =
       new KubernetesSampler(clock, host -> List.of(InetAddress.ofLiteral("fd00::3")));
 
-  /**
-   * The member list, in which every member also advertises a shared load balancer address.
-   */
+  /** The member list, in which every member also advertises a shared load balancer address. */
   private final List<MemberInfo> listed =
       List.of(
           info("1", "https://10.0.0.1:2379", "https://192.168.0.1:2380"),
@@ -96,11 +94,12 @@ class KubernetesSamplerTest {
 
   @ParameterizedTest
   @CsvSource({"true, false, 12", "true, true, 120", "false, false, 2", "false, true, 2"})
-  void pollsEverySecondOnlyOnDemandInAKubernetesCluster(boolean kubernetes, boolean onDemand, int reads) {
+  void pollsEverySecondOnlyOnDemandInAKubernetesCluster(
+      boolean kubernetes, boolean onDemand, int reads) {
     member.apiServers = kubernetes ? keys("10.0.0.1") : keys();
 
     seconds(120, onDemand);
 
-    assertThat(member.questions).isEqualTo(reads);
+    assertThat(member.requestCount).isEqualTo(reads);
   }
 }

@@ -75,7 +75,8 @@ class LeaderLogTest {
   }
 
   /**
-   * A MoveLeader request also succeeds if it names the current leader, or if its target wins an ordinary election.
+   * A MoveLeader request also succeeds if it names the current leader, or if its target wins an
+   * ordinary election.
    */
   @Test
   void countsAnElectionIfThePreviousLeaderDidNotVote() {

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests the detection of planned leader moves and the measurement of the election timeout on real members.
+ * Tests the detection of planned leader moves and the measurement of the election timeout on real
+ * members.
  */
 class LeadershipIT {
 

@@ -6,9 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * Starts a single-cluster watch as the command does, but with a fake clock.
- */
+/** Starts a single-cluster watch as the command does, but with a fake clock. */
 public final class LoneWatch {
 
   private LoneWatch() {}

@@ -38,19 +38,17 @@ class MemberSamplerTest {
 
   private final ScriptedClock clock = new ScriptedClock();
 
-  /**
-   * A fake member that counts the requests it receives.
-   */
+  /** A fake member that counts the requests it receives. */
   private final class Counting implements UninspectedSource {
 
     private final AtomicInteger raft = new AtomicInteger();
     private final AtomicInteger status = new AtomicInteger();
-    private final AtomicInteger alone = new AtomicInteger();
+    private final AtomicInteger serializable = new AtomicInteger();
     private final AtomicInteger quorum = new AtomicInteger();
     private volatile boolean quorumAnswers = true;
     private volatile boolean raftServed = true;
-    private volatile boolean aloneAnswers = true;
-    private volatile Duration quorumTakes = Duration.ofMillis(24);
+    private volatile boolean serializableResponds = true;
+    private volatile Duration quorumLatency = Duration.ofMillis(24);
     private volatile @Nullable ElectionTiming timing;
     private volatile boolean raftAnswers = true;
     private volatile boolean statusAnswers = true;
@@ -119,13 +117,13 @@ class MemberSamplerTest {
         return outcome(false, 0L);
       }
       long now = clock.nanoTime();
-      return ReadResult.answered(now - quorumTakes.toNanos(), now, 1L);
+      return ReadResult.answered(now - quorumLatency.toNanos(), now, 1L);
     }
 
     @Override
     public ReadResult<Long> serializableRead(String key) {
-      alone.incrementAndGet();
-      return outcome(aloneAnswers, 1L);
+      serializable.incrementAndGet();
+      return outcome(serializableResponds, 1L);
     }
 
     @Override
@@ -138,15 +136,16 @@ class MemberSamplerTest {
   }
 
   /**
-   * Returns the number of Raft state requests that are sent during the given number of status requests.
+   * Returns the number of Raft state requests that are sent during the given number of status
+   * requests.
    */
-  private int raftDuring(Counting member, int requestLimiter) {
-    return raftDuring(member, member.status, requestLimiter);
+  private int raftDuring(Counting member, int requests) {
+    return raftDuring(member, member.status, requests);
   }
 
-  private int raftDuring(Counting member, AtomicInteger other, int requestLimiter) {
+  private int raftDuring(Counting member, AtomicInteger other, int requests) {
     int before = member.raft.get();
-    int until = other.get() + requestLimiter;
+    int until = other.get() + requests;
     clock.runUntil("so many questions", MINUTE, () -> other.get() >= until);
     return member.raft.get() - before;
   }
@@ -157,21 +156,23 @@ class MemberSamplerTest {
     try (MemberSampler sampler =
         sampler("http://m1:1", member, new QuietPeriod(clock, QuietPeriod.NEVER))) {
       sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
-      raftDuring(member, member.alone, 3);
-      assertThat(raftDuring(member, member.alone, 10)).as("all is quick").isGreaterThan(50);
+      raftDuring(member, member.serializable, 3);
+      assertThat(raftDuring(member, member.serializable, 10)).as("all is quick").isGreaterThan(50);
 
-      member.aloneAnswers = false;
-      raftDuring(member, member.alone, 3);
-      assertThat(raftDuring(member, member.alone, 20)).as("it is silent").isLessThan(70);
+      member.serializableResponds = false;
+      raftDuring(member, member.serializable, 3);
+      assertThat(raftDuring(member, member.serializable, 20)).as("it is silent").isLessThan(70);
 
-      member.aloneAnswers = true;
-      raftDuring(member, member.alone, 3);
-      assertThat(raftDuring(member, member.alone, 10)).as("it answers").isGreaterThan(50);
+      member.serializableResponds = true;
+      raftDuring(member, member.serializable, 3);
+      assertThat(raftDuring(member, member.serializable, 10)).as("it answers").isGreaterThan(50);
 
-      member.quorumTakes = Duration.ofMillis(25);
-      raftDuring(member, member.alone, 3);
-      member.quorumTakes = Duration.ofMillis(24);
-      assertThat(raftDuring(member, member.alone, 20)).as("it was slow lately").isLessThan(70);
+      member.quorumLatency = Duration.ofMillis(25);
+      raftDuring(member, member.serializable, 3);
+      member.quorumLatency = Duration.ofMillis(24);
+      assertThat(raftDuring(member, member.serializable, 20))
+          .as("it was slow lately")
+          .isLessThan(70);
     }
   }
 
@@ -200,15 +201,16 @@ class MemberSamplerTest {
     }
   }
 
-  private int quorumDuring(Counting member, Counting other, int requestLimiter) {
+  private int quorumDuring(Counting member, Counting other, int requests) {
     int before = member.quorum.get();
-    int until = other.quorum.get() + requestLimiter;
+    int until = other.quorum.get() + requests;
     clock.runUntil("so many questions", MINUTE, () -> other.quorum.get() >= until);
     return member.quorum.get() - before;
   }
 
   /**
-   * All members share the quiet period, so an unusual result from one member speeds up the polling of all.
+   * All members share the quiet period, so an unusual result from one member speeds up the polling
+   * of all.
    */
   @Test
   void pollsLessOftenWhileNothingIsUnusual() {
@@ -244,7 +246,7 @@ class MemberSamplerTest {
       sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
       clock.runUntil("it is quiet", MINUTE, () -> quiet.at(clock.nanoTime()));
 
-      member.quorumTakes = member.quorumTakes.plusMillis(16);
+      member.quorumLatency = member.quorumLatency.plusMillis(16);
       quorumDuring(member, member, 10);
       assertThat(quiet.at(clock.nanoTime())).as("16ms more than at best").isTrue();
 
@@ -253,9 +255,7 @@ class MemberSamplerTest {
     }
   }
 
-  /**
-   * For example, a learner rejects all linearizable reads.
-   */
+  /** For example, a learner rejects all linearizable reads. */
   @Test
   void doesNotTreatRequestThatAlwaysFailedAsUnusual() {
     Counting member = new Counting();

@@ -13,9 +13,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how TCP connections are matched to peers.
- */
+/** Tests how TCP connections are matched to peers. */
 class PeerAddressesTest {
 
   private static final NameService NAMES =
@@ -67,7 +65,7 @@ class PeerAddressesTest {
                 tcp("10.0.0.1", 2380, "10.0.0.8", 2380, State.OPEN)));
 
     assertThat(addresses.ports()).containsExactlyInAnyOrder(2380, 12380);
-    assertThat(addresses.useless()).isEmpty();
+    assertThat(addresses.unusableReason()).isEmpty();
     assertThat(reading.here()).isTrue();
     assertThat(reading.connections())
         .extracting(PeerConnection::peer, PeerConnection::dialled, c -> c.tcp().state())
@@ -87,15 +85,13 @@ class PeerAddressesTest {
         .isFalse();
   }
 
-  /**
-   * This happens when the endpoint is a forwarded port on a machine that runs another member.
-   */
+  /** This happens when the endpoint is a forwarded port on a machine that runs another member. */
   @Test
   void doesNotAttributeLocalConnectionsToARemoteMember() throws Exception {
     PeerAddresses addresses =
         of(member("1", "http://10.0.0.2:2380"), member("2", "http://10.0.0.1:2380"));
 
-    assertThat(addresses.useless()).contains("leads to another machine's member");
+    assertThat(addresses.unusableReason()).contains("leads to another machine's member");
   }
 
   @Test
@@ -105,7 +101,7 @@ class PeerAddressesTest {
             member("1", "http://127.0.0.1:2380"),
             member("2", "http://127.0.0.1:12380"),
             member("3", "http://127.0.0.1:22380"));
-    assertThat(alone.useless()).contains("no other member has an address of its own");
+    assertThat(alone.unusableReason()).contains("no other member has an address of its own");
 
     PeerAddresses translated =
         of(
@@ -137,6 +133,6 @@ class PeerAddressesTest {
                 .reading(List.of(tcp("10.0.0.1", 1, "10.0.0.2", 2380, State.OPEN)))
                 .connections())
         .hasSize(1);
-    assertThat(of(member("2", "http://10.0.0.2:2380")).useless()).contains("are unknown");
+    assertThat(of(member("2", "http://10.0.0.2:2380")).unusableReason()).contains("are unknown");
   }
 }

@@ -9,15 +9,13 @@ import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the per-peer TCP totals while connections open and close.
- */
+/** Tests the per-peer TCP totals while connections open and close. */
 class PeerCountersTest {
 
   private static final long MS = 1_000_000;
   private static final long SECOND = 1000 * MS;
-  private static final long H = 100 * MS;
-  private static final long E = 1000 * MS;
+  private static final long HEARTBEAT = 100 * MS;
+  private static final long ELECTION_TIMEOUT = 1000 * MS;
 
   private final PeerCounters tally = new PeerCounters();
 
@@ -48,7 +46,7 @@ class PeerCountersTest {
 
   private PeersReport.Peer see(long now, Set<String> talkative, TcpConnection... connections) {
     PeerReading reading = reading(connections);
-    tally.see(reading, now, talkative, H, E);
+    tally.see(reading, now, talkative, HEARTBEAT, ELECTION_TIMEOUT);
     return tally.report("2", "m2", reading);
   }
 

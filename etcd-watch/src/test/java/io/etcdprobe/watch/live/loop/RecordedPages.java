@@ -17,7 +17,8 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Replays the {@code /debug/vars} and {@code /metrics} responses of a real member, recorded about once per second. The member's disk hangs from second 0. Member ID 1 is the initial leader.
+ * Replays the {@code /debug/vars} and {@code /metrics} responses of a real member, recorded about
+ * once per second. The member's disk hangs from second 0. Member ID 1 is the initial leader.
  */
 final class RecordedPages {
 
@@ -45,7 +46,8 @@ final class RecordedPages {
   }
 
   /**
-   * Returns the JSON line and the metrics recorded at the given time. The last page is repeated forever, because the disk keeps hanging.
+   * Returns the JSON line and the metrics recorded at the given time. The last page is repeated
+   * forever, because the disk keeps hanging.
    */
   private String[] at(double seconds) {
     Map.Entry<Double, String> page = pages.floorEntry(seconds);

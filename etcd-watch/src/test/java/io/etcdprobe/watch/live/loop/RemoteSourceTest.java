@@ -26,14 +26,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Tests a member that serves HTTP at an address other than its client URL.
- */
+/** Tests a member that serves HTTP at an address other than its client URL. */
 @Timeout(60)
 class RemoteSourceTest {
 
   private static final String HAS_LEADER = "etcd_server_has_leader";
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final AtomicLong now = new AtomicLong();
   private URI served = URI.create("http://127.0.0.1:1");
@@ -66,14 +64,14 @@ class RemoteSourceTest {
     Credentials credentials = Credentials.of(Access.PLAIN);
     return new RemoteSource(
         now::get,
-        new MemberGrpc(client, credentials, PATIENCE, threads),
-        new MemberHttp(credentials::sslContext, client, PATIENCE),
+        new MemberGrpc(client, credentials, TIMEOUT, threads),
+        new MemberHttp(credentials::sslContext, client, TIMEOUT),
         null,
         () -> StartSettings.of(List.of("etcd", "--listen-metrics-urls=" + served)),
-        http -> new MemberHttp(credentials::sslContext, http, PATIENCE),
+        http -> new MemberHttp(credentials::sslContext, http, TIMEOUT),
         credentials,
         new MetricsParser(Set.of(HAS_LEADER)),
-        new CertificateReader(credentials, PATIENCE));
+        new CertificateReader(credentials, TIMEOUT));
   }
 
   private static URI at(HttpServer server) {

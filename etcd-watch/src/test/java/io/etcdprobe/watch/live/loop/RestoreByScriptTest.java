@@ -17,9 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Tests a watch while a scripted cluster is restored from revision 5000 to revision 100.
- */
+/** Tests a watch while a scripted cluster is restored from revision 5000 to revision 100. */
 @Timeout(ScriptedClock.TEST_SECONDS)
 class RestoreByScriptTest {
 
@@ -33,7 +31,7 @@ class RestoreByScriptTest {
     List<String> ids = List.of("1", "2", "3");
     for (String id : ids) {
       ScriptedMember member = new ScriptedMember(clock, id, this::member);
-      member.lists =
+      member.memberList =
           ids.stream()
               .map(each ->
                   new MemberInfo(each, "m" + each, List.of(url(each).toString()), List.of(), false))
@@ -59,7 +57,8 @@ class RestoreByScriptTest {
   }
 
   /**
-   * Advances the given number of seconds and returns the text of the revision finding, or an empty string if there is none.
+   * Advances the given number of seconds and returns the text of the revision finding, or an empty
+   * string if there is none.
    */
   private String after(int seconds) {
     List<Finding> findings = List.of();
@@ -74,7 +73,8 @@ class RestoreByScriptTest {
   }
 
   /**
-   * Sets the cluster's revision, and renews the key of one API server per given create revision. The API servers run next to m1, m2 and so on.
+   * Sets the cluster's revision, and renews the key of one API server per given create revision.
+   * The API servers run next to m1, m2 and so on.
    */
   private void write(long revision, long... created) {
     List<ApiServerKeys.Key> keys = new ArrayList<>();

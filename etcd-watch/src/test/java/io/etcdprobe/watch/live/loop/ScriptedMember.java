@@ -20,7 +20,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake member of a three-member cluster, into which tests inject faults. m1 is the initial leader. Tests change its state only while the fake clock is stopped.
+ * A fake member of a three-member cluster, into which tests inject faults. m1 is the initial
+ * leader. Tests change its state only while the fake clock is stopped.
  */
 public final class ScriptedMember implements UninspectedSource {
 
@@ -34,113 +35,71 @@ public final class ScriptedMember implements UninspectedSource {
   private volatile String id;
   private final Function<String, ScriptedMember> others;
 
-  /**
-   * The ID of the member's cluster.
-   */
+  /** The ID of the member's cluster. */
   volatile String cluster = "c";
 
-  /**
-   * The latency of each response, in nanoseconds.
-   */
+  /** The latency of each response, in nanoseconds. */
   public volatile long takes = 2 * MILLI;
 
-  /**
-   * Whether all requests time out instead of getting a response or being refused.
-   */
+  /** Whether all requests time out instead of getting a response or being refused. */
   public volatile boolean hangs;
 
-  /**
-   * The time until which no responses arrive, as a nanoTime value.
-   */
+  /** The time until which no responses arrive, as a nanoTime value. */
   volatile long silentUntil;
 
-  /**
-   * Whether the member's process has exited.
-   */
+  /** Whether the member's process has exited. */
   public volatile boolean down;
 
-  /**
-   * Whether the member is partitioned from its peers.
-   */
+  /** Whether the member is partitioned from its peers. */
   public volatile boolean cutOff;
 
-  /**
-   * The member list that this member returns.
-   */
-  public volatile List<MemberInfo> lists = LISTED;
+  /** The member list that this member returns. */
+  public volatile List<MemberInfo> memberList = LISTED;
 
-  /**
-   * The number of upcoming member list requests that time out.
-   */
-  public volatile int keepsList;
+  /** The number of upcoming member list requests that time out. */
+  public volatile int memberListTimeouts;
 
-  /**
-   * The metric that shows which peers this member is sending a snapshot to, by member ID.
-   */
+  /** The metric that shows which peers this member is sending a snapshot to, by member ID. */
   public volatile Map<String, Double> sendsTo = Map.of();
 
-  /**
-   * The number of database chunks sent to clients that save a snapshot.
-   */
+  /** The number of database chunks sent to clients that save a snapshot. */
   public volatile double saved;
 
-  /**
-   * The number of requests received.
-   */
-  public volatile int questions;
+  /** The number of requests received. */
+  public volatile int requestCount;
 
-  /**
-   * The number of metrics requests received.
-   */
+  /** The number of metrics requests received. */
   volatile int metricsReads;
 
-  /**
-   * The number of committed entries that are waiting for the member's disk.
-   */
+  /** The number of committed entries that are waiting for the member's disk. */
   volatile long backlog;
 
-  /**
-   * Whether this source has been closed.
-   */
+  /** Whether this source has been closed. */
   public volatile boolean closed;
 
-  /**
-   * The database quota, in bytes.
-   */
+  /** The database quota, in bytes. */
   volatile double quotaBytes = 2L << 30;
 
-  /**
-   * The growth rate of the database, in bytes per second.
-   */
+  /** The growth rate of the database, in bytes per second. */
   private volatile double growth;
 
   private volatile long growsSince;
 
-  /**
-   * The revision that linearizable reads return.
-   */
+  /** The revision that linearizable reads return. */
   volatile long revision = 1;
 
-  /**
-   * The keys of the API servers, or null if reading them is not permitted.
-   */
+  /** The keys of the API servers, or null if reading them is not permitted. */
   volatile @Nullable ApiServerKeys apiServers;
 
-  /**
-   * The ID of the member's leader, which is its own ID if it is the leader.
-   */
+  /** The ID of the member's leader, which is its own ID if it is the leader. */
   volatile String leader = "1";
 
-  /**
-   * Whether the cluster receives no writes.
-   */
+  /** Whether the cluster receives no writes. */
   private volatile boolean idle;
 
   private volatile boolean stuck;
 
-  /**
-   * The recorded pages to serve before and during a disk hang, or null if the disk is healthy.
-   */
+  /** The recorded pages to serve before and during a disk hang, or null if the disk is healthy. */
   private volatile @Nullable RecordedPages recorded;
 
   private volatile long hangsSince;
@@ -149,9 +108,7 @@ public final class ScriptedMember implements UninspectedSource {
   private volatile long stalls;
   private volatile double stalledSeconds;
 
-  /**
-   * The time at which the latest stalled fdatasync finishes.
-   */
+  /** The time at which the latest stalled fdatasync finishes. */
   private volatile long stalledUntil;
 
   /**
@@ -174,19 +131,15 @@ public final class ScriptedMember implements UninspectedSource {
         id, "m" + id, List.of("http://m" + id + ":2379"), List.of("http://m" + id), false);
   }
 
-  /**
-   * Simulates a process exit. Connections are refused, and the member's log stops growing.
-   */
+  /** Simulates a process exit. Connections are refused, and the member's log stops growing. */
   public void die() {
     lastIndex = index();
     down = true;
   }
 
-  /**
-   * Blocks the Raft loop, as a hanging disk does. The process still responds.
-   */
-  void stick() {
-    rest();
+  /** Blocks the Raft loop, as a hanging disk does. The process still responds. */
+  void blockRaftLoop() {
+    stopWrites();
     stuck = true;
   }
 
@@ -197,17 +150,13 @@ public final class ScriptedMember implements UninspectedSource {
         start, clock.nanoTime(), new ReadError(ReadError.Kind.TIMEOUT, "no answer in 2s"));
   }
 
-  /**
-   * Stops all writes, so that the member's Raft index no longer grows.
-   */
-  void rest() {
+  /** Stops all writes, so that the member's Raft index no longer grows. */
+  void stopWrites() {
     lastIndex = index();
     idle = true;
   }
 
-  /**
-   * Makes the database grow from its initial 5 MB until it reaches the quota.
-   */
+  /** Makes the database grow from its initial 5 MB until it reaches the quota. */
   void grow(double bytesPerSecond) {
     growsSince = clock.nanoTime();
     growth = bytesPerSecond;
@@ -219,9 +168,10 @@ public final class ScriptedMember implements UninspectedSource {
   }
 
   /**
-   * Serves recorded pages from the start, with the disk hang beginning after the given number of seconds.
+   * Serves recorded pages from the start, with the disk hang beginning after the given number of
+   * seconds.
    */
-  void plays(RecordedPages pages, int hangsAfterSeconds) {
+  void replay(RecordedPages pages, int hangsAfterSeconds) {
     hangsSince = begin + hangsAfterSeconds * SECOND;
     recorded = pages;
   }
@@ -231,7 +181,8 @@ public final class ScriptedMember implements UninspectedSource {
   }
 
   /**
-   * Replaces the member with a new one that has no data. It serves no requests until it has received the data.
+   * Replaces the member with a new one that has no data. It serves no requests until it has
+   * received the data.
    */
   public void replace(String newId) {
     id = newId;
@@ -244,7 +195,8 @@ public final class ScriptedMember implements UninspectedSource {
   }
 
   /**
-   * Stalls one WAL fdatasync for the given time. Linearizable reads are blocked until the stall is over.
+   * Stalls one WAL fdatasync for the given time. Linearizable reads are blocked until the stall is
+   * over.
    */
   public void stall(double seconds) {
     stalls++;
@@ -253,7 +205,8 @@ public final class ScriptedMember implements UninspectedSource {
   }
 
   /**
-   * Adds a WAL stall to the metrics without blocking reads, as if it had happened while the watch was suspended.
+   * Adds a WAL stall to the metrics without blocking reads, as if it had happened while the watch
+   * was suspended.
    */
   void stalledUnseen(double seconds) {
     stalls++;
@@ -266,7 +219,7 @@ public final class ScriptedMember implements UninspectedSource {
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread runs at a time.
   private <T> ReadResult<T> answered(T answer, long takes) {
-    questions++;
+    requestCount++;
     long start = clock.nanoTime();
     long silence = silentUntil - start;
     if (down) {
@@ -283,9 +236,7 @@ public final class ScriptedMember implements UninspectedSource {
         : ReadResult.answered(start, clock.nanoTime(), answer);
   }
 
-  /**
-   * Returns the Raft index, which grows by five proposals per second.
-   */
+  /** Returns the Raft index, which grows by five proposals per second. */
   private long index() {
     return idle ? lastIndex : 1000 + 5 * ((clock.nanoTime() - begin) / SECOND);
   }
@@ -329,8 +280,8 @@ public final class ScriptedMember implements UninspectedSource {
       return answered(pages.metrics(hangsForSeconds()));
     }
     double[] bounds = {0.001, 0.002, 0.512, 1.024, 2.048, Double.POSITIVE_INFINITY};
-    long quick = index();
-    long all = quick + stalls;
+    long fast = index();
+    long all = fast + stalls;
     return answered(
         new MetricsReading(
             Map.of(
@@ -357,10 +308,10 @@ public final class ScriptedMember implements UninspectedSource {
                 EtcdMetric.WAL_FSYNC,
                 Buckets.of(
                     bounds,
-                    new long[] {quick, quick, quick, quick, all, all},
-                    quick * 0.0008 + stalledSeconds)),
+                    new long[] {fast, fast, fast, fast, all, all},
+                    fast * 0.0008 + stalledSeconds)),
             Map.of(),
-            clock.rightTime().getEpochSecond()));
+            clock.correctTime().getEpochSecond()));
   }
 
   @Override
@@ -376,13 +327,13 @@ public final class ScriptedMember implements UninspectedSource {
   @Override
   @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread runs at a time.
   public ReadResult<List<MemberInfo>> members() {
-    if (keepsList > 0) {
-      keepsList--;
+    if (memberListTimeouts > 0) {
+      memberListTimeouts--;
       long now = clock.nanoTime();
       return ReadResult.failed(
           now, now, new ReadError(ReadError.Kind.TIMEOUT, "no answer in time"));
     }
-    return answered(lists);
+    return answered(memberList);
   }
 
   @Override

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Tests when a watch that produces a single verdict, such as {@code check}, may stop early.
- */
+/** Tests when a watch that produces a single verdict, such as {@code check}, may stop early. */
 @Timeout(ScriptedClock.TEST_SECONDS)
 class SettledWatchTest {
 
@@ -49,7 +47,8 @@ class SettledWatchTest {
   }
 
   /**
-   * Evaluates once per second until the watch is settled, and returns the number of seconds that took.
+   * Evaluates once per second until the watch is settled, and returns the number of seconds that
+   * took.
    */
   private int secondsUntilSettled(Duration longest) {
     for (int second = 1; second <= longest.toSeconds(); second++) {
@@ -76,18 +75,14 @@ class SettledWatchTest {
     assertThat(watch.judge().members()).hasSize(3);
   }
 
-  /**
-   * A user who specifies minutes wants to see slow effects, such as database growth.
-   */
+  /** A user who specifies minutes wants to see slow effects, such as database growth. */
   @Test
   void watchesForMinutesWhenGivenALongDuration() {
     assertThat(secondsUntilSettled(Duration.ofMinutes(1))).isGreaterThanOrEqualTo(60);
     assertThat(secondsUntilSettled(Duration.ofMinutes(10))).isBetween(125, 185);
   }
 
-  /**
-   * The faults that a test can inject three seconds after the start.
-   */
+  /** The faults that a test can inject three seconds after the start. */
   private enum Fault {
     LEADER_HANGS("1", member -> member.hangs = true),
     FOLLOWER_HANGS("2", member -> member.hangs = true),

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Simulates an idle sidecar with default intervals and a fake clock, then makes all disks hang.
- */
+/** Simulates an idle sidecar with default intervals and a fake clock, then makes all disks hang. */
 @Timeout(ScriptedClock.TEST_SECONDS)
 class StallByScriptTest {
 
@@ -51,7 +49,7 @@ class StallByScriptTest {
       assertThat(follow(watch, 60 * SECOND + offsetMillis * 1_000_000)).isEmpty();
       assertThat(watch.quiet()).isTrue();
 
-      members.values().forEach(ScriptedMember::stick);
+      members.values().forEach(ScriptedMember::blockRaftLoop);
       first = follow(watch, 6 * SECOND);
     } finally {
       clock.run(0);
@@ -66,7 +64,8 @@ class StallByScriptTest {
   }
 
   /**
-   * Evaluates on the sidecar's schedule, and returns the time at which stalled writes were first reported with each severity.
+   * Evaluates on the sidecar's schedule, and returns the time at which stalled writes were first
+   * reported with each severity.
    */
   private Map<Severity, Long> follow(Watch watch, long nanos) {
     Map<Severity, Long> first = new EnumMap<>(Severity.class);

@@ -13,7 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A base for fake member sources that denies the inspection requests, for tests that do not need them.
+ * A base for fake member sources that denies the inspection requests, for tests that do not need
+ * them.
  */
 interface UninspectedSource extends MemberSource {
 

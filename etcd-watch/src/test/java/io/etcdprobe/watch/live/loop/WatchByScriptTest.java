@@ -26,9 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests a complete watch of three scripted members, using a fake clock.
- */
+/** Tests a complete watch of three scripted members, using a fake clock. */
 @Timeout(ScriptedClock.TEST_SECONDS)
 class WatchByScriptTest {
 
@@ -54,9 +52,7 @@ class WatchByScriptTest {
     clock.run(0);
   }
 
-  /**
-   * Advances the clock and evaluates once per second, as the command does.
-   */
+  /** Advances the clock and evaluates once per second, as the command does. */
   private void seconds(int number) {
     for (int i = 0; i < number; i++) {
       clock.run(SECOND);
@@ -68,12 +64,10 @@ class WatchByScriptTest {
     return members.get(URI.create("http://m" + id + ":2379"));
   }
 
-  /**
-   * Returns the findings of the most recent reports, formatted like {@code m2 member-down}.
-   */
-  private List<String> found(int lately) {
+  /** Returns the findings of the most recent reports, formatted like {@code m2 member-down}. */
+  private List<String> found(int lastReports) {
     TreeSet<String> found = new TreeSet<>();
-    for (WatchReport report : reports.subList(reports.size() - lately, reports.size())) {
+    for (WatchReport report : reports.subList(reports.size() - lastReports, reports.size())) {
       for (Finding finding : report.findings()) {
         if (finding.severity() != Severity.INFO) {
           found.add(finding.member() + " " + finding.cause().key());
@@ -86,14 +80,14 @@ class WatchByScriptTest {
   @Test
   void reportsOkAndHalvesPollingRateAfterQuietPeriod() {
     seconds(20);
-    int before = questions();
+    int before = requestCount();
     seconds(10);
-    int awake = questions() - before;
+    int awake = requestCount() - before;
     seconds(30);
-    before = questions();
+    before = requestCount();
     seconds(10);
 
-    assertThat(questions() - before).as("quiet").isBetween(awake / 3, 2 * awake / 3);
+    assertThat(requestCount() - before).as("quiet").isBetween(awake / 3, 2 * awake / 3);
     assertThat(found(70)).isEmpty();
     assertThat(reports.getLast().status()).isEqualTo(WatchStatus.OK);
   }
@@ -139,13 +133,13 @@ class WatchByScriptTest {
   @Test
   void reportsHangingMemberAndKeepsPollingTheOthers() {
     seconds(40);
-    int others = member("1").questions + member("3").questions;
+    int others = member("1").requestCount + member("3").requestCount;
     member("2").hangs = true;
     seconds(20);
 
     assertThat(found(10)).isNotEmpty().allMatch(finding -> finding.startsWith("m2 "));
     assertThat(found(20)).as("a paused process").doesNotContain("m2 disk-stall");
-    assertThat(member("1").questions + member("3").questions - others)
+    assertThat(member("1").requestCount + member("3").requestCount - others)
         .as("nobody waits for it")
         .isGreaterThan(100);
 
@@ -166,9 +160,7 @@ class WatchByScriptTest {
     assertThat(found(5)).isEmpty();
   }
 
-  /**
-   * All members are running, but one more failure would stop the cluster.
-   */
+  /** All members are running, but one more failure would stop the cluster. */
   @Test
   void reportsReplacedMemberAsNotServingYet() {
     seconds(40);
@@ -177,7 +169,8 @@ class WatchByScriptTest {
     MemberInfo anew =
         new MemberInfo("4", "m3", List.of("http://m3:2379"), List.of("http://m3"), false);
     for (String id : List.of("1", "2")) {
-      member(id).lists = List.of(member(id).lists.get(0), member(id).lists.get(1), anew);
+      member(id).memberList =
+          List.of(member(id).memberList.get(0), member(id).memberList.get(1), anew);
     }
     member("3").replace("4");
     member("1").sendsTo = Map.of("4", 1.0);
@@ -204,9 +197,7 @@ class WatchByScriptTest {
     assertThat(found(3)).containsExactly("m1 maintenance");
   }
 
-  /**
-   * Otherwise, the lost-quorum alert would resolve while all members are still down.
-   */
+  /** Otherwise, the lost-quorum alert would resolve while all members are still down. */
   @Test
   void remembersClusterSizeDuringLongOutage() {
     seconds(40);
@@ -217,12 +208,10 @@ class WatchByScriptTest {
     assertThat(reports.getLast().members()).extracting(MemberReport::name).contains("m1", "m3");
   }
 
-  /**
-   * On a busy machine, the first request may time out.
-   */
+  /** On a busy machine, the first request may time out. */
   @Test
   void isNotReadyUntilMemberNamesAreKnown() {
-    members.values().forEach(member -> member.keepsList = 1);
+    members.values().forEach(member -> member.memberListTimeouts = 1);
     clock.runUntil("it is ready", 5 * SECOND, watch::ready);
 
     assertThat(watch.judge().members())
@@ -235,7 +224,7 @@ class WatchByScriptTest {
     seconds(40);
     member("3").die();
     for (String id : List.of("1", "2")) {
-      member(id).lists = member(id).lists.subList(0, 2);
+      member(id).memberList = member(id).memberList.subList(0, 2);
     }
     seconds(60);
 
@@ -257,8 +246,8 @@ class WatchByScriptTest {
       assertThat(alone.judge().members()).hasSize(3);
 
       member("3").die();
-      member("1").lists = member("1").lists.subList(0, 2);
-      member("2").lists = member("1").lists;
+      member("1").memberList = member("1").memberList.subList(0, 2);
+      member("2").memberList = member("1").memberList;
       judge(alone, 60);
 
       assertThat(alone.judge().members()).hasSize(2);
@@ -267,15 +256,16 @@ class WatchByScriptTest {
   }
 
   /**
-   * If the endpoints belong to two clusters, the one that responds is watched, regardless of endpoint order.
+   * If the endpoints belong to two clusters, the one that responds is watched, regardless of
+   * endpoint order.
    */
   @Test
   void doesNotMixMembersOfTwoClusters() {
     ScriptedMember lost = member("1");
-    lost.lists = lost.lists.subList(0, 1);
+    lost.memberList = lost.memberList.subList(0, 1);
     ScriptedMember other = member("2");
     other.cluster = "d";
-    other.lists = other.lists.subList(1, 2);
+    other.memberList = other.memberList.subList(1, 2);
     List<URI> endpoints = List.of(URI.create("http://m1:2379"), URI.create("http://m2:2379"));
     try (Watch both = LoneWatch.start(clock, endpoints, members::get)) {
       judge(both, 10);
@@ -305,7 +295,7 @@ class WatchByScriptTest {
     seconds(20);
     member("2").cutOff = true;
     seconds(5);
-    member("2").lists = member("2").lists.subList(0, 2);
+    member("2").memberList = member("2").memberList.subList(0, 2);
     seconds(60);
 
     assertThat(reports)
@@ -315,13 +305,14 @@ class WatchByScriptTest {
   }
 
   /**
-   * A pause of the probe itself, such as a stopped container or a suspended machine, says nothing about the members.
+   * A pause of the probe itself, such as a stopped container or a suspended machine, says nothing
+   * about the members.
    */
   @Test
   void blamesNoMemberWhenProbeItselfIsPaused() {
     for (int length : new int[] {20, 60, 600}) {
       seconds(40);
-      clock.standStill(length * SECOND);
+      clock.pauseProcess(length * SECOND);
       seconds(20);
     }
 
@@ -329,13 +320,14 @@ class WatchByScriptTest {
   }
 
   /**
-   * A suspend stops the monotonic clock. Events that members counted while a laptop was closed for hours must not be attributed to the last second.
+   * A suspend stops the monotonic clock. Events that members counted while a laptop was closed for
+   * hours must not be attributed to the last second.
    */
   @Test
   void ignoresStallsThatOccurredWhileProbeMachineWasSuspended() {
     for (int hours = 8; hours <= 24; hours += 8) {
       seconds(40);
-      clock.setDayTimeError(Duration.ofHours(hours));
+      clock.setWallClockError(Duration.ofHours(hours));
       members.values().forEach(member -> member.stalledUnseen(1.2));
       seconds(40);
     }
@@ -346,9 +338,7 @@ class WatchByScriptTest {
     assertThat(found(3)).containsExactly("m1 disk-stall");
   }
 
-  /**
-   * Simulates a brief VPN outage, in which no member responds and no connection is refused.
-   */
+  /** Simulates a brief VPN outage, in which no member responds and no connection is refused. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})
   void blamesNoMemberWhenAllAreBrieflyUnreachable(int length) {
@@ -364,8 +354,8 @@ class WatchByScriptTest {
   void blamesNoMemberWhenProbeClockJumps() {
     seconds(40);
     for (int hour : new int[] {1, 0, -1, 0}) {
-      boolean forwards = clock.instant().isBefore(clock.rightTime().plus(Duration.ofHours(hour)));
-      clock.setDayTimeError(Duration.ofHours(hour));
+      boolean forwards = clock.instant().isBefore(clock.correctTime().plus(Duration.ofHours(hour)));
+      clock.setWallClockError(Duration.ofHours(hour));
       seconds(2);
       assertThat(reports.getLast().findings())
           .extracting(Finding::text)
@@ -381,7 +371,9 @@ class WatchByScriptTest {
   }
 
   /**
-   * One 300 kB key is rewritten until the 200 MB quota is reached, as in a real case at 2.4 MB/s. The warning used to come 13s before that. It must now come at least ten times earlier, if the growth lasts that long.
+   * One 300 kB key is rewritten until the 200 MB quota is reached, as in a real case at 2.4 MB/s.
+   * The warning used to come 13s before that. It must now come at least ten times earlier, if the
+   * growth lasts that long.
    */
   @ParameterizedTest(name = "{1} MB/s after {0} s")
   @CsvSource({"0, 2.4, 81", "60, 2.4, 81", "0, 1.3, 150", "60, 1.3, 150", "60, 0.4, 487"})
@@ -415,13 +407,14 @@ class WatchByScriptTest {
   }
 
   /**
-   * In the leader recordings, the leadership was lost after 2s. In all recordings, the disk never recovered.
+   * In the leader recordings, the leadership was lost after 2s. In all recordings, the disk never
+   * recovered.
    */
   @ParameterizedTest
   @ValueSource(strings = {"3.4.23-leader", "3.5.30-leader", "3.4.23-follower", "3.5.30-follower"})
   void reportsDiskStallWhileDiskIsStillHanging(String recorded) throws IOException {
     boolean led = recorded.endsWith("leader");
-    member(led ? "1" : "2").plays(new RecordedPages(recorded, same -> same), 20);
+    member(led ? "1" : "2").replay(new RecordedPages(recorded, same -> same), 20);
     seconds(20);
     if (led) {
       member("2").leader = "2";
@@ -439,28 +432,24 @@ class WatchByScriptTest {
     assertThat(reports.getLast().status()).isEqualTo(WatchStatus.CRITICAL);
   }
 
-  /**
-   * The disks of all members hang, so no Raft entry reveals the stall.
-   */
+  /** The disks of all members hang, so no Raft entry reveals the stall. */
   @Test
   void reportsHangingDiskOfLeaderThatKeepsLeadership() throws IOException {
-    member("1").plays(new RecordedPages("3.5.30-all", same -> same), 20);
+    member("1").replay(new RecordedPages("3.5.30-all", same -> same), 20);
     seconds(20);
     seconds(5);
 
     assertThat(found(1)).contains("m1 disk-stall");
   }
 
-  /**
-   * The Raft loop also waits while the member applies a snapshot or the entries in its log.
-   */
+  /** The Raft loop also waits while the member applies a snapshot or the entries in its log. */
   @ParameterizedTest
   @ValueSource(
       strings = {"etcd_server_snapshot_apply_in_progress", "etcd_server_proposals_applied"})
   void doesNotBlameDiskWhenMemberIsBusyApplying(String family) throws IOException {
     AtomicInteger grows = new AtomicInteger();
     member("2")
-        .plays(
+        .replay(
             new RecordedPages(
                 "3.5.30-follower",
                 page ->
@@ -472,19 +461,17 @@ class WatchByScriptTest {
     assertThat(found(20)).doesNotContain("m2 disk-stall");
   }
 
-  /**
-   * The fdatasync counter of an idle cluster stops growing, just like that of a hanging disk.
-   */
+  /** The fdatasync counter of an idle cluster stops growing, just like that of a hanging disk. */
   @Test
   void reportsNothingForIdleCluster() {
     seconds(40);
-    members.values().forEach(ScriptedMember::rest);
+    members.values().forEach(ScriptedMember::stopWrites);
     seconds(60);
 
     assertThat(found(60)).isEmpty();
   }
 
-  private int questions() {
-    return members.values().stream().mapToInt(member -> member.questions).sum();
+  private int requestCount() {
+    return members.values().stream().mapToInt(member -> member.requestCount).sum();
   }
 }

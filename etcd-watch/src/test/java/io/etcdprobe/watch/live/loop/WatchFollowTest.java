@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests a watch of fake members that respond immediately and are reachable at addresses other than the listed ones.
+ * Tests a watch of fake members that respond immediately and are reachable at addresses other than
+ * the listed ones.
  */
 @Timeout(60)
 class WatchFollowTest {
@@ -35,30 +36,28 @@ class WatchFollowTest {
   private static final URI SECOND = URI.create("http://10.0.0.2:2379");
   private static final URI MOVED = URI.create("https://10.0.0.2:2379");
 
-  /**
-   * The ID of the member that responds at each address.
-   */
-  private final Map<URI, String> met = new ConcurrentHashMap<>();
+  /** The ID of the member that responds at each address. */
+  private final Map<URI, String> memberAt = new ConcurrentHashMap<>();
 
-  private final Set<URI> asked = ConcurrentHashMap.newKeySet();
+  private final Set<URI> polled = ConcurrentHashMap.newKeySet();
   private final AtomicInteger refused = new AtomicInteger();
   private volatile List<MemberInfo> listed = List.of();
 
   @Test
   void countsMemberReachableAtTwoAddressesOnce() {
     listed = List.of(member("1", "m1", FIRST), member("2", "m2", SECOND));
-    met.putAll(Map.of(FIRST, "1", SECOND, "2"));
+    memberAt.putAll(Map.of(FIRST, "1", SECOND, "2"));
     try (Watch watch = watch(HERE, SECOND)) {
       // The configured endpoint is down, so the watch cannot know yet that it belongs to the listed
       // member.
       await("it is found").until(() -> names(watch).contains("m1"));
-      assertThat(asked).contains(FIRST);
+      assertThat(polled).contains(FIRST);
 
-      met.put(HERE, "1");
+      memberAt.put(HERE, "1");
       await("it is known again").until(() -> names(watch).equals(List.of("m1", "m2")));
 
       int before = refused.get();
-      met.remove(HERE);
+      memberAt.remove(HERE);
       await("nobody is here").until(() -> refused.get() >= before + 10);
       assertThat(reachable(watch)).as("it answers at the other address").isEqualTo(2);
       assertThat(names(watch)).containsExactly("m1", "m2");
@@ -68,14 +67,14 @@ class WatchFollowTest {
   @Test
   void followsMemberToItsNewUrl() {
     listed = List.of(member("1", "m1", FIRST), member("2", "m2", SECOND));
-    met.putAll(Map.of(HERE, "1", SECOND, "2"));
+    memberAt.putAll(Map.of(HERE, "1", SECOND, "2"));
     try (Watch watch = watch(HERE)) {
       await("both answer").until(() -> reachable(watch) == 2);
 
-      met.remove(SECOND);
-      met.put(MOVED, "2");
+      memberAt.remove(SECOND);
+      memberAt.put(MOVED, "2");
       listed = List.of(member("1", "m1", FIRST), member("2", "m2", MOVED));
-      await("it answers again").until(() -> reachable(watch) == 2 && asked.contains(MOVED));
+      await("it answers again").until(() -> reachable(watch) == 2 && polled.contains(MOVED));
       assertThat(names(watch)).containsExactly("m1", "m2");
     }
   }
@@ -85,7 +84,7 @@ class WatchFollowTest {
     return Watch.start(
         new WatchOptions(
             List.of(endpoints), often, new Canary("key", false), true, null, often, false, null),
-        Somewhere::new,
+        FakeSource::new,
         null);
   }
 
@@ -102,15 +101,16 @@ class WatchFollowTest {
   }
 
   /**
-   * A fake source that responds as the member currently at its address, or refuses if there is none.
+   * A fake source that responds as the member currently at its address, or refuses if there is
+   * none.
    */
-  private final class Somewhere implements UninspectedSource {
+  private final class FakeSource implements UninspectedSource {
 
     private final URI endpoint;
 
-    Somewhere(URI endpoint) {
+    FakeSource(URI endpoint) {
       this.endpoint = endpoint;
-      asked.add(endpoint);
+      polled.add(endpoint);
     }
 
     private interface Answer<T> {
@@ -119,7 +119,7 @@ class WatchFollowTest {
 
     private <T> ReadResult<T> outcome(Answer<T> answer) {
       long now = System.nanoTime();
-      String id = met.get(endpoint);
+      String id = memberAt.get(endpoint);
       refused.addAndGet(id == null ? 1 : 0);
       return id == null
           ? ReadResult.failed(now, now, new ReadError(ReadError.Kind.REFUSED, "refused"))

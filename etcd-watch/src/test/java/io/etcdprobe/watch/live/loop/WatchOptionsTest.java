@@ -21,19 +21,19 @@ class WatchOptionsTest {
             List.of(URI.create("http://a:1")), interval, new Canary("k", false), false, null);
     Duration slowest = Duration.ofSeconds(10);
 
-    assertThat(Duration.ofNanos(options.rareHoldsNanos()))
+    assertThat(Duration.ofNanos(options.rareValidityNanos()))
         .isGreaterThan(interval.multipliedBy(WatchOptions.RARELY).plus(slowest));
   }
 
-  private static final URI BESIDE = URI.create("http://127.0.0.1:2379");
+  private static final URI LOCAL = URI.create("http://127.0.0.1:2379");
   private static final URI OTHER = URI.create("http://127.0.0.1:22379");
 
   @Test
   void slowsMetricsPollingMostWhenQuietAndCapsAllIntervals() {
     WatchOptions options = options(true);
 
-    assertThat(options.interval(BESIDE)).isEqualTo(seconds(2, 4));
-    assertThat(options.metricsInterval(BESIDE)).isEqualTo(seconds(2, 8));
+    assertThat(options.interval(LOCAL)).isEqualTo(seconds(2, 4));
+    assertThat(options.metricsInterval(LOCAL)).isEqualTo(seconds(2, 8));
     assertThat(options.interval(OTHER)).isEqualTo(seconds(5, 8));
     assertThat(options.metricsInterval(OTHER)).isEqualTo(seconds(5, 8));
   }
@@ -42,15 +42,15 @@ class WatchOptionsTest {
   void keepsIntervalsConstantWhenEasingIsDisabled() {
     WatchOptions options = options(false);
 
-    assertThat(options.interval(BESIDE)).isEqualTo(seconds(2, 2));
-    assertThat(options.metricsInterval(BESIDE)).isEqualTo(seconds(2, 2));
+    assertThat(options.interval(LOCAL)).isEqualTo(seconds(2, 2));
+    assertThat(options.metricsInterval(LOCAL)).isEqualTo(seconds(2, 2));
     assertThat(options.interval(OTHER)).isEqualTo(seconds(5, 5));
     assertThat(options.metricsInterval(OTHER)).isEqualTo(seconds(5, 5));
   }
 
   private static WatchOptions options(boolean eases) {
     return new WatchOptions(
-        List.of(BESIDE, OTHER),
+        List.of(LOCAL, OTHER),
         Duration.ofSeconds(2),
         new Canary("key", false),
         false,

@@ -15,7 +15,8 @@ class PollingPolicyTest {
   private final SchedulingDelay ownDelay = new SchedulingDelay(new ScriptedClock());
 
   /**
-   * Returns whether a response counts as late when the fastest response took 2ms and the heartbeat interval is 100ms.
+   * Returns whether a response counts as late when the fastest response took 2ms and the heartbeat
+   * interval is 100ms.
    */
   private boolean late(PollingPolicy policy, long millis) {
     ReadResult<Long> answer = ReadResult.answered(0, millis * MILLI, 1L);

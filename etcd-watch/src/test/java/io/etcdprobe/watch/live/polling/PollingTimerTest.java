@@ -23,8 +23,8 @@ class PollingTimerTest {
 
     assertThat(pollingTimer.left(origin)).isNotPositive();
     pollingTimer.ended(origin, false);
-    for (int question = 0; question < 5; question++) {
-      long due = origin + 600 + question * INTERVAL;
+    for (int request = 0; request < 5; request++) {
+      long due = origin + 600 + request * INTERVAL;
       assertThat(pollingTimer.left(due - 1)).isEqualTo(1);
       pollingTimer.woke(due + 3);
       assertThat(pollingTimer.left(due + 3)).isEqualTo(-3);
@@ -63,9 +63,7 @@ class PollingTimerTest {
     assertThat(pollingTimer.left(20)).isEqualTo(QUIET - 20);
   }
 
-  /**
-   * On average, the next request comes as soon as it would have without the quiet period.
-   */
+  /** On average, the next request comes as soon as it would have without the quiet period. */
   @Test
   void movesNextRequestForwardWhenQuietPeriodEnds() {
     PollingTimer pollingTimer = new PollingTimer(0, SOURCE, null, bound -> bound / 4);
@@ -79,9 +77,7 @@ class PollingTimerTest {
     assertThat(pollingTimer.left(due - INTERVAL - 1)).as("it is not").isEqualTo(INTERVAL / 4);
   }
 
-  /**
-   * Simulates 20 sources that all wake up after the same pause.
-   */
+  /** Simulates 20 sources that all wake up after the same pause. */
   @Test
   void spreadsOutSourcesAfterProcessPause() {
     Random random = new Random(1);

@@ -33,14 +33,14 @@ class QuietPeriodTest {
 
   @Test
   void endsOnNewOrUrgentFinding() {
-    Finding told = finding("m1", Severity.INFO);
+    Finding info = finding("m1", Severity.INFO);
     Finding urgent = finding("m1", Severity.WARNING);
 
     assertThat(disturbedBy()).isFalse();
-    assertThat(disturbedBy(told)).as("news").isTrue();
-    assertThat(disturbedBy(told)).as("known").isFalse();
-    assertThat(disturbedBy(told, finding("m2", Severity.INFO))).as("another's").isTrue();
-    assertThat(disturbedBy(told)).as("gone").isFalse();
+    assertThat(disturbedBy(info)).as("news").isTrue();
+    assertThat(disturbedBy(info)).as("known").isFalse();
+    assertThat(disturbedBy(info, finding("m2", Severity.INFO))).as("another's").isTrue();
+    assertThat(disturbedBy(info)).as("gone").isFalse();
     assertThat(disturbedBy(urgent)).as("worse").isTrue();
     assertThat(disturbedBy(urgent)).as("still urgent").isTrue();
   }

@@ -36,7 +36,7 @@ class SchedulingDelayTest {
     clock.run(SECOND);
     assertThat(longest(clock.nanoTime())).isZero();
 
-    clock.standStill(3 * SECOND);
+    clock.pauseProcess(3 * SECOND);
     clock.run(SECOND);
     assertThat(longest(clock.nanoTime())).isBetween(2975 * MILLI, 3 * SECOND);
     delays.close();
@@ -61,7 +61,7 @@ class SchedulingDelayTest {
     long from = clock.nanoTime();
     assertThat(delays.within(from - 100 * MILLI, from)).isZero();
 
-    clock.standStill(SECOND);
+    clock.pauseProcess(SECOND);
     assertThat(delays.within(from, clock.nanoTime())).isBetween(975 * MILLI, SECOND);
     delays.close();
     clock.run(0);

@@ -11,12 +11,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A clock that the test advances. Threads that sleep on it run one at a time, in the order in which they are due. This makes tests deterministic and lets hours pass in milliseconds.
+ * A clock that the test advances. Threads that sleep on it run one at a time, in the order in which
+ * they are due. This makes tests deterministic and lets hours pass in milliseconds.
  */
 public final class ScriptedClock implements SleepClock {
 
   /**
-   * The timeout for tests that use this clock. It only stops a hanging test and does not check speed, because one second of work can take a minute on a busy machine.
+   * The timeout for tests that use this clock. It only stops a hanging test and does not check
+   * speed, because one second of work can take a minute on a busy machine.
    */
   public static final long TEST_SECONDS = 300;
 
@@ -28,20 +30,19 @@ public final class ScriptedClock implements SleepClock {
   private final ReentrantLock lock = new ReentrantLock();
 
   /**
-   * Only the test thread waits on this condition. Each sleeping thread has its own condition, so that it can be woken alone.
+   * Only the test thread waits on this condition. Each sleeping thread has its own condition, so
+   * that it can be woken alone.
    */
   private final Condition changed = lock.newCondition();
 
   private final Map<Thread, Sleeper> sleepers = new LinkedHashMap<>();
   private final long origin;
-  private volatile Duration dayTimeError = Duration.ZERO;
+  private volatile Duration wallClockError = Duration.ZERO;
   private long passed;
   private int awake;
   private long wakeUps;
 
-  /**
-   * The time up to which due threads may run, or -1 while the test is not advancing the clock.
-   */
+  /** The time up to which due threads may run, or -1 while the test is not advancing the clock. */
   private long end = -1;
 
   private static final class Sleeper {
@@ -55,9 +56,7 @@ public final class ScriptedClock implements SleepClock {
     }
   }
 
-  /**
-   * Creates a clock that starts 20s before its nanosecond value overflows, as a real clock may.
-   */
+  /** Creates a clock that starts 20s before its nanosecond value overflows, as a real clock may. */
   public ScriptedClock() {
     this.origin = Long.MAX_VALUE - 20_000_000_000L;
   }
@@ -72,26 +71,23 @@ public final class ScriptedClock implements SleepClock {
     }
   }
 
-  /**
-   * Returns the wall-clock time of the simulated local machine, which may jump.
-   */
+  /** Returns the wall-clock time of the simulated local machine, which may jump. */
   @Override
   public Instant instant() {
-    return rightTime().plus(dayTimeError);
+    return correctTime().plus(wallClockError);
   }
 
-  /**
-   * Returns the correct wall-clock time, as seen by machines whose clocks never jump.
-   */
-  public Instant rightTime() {
+  /** Returns the correct wall-clock time, as seen by machines whose clocks never jump. */
+  public Instant correctTime() {
     return BEGIN.plusNanos(nanoTime() - origin);
   }
 
   /**
-   * Sets the error of the wall clock. The time jumps, as it does when NTP corrects a clock that was wrong at boot.
+   * Sets the error of the wall clock. The time jumps, as it does when NTP corrects a clock that was
+   * wrong at boot.
    */
-  public void setDayTimeError(Duration error) {
-    dayTimeError = error;
+  public void setWallClockError(Duration error) {
+    wallClockError = error;
   }
 
   @Override
@@ -126,7 +122,7 @@ public final class ScriptedClock implements SleepClock {
   }
 
   @Override
-  public void nap(long nanos, BooleanSupplier still) throws InterruptedException {
+  public void nap(long nanos, BooleanSupplier shouldSleep) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
@@ -138,7 +134,7 @@ public final class ScriptedClock implements SleepClock {
     // Check the condition without the lock, because it may wait for a thread that reads this clock.
     boolean sleeps = false;
     try {
-      sleeps = still.getAsBoolean();
+      sleeps = shouldSleep.getAsBoolean();
     } finally {
       lock.lock();
       try {
@@ -153,9 +149,7 @@ public final class ScriptedClock implements SleepClock {
     }
   }
 
-  /**
-   * Registers a thread as a sleeper, so that it can be woken even before it starts to sleep.
-   */
+  /** Registers a thread as a sleeper, so that it can be woken even before it starts to sleep. */
   private Sleeper register(Thread thread, long nanos) {
     lock.lock();
     try {
@@ -194,9 +188,7 @@ public final class ScriptedClock implements SleepClock {
     }
   }
 
-  /**
-   * Advances the clock and runs the threads that become due.
-   */
+  /** Advances the clock and runs the threads that become due. */
   public void run(long nanos) {
     lock.lock();
     try {
@@ -211,9 +203,7 @@ public final class ScriptedClock implements SleepClock {
     }
   }
 
-  /**
-   * Wakes the thread that is due first. Returns false if no thread is due by {@link #end}.
-   */
+  /** Wakes the thread that is due first. Returns false if no thread is due by {@link #end}. */
   private boolean wakeNext() {
     Map.Entry<Thread, Sleeper> next = next();
     if (next == null || next.getValue().due > end) {
@@ -229,11 +219,9 @@ public final class ScriptedClock implements SleepClock {
     return true;
   }
 
-  /**
-   * Advances the clock until the condition is true. Fails the test after {@code atMostNanos}.
-   */
-  public void runUntil(String what, long atMostNanos, BooleanSupplier so) {
-    for (long step = 10_000_000, left = atMostNanos; !so.getAsBoolean(); left -= step) {
+  /** Advances the clock until the condition is true. Fails the test after {@code atMostNanos}. */
+  public void runUntil(String what, long atMostNanos, BooleanSupplier condition) {
+    for (long step = 10_000_000, left = atMostNanos; !condition.getAsBoolean(); left -= step) {
       if (left <= 0) {
         throw new AssertionError("not within " + atMostNanos / 1e9 + " s: " + what);
       }
@@ -241,10 +229,8 @@ public final class ScriptedClock implements SleepClock {
     }
   }
 
-  /**
-   * Advances the clock without running any thread, as if the whole process were paused.
-   */
-  public void standStill(long nanos) {
+  /** Advances the clock without running any thread, as if the whole process were paused. */
+  public void pauseProcess(long nanos) {
     run(0);
     lock.lock();
     try {

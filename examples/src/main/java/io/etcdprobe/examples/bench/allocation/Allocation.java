@@ -16,14 +16,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures how many bytes the writer thread allocates in the measurement loop, sampled once per second. The target is 0 bytes per operation, except in seconds with a WAL segment cut.
+ * Measures how many bytes the writer thread allocates in the measurement loop, sampled once per
+ * second. The target is 0 bytes per operation, except in seconds with a WAL segment cut.
  */
 @Command(name = "allocation", description = "Counts the bytes that the measured loop allocates.")
 public final class Allocation extends Benchmark {
 
   private static final String THREAD = "wal-writer";
 
-  private record Look(long operations, long bytes) {}
+  private record Sample(long operations, long bytes) {}
 
   @Option(names = "--pattern", description = "one of ${COMPLETION-CANDIDATES}")
   WritePattern pattern = WritePattern.FIO;
@@ -45,34 +46,35 @@ public final class Allocation extends Benchmark {
     ProbeJob job =
         new ProbeJob(directory, pattern, rate, size, seconds * 1_000_000_000L, 2_000_000_000L);
     Output out = output();
-    List<Look> looks = new ArrayList<>();
+    List<Sample> samples = new ArrayList<>();
     job.run(
         new DiskObserver() {
           @Override
           public void progress(DiskProgress progress) {
             long bytes = allocatedBytes();
             if (progress.part() != DiskProgress.Part.WARM_UP && bytes >= 0) {
-              looks.add(new Look(progress.batches(), bytes));
+              samples.add(new Sample(progress.batches(), bytes));
             }
           }
         });
-    out.table(table(looks));
+    out.table(table(samples));
     out.end();
   }
 
-  private static Table table(List<Look> looks) {
+  private static Table table(List<Sample> samples) {
     Table table =
         new Table("allocated by " + THREAD, "second", "operations", "bytes", "bytes/operation");
-    for (int i = 1; i < looks.size(); i++) {
-      long operations = looks.get(i).operations - looks.get(i - 1).operations;
-      long bytes = looks.get(i).bytes - looks.get(i - 1).bytes;
+    for (int i = 1; i < samples.size(); i++) {
+      long operations = samples.get(i).operations - samples.get(i - 1).operations;
+      long bytes = samples.get(i).bytes - samples.get(i - 1).bytes;
       table.row(i, operations, bytes, RatioMedian.of(bytes, operations));
     }
     return table;
   }
 
   /**
-   * Returns the bytes that the writer threads have allocated since they started, or -1 if none is running.
+   * Returns the bytes that the writer threads have allocated since they started, or -1 if none is
+   * running.
    */
   private static long allocatedBytes() {
     if (!(ManagementFactory.getThreadMXBean() instanceof com.sun.management.ThreadMXBean threads)) {

@@ -1,6 +1,4 @@
-/**
- * Measures the memory allocation of the measuring thread, in bytes per operation.
- */
+/** Measures the memory allocation of the measuring thread, in bytes per operation. */
 @NullMarked
 package io.etcdprobe.examples.bench.allocation;
 

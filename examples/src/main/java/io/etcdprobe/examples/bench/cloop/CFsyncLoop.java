@@ -16,7 +16,8 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * Runs examples/bench/c/fsync_loop.c, a C program that makes the same system calls as the probe's fio pattern.
+ * Runs examples/bench/c/fsync_loop.c, a C program that makes the same system calls as the probe's
+ * fio pattern.
  */
 public final class CFsyncLoop {
 
@@ -44,7 +45,7 @@ public final class CFsyncLoop {
     Process process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     cleanup.own(() -> {
-      Cleanup.end(process);
+      Cleanup.terminate(process);
       Files.deleteIfExists(file);
     });
     try (BufferedReader lines =
@@ -81,11 +82,11 @@ public final class CFsyncLoop {
     }
   }
 
-  private static void record(Map<Phase, Histogram> latency, String[] figures) {
+  private static void record(Map<Phase, Histogram> latency, String[] fields) {
     for (int i = 0; i < COLUMNS.length; i++) {
       Histogram histogram = latency.get(COLUMNS[i]);
       if (histogram != null) {
-        histogram.recordValue(Math.clamp(Long.parseLong(figures[i]), 1, LatencyRecorder.MAX_NANOS));
+        histogram.recordValue(Math.clamp(Long.parseLong(fields[i]), 1, LatencyRecorder.MAX_NANOS));
       }
     }
   }

@@ -18,7 +18,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures the sizes of the archives and packages of the last build. It also times short commands from start to exit, alternating with another build.
+ * Measures the sizes of the archives and packages of the last build. It also times short commands
+ * from start to exit, alternating with another build.
  *
  * <p>The budgets are 45 MB for the archive and 0.6s for the startup of a command.
  */
@@ -125,7 +126,7 @@ public final class SizeAndStart extends Benchmark {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
-    cleanup.own(() -> Cleanup.end(process));
+    cleanup.own(() -> Cleanup.terminate(process));
     if (process.waitFor() != 0) {
       throw new IOException(words + " failed");
     }

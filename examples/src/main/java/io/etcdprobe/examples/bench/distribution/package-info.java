@@ -1,6 +1,4 @@
-/**
- * Measures the size of the release packages and the startup time of the program.
- */
+/** Measures the size of the release packages and the startup time of the program. */
 @NullMarked
 package io.etcdprobe.examples.bench.distribution;
 

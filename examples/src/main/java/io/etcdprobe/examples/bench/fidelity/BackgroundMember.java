@@ -12,22 +12,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Runs an etcd member with its data in memory, to keep the CPUs as busy while the probe or fio is measured as while etcd is measured.
+ * Runs an etcd member with its data in memory, to keep the CPUs as busy while the probe or fio is
+ * measured as while etcd is measured.
  *
- * <p>This is needed because the clients, which usually run on other machines, use more CPU time here than etcd does. The put rate is adjusted until the CPU utilization matches that of the etcd run.
+ * <p>This is needed because the clients, which usually run on other machines, use more CPU time
+ * here than etcd does. The put rate is adjusted until the CPU utilization matches that of the etcd
+ * run.
  */
 final class BackgroundMember implements AutoCloseable {
 
   private static final Path MEMORY = Path.of("/dev/shm");
 
-  /**
-   * The time between two adjustments of the put rate.
-   */
+  /** The time between two adjustments of the put rate. */
   private static final double STEP_SECONDS = 0.5;
 
-  /**
-   * The largest factor by which one adjustment changes the put rate.
-   */
+  /** The largest factor by which one adjustment changes the put rate. */
   private static final double LARGEST_CHANGE = 1.5;
 
   private final Cleanup cleanup = new Cleanup("bench");
@@ -40,7 +39,7 @@ final class BackgroundMember implements AutoCloseable {
    * Starts the member and its clients, and returns when the warm-up is over.
    *
    * @param program the etcd executable
-   * @param busy the target CPU utilization from 0 to 1, as measured by {@link ProcessorTime}
+   * @param busy the target CPU utilization from 0 to 1, as measured by {@link CpuTime}
    * @throws IOException if there is no in-memory file system or the member does not start
    */
   BackgroundMember(String program, Load load, double busy)
@@ -53,10 +52,10 @@ final class BackgroundMember implements AutoCloseable {
       EtcdMember member =
           cleanup.own(EtcdMember.prepare(EtcdBuild.of(program), cleanup.directoryIn(MEMORY)));
       member.start();
-      LowPriority polite = cleanup.own(new LowPriority());
+      LowPriority lowPriority = cleanup.own(new LowPriority());
       puts = cleanup.own(new PutLoad(member.url(), load.valueBytes()));
       puts.run(load.rate(), Math.max(1, load.warmupSeconds()));
-      polite.renew();
+      lowPriority.renew();
     } catch (IOException | InterruptedException | RuntimeException failed) {
       cleanup.close();
       throw failed;
@@ -64,15 +63,15 @@ final class BackgroundMember implements AutoCloseable {
     clients = Thread.ofPlatform().daemon().name("shadow-clients").start(() -> put(load.rate()));
   }
 
-  private void put(int most) {
-    double rate = most;
+  private void put(int maxRate) {
+    double rate = maxRate;
     try {
       while (!ending) {
-        ProcessorTime since = ProcessorTime.now();
+        CpuTime since = CpuTime.now();
         puts.run(rate, STEP_SECONDS);
         double change = busy / Math.max(since.untilNow(), 0.01);
         rate *= Math.clamp(change, 1 / LARGEST_CHANGE, LARGEST_CHANGE);
-        rate = Math.clamp(rate, 2 / STEP_SECONDS, most);
+        rate = Math.clamp(rate, 2 / STEP_SECONDS, maxRate);
       }
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);

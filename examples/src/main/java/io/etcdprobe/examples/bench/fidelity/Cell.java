@@ -24,13 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 record Cell(int rate, int bytes, Place place, Disturbance disturbance, boolean next) {
 
-  /**
-   * The file system on which a cell runs.
-   */
+  /** The file system on which a cell runs. */
   enum Place {
-    /**
-     * The benchmark directory itself, without a loop device.
-     */
+    /** The benchmark directory itself, without a loop device. */
     OWN(null),
     EXT4(FileSystem.EXT4),
     XFS(FileSystem.XFS),
@@ -42,31 +38,24 @@ record Cell(int rate, int bytes, Place place, Disturbance disturbance, boolean n
       this.fileSystem = fileSystem;
     }
 
-    /**
-     * Returns the file system of the loop device, or null if no loop device is used.
-     */
+    /** Returns the file system of the loop device, or null if no loop device is used. */
     @Nullable FileSystem fileSystem() {
       return fileSystem;
     }
   }
 
-  /**
-   * The interference on the disk during the measurement.
-   */
+  /** The interference on the disk during the measurement. */
   enum Disturbance {
     IDLE,
-    /**
-     * The block layer limits the disk to a few hundred writes per second.
-     */
+    /** The block layer limits the disk to a few hundred writes per second. */
     THROTTLED,
-    /**
-     * Another process makes random writes to the same file system.
-     */
+    /** Another process makes random writes to the same file system. */
     NEIGHBOUR
   }
 
   /**
-   * All cells. Each value of each property appears several times. No btrfs cell is throttled, because btrfs writes from its own threads.
+   * All cells. Each value of each property appears several times. No btrfs cell is throttled,
+   * because btrfs writes from its own threads.
    */
   static final List<Cell> ALL =
       List.of(
@@ -91,9 +80,7 @@ record Cell(int rate, int bytes, Place place, Disturbance disturbance, boolean n
           new Cell(2000, 256, XFS, NEIGHBOUR, true),
           new Cell(2000, 2048, BTRFS, IDLE, false));
 
-  /**
-   * Returns the name of the cell for the command line, the results file and the tables.
-   */
+  /** Returns the name of the cell for the command line, the results file and the tables. */
   String name() {
     return (rate + "/s-" + bytes + "B-" + place + "-" + disturbance + (next ? "-next" : ""))
         .toLowerCase(Locale.ROOT);

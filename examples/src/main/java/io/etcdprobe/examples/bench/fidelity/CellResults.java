@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.etcdprobe.examples.bench.fidelity.FidelityRound.Seen;
+import io.etcdprobe.examples.bench.fidelity.FidelityRound.Measurement;
 import io.etcdprobe.examples.bench.fidelity.FidelityRound.Side;
 import io.etcdprobe.examples.bench.fidelity.SyncAccount.Sync;
 import io.etcdprobe.examples.bench.figures.LatencyFigure;
@@ -21,15 +21,14 @@ import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * Stores the results of all runs as one JSON object per line. Each line has every fdatasync of etcd and the probe, grouped by second. An interrupted benchmark resumes from this file.
+ * Stores the results of all runs as one JSON object per line. Each line has every fdatasync of etcd
+ * and the probe, grouped by second. An interrupted benchmark resumes from this file.
  */
 final class CellResults {
 
   static final LatencyFigure[] FIGURES = {LatencyFigure.MEAN, LatencyFigure.P50, LatencyFigure.P99};
 
-  /**
-   * The suffix of the JSON keys whose latencies exclude the time spent waiting for a CPU.
-   */
+  /** The suffix of the JSON keys whose latencies exclude the time spent waiting for a CPU. */
   private static final String DISK = "_disk";
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -38,7 +37,8 @@ final class CellResults {
   private final List<JsonNode> turns = new ArrayList<>();
 
   /**
-   * Reads the existing results. If a killed benchmark left an incomplete last line, appends a newline to it.
+   * Reads the existing results. If a killed benchmark left an incomplete last line, appends a
+   * newline to it.
    */
   CellResults(Path file) throws IOException {
     this.file = file;
@@ -56,9 +56,7 @@ final class CellResults {
     }
   }
 
-  /**
-   * Returns the runs of a cell that have a complete kernel trace.
-   */
+  /** Returns the runs of a cell that have a complete kernel trace. */
   List<JsonNode> of(Cell cell) {
     return turns.stream()
         .filter(turn -> turn.path("cell").asText().equals(cell.name()))
@@ -67,7 +65,8 @@ final class CellResults {
   }
 
   /**
-   * Returns the proposal size that an earlier run calibrated for this value size, or 0 if there was no such run.
+   * Returns the proposal size that an earlier run calibrated for this value size, or 0 if there was
+   * no such run.
    */
   int proposalBytes(int valueBytes) {
     return turns.stream()
@@ -78,7 +77,8 @@ final class CellResults {
   }
 
   /**
-   * Returns a program's fdatasync latencies in microseconds, with one array for each second of each run of the cell.
+   * Returns a program's fdatasync latencies in microseconds, with one array for each second of each
+   * run of the cell.
    */
   List<long[]> seconds(Cell cell, Side side) {
     return seconds(cell, side.label());
@@ -111,7 +111,7 @@ final class CellResults {
     turn.put("value_bytes", cell.bytes());
     turn.put("proposal_bytes", result.proposalBytes());
     boolean complete = true;
-    for (Map.Entry<Side, Seen> side : result.seen().entrySet()) {
+    for (Map.Entry<Side, Measurement> side : result.seen().entrySet()) {
       complete &= side.getValue().complete();
       if (side.getKey() == Side.FIO) {
         put(turn.putObject("fio"), side.getValue().wal().syncs);
@@ -137,23 +137,24 @@ final class CellResults {
   }
 
   /**
-   * Adds one array per second and pads with empty arrays, because etcd and the probe must have the same number of seconds.
+   * Adds one array per second and pads with empty arrays, because etcd and the probe must have the
+   * same number of seconds.
    */
   private static void put(
-      ArrayNode node, List<List<Sync>> bySecond, int seconds, ToLongFunction<Sync> figure) {
+      ArrayNode node, List<List<Sync>> bySecond, int seconds, ToLongFunction<Sync> metric) {
     for (int second = 0; second < seconds; second++) {
       ArrayNode times = node.addArray();
       if (second < bySecond.size()) {
-        bySecond.get(second).forEach(sync -> times.add(figure.applyAsLong(sync)));
+        bySecond.get(second).forEach(sync -> times.add(metric.applyAsLong(sync)));
       }
     }
   }
 
   private static void put(ObjectNode node, Histogram syncs) {
-    for (LatencyFigure figure : FIGURES) {
-      double nanos = figure.of(syncs);
+    for (LatencyFigure metric : FIGURES) {
+      double nanos = metric.of(syncs);
       if (!Double.isNaN(nanos)) {
-        node.put(figure.label(), Math.round(nanos));
+        node.put(metric.label(), Math.round(nanos));
       }
     }
   }

@@ -1,7 +1,7 @@
 package io.etcdprobe.examples.bench.fidelity;
 
 import io.etcdprobe.examples.bench.fidelity.FidelityRound.Load;
-import io.etcdprobe.examples.bench.fidelity.FidelityRound.Seen;
+import io.etcdprobe.examples.bench.fidelity.FidelityRound.Measurement;
 import io.etcdprobe.examples.bench.fidelity.FidelityRound.Side;
 import io.etcdprobe.examples.bench.parts.TraceFs;
 import io.etcdprobe.examples.lab.cluster.Group;
@@ -14,55 +14,58 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 
-/**
- * Runs one round of one benchmark cell on a new file system.
- */
+/** Runs one round of one benchmark cell on a new file system. */
 final class CellTurn {
 
   private static final int DISK_MIB = 1200;
 
   /**
-   * The write limit of a throttled disk. It is enough for the lighter half of the loads and is a bottleneck for the heavier half.
+   * The write limit of a throttled disk. It is enough for the lighter half of the loads and is a
+   * bottleneck for the heavier half.
    */
   private static final int WRITES_PER_SECOND = 300;
 
-  private static final int NEIGHBOUR_WRITES_PER_SECOND = 100;
+  private static final int NEIGHBOR_WRITES_PER_SECOND = 100;
 
   private final Path directory;
   private final TraceFs trace;
-  private final TraceFs beside;
+  private final TraceFs probeTrace;
   private final String etcd;
 
   /**
    * Prepares a round.
    *
-   * @param directory holds the backing files of the loop devices, and the data of cells without a loop device
+   * @param directory holds the backing files of the loop devices, and the data of cells without a
+   *     loop device
    * @param trace traces etcd and fio
-   * @param beside traces the probe
+   * @param probeTrace traces the probe
    * @param etcd the etcd executable
    */
-  CellTurn(Path directory, TraceFs trace, TraceFs beside, String etcd) {
+  CellTurn(Path directory, TraceFs trace, TraceFs probeTrace, String etcd) {
     this.directory = directory;
     this.trace = trace;
-    this.beside = beside;
+    this.probeTrace = probeTrace;
     this.etcd = etcd;
   }
 
   /**
    * The result of one round.
    *
-   * @param proposalBytes the probe's calibrated proposal size, which later rounds with the same value size reuse
-   * @param seen the kernel's measurements for each program. fio runs only in the first round of a cell.
+   * @param proposalBytes the probe's calibrated proposal size, which later rounds with the same
+   *     value size reuse
+   * @param seen the kernel's measurements for each program. fio runs only in the first round of a
+   *     cell.
    */
-  record Result(int proposalBytes, Map<Side, Seen> seen) {}
+  record Result(int proposalBytes, Map<Side, Measurement> seen) {}
 
   /**
    * Runs one round.
    *
    * @param first whether this is the first round of the cell
-   * @param proposalBytes the proposal size that an earlier round calibrated for this value size, or 0 to calibrate it now
+   * @param proposalBytes the proposal size that an earlier round calibrated for this value size, or
+   *     0 to calibrate it now
    */
-  Result play(Cell cell, boolean first, int seconds, int proposalBytes) throws Exception {
+  Result run(Cell cell, boolean first, int seconds, int proposalBytes) throws Exception {
     try (Cleanup cleanup = new Cleanup("bench")) {
       Scratch scratch = cleanup.own(new Scratch(directory));
       Group group = cleanup.own(new Group(scratch.name(), "sides"));
@@ -104,7 +107,7 @@ final class CellTurn {
       } else {
         round.calibrated(proposalBytes);
       }
-      Map<Side, Seen> seen = new EnumMap<>(round.together(beside));
+      Map<Side, Measurement> seen = new EnumMap<>(round.together(probeTrace));
       if (first) {
         seen.put(Side.FIO, round.alone());
       }
@@ -124,7 +127,7 @@ final class CellTurn {
                 "--size=64m",
                 "--ioengine=psync",
                 "--fdatasync=4",
-                "--rate_iops=" + NEIGHBOUR_WRITES_PER_SECOND,
+                "--rate_iops=" + NEIGHBOR_WRITES_PER_SECOND,
                 "--time_based",
                 "--runtime=3600")
             .directory(scratch.directory().toFile())
@@ -132,7 +135,7 @@ final class CellTurn {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
     cleanup.own(() -> {
-      Cleanup.end(fio);
+      Cleanup.terminate(fio);
       Cleanup.removeTree(place);
     });
   }

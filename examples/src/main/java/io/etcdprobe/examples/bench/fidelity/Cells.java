@@ -19,7 +19,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Runs the {@link Fidelity} comparison in 20 setups (cells) that vary the load, the file system, the disk interference and the etcd version.
+ * Runs the {@link Fidelity} comparison in 20 setups (cells) that vary the load, the file system,
+ * the disk interference and the etcd version.
  */
 @Command(
     name = "fidelity-cells",
@@ -27,7 +28,8 @@ import picocli.CommandLine.Option;
 public final class Cells extends Benchmark {
 
   /**
-   * The minimum number of etcd's fdatasyncs that must exceed a limit before the two fractions are compared.
+   * The minimum number of etcd's fdatasyncs that must exceed a limit before the two fractions are
+   * compared.
    */
   private static final int ENOUGH_EVENTS = 20;
 
@@ -79,7 +81,7 @@ public final class Cells extends Benchmark {
       throw invalid("no cell matches the options");
     }
     if (rounds > 0) {
-      play(directory, cells, results, out);
+      runRounds(directory, cells, results, out);
     }
     Table fdatasync = table("WAL fdatasync, probe / etcd", "etcd's p50 µs", "mean", "p50", "p99");
     Table disk = table("the same without waits for a processor", "mean", "p50", "p99");
@@ -106,7 +108,7 @@ public final class Cells extends Benchmark {
     out.end();
   }
 
-  private void play(Path directory, List<Cell> cells, CellResults results, Output out)
+  private void runRounds(Path directory, List<Cell> cells, CellResults results, Output out)
       throws Exception {
     String missing = TraceFs.missing(FidelityRound.EVENTS);
     if (!missing.isEmpty()) {
@@ -116,28 +118,28 @@ public final class Cells extends Benchmark {
       List<String> events = new ArrayList<>(FidelityRound.EVENTS);
       events.addAll(FidelityRound.SCHEDULER);
       TraceFs trace = cleanup.own(new TraceFs(events));
-      TraceFs beside = cleanup.own(new TraceFs(events));
+      TraceFs probeTrace = cleanup.own(new TraceFs(events));
       for (int number = 1; number <= rounds; number++) {
         for (Cell cell : cells) {
           if (results.of(cell).size() >= number) {
             continue;
           }
           out.progress("round %d of %d: %s".formatted(number, rounds, cell.name()));
-          CellTurn turn = new CellTurn(directory, trace, beside, cell.next() ? next : "etcd");
+          CellTurn turn = new CellTurn(directory, trace, probeTrace, cell.next() ? next : "etcd");
           results.add(
               cell,
-              turn.play(cell, number == 1, seconds, results.proposalBytes(cell.bytes())),
+              turn.run(cell, number == 1, seconds, results.proposalBytes(cell.bytes())),
               seconds);
         }
       }
     }
   }
 
-  private static Table table(String title, String... figures) {
+  private static Table table(String title, String... metrics) {
     List<String> columns = new ArrayList<>(List.of("cell", "seconds"));
-    for (String figure : figures) {
-      columns.add(figure);
-      if (!figure.contains("µs")) {
+    for (String metric : metrics) {
+      columns.add(metric);
+      if (!metric.contains("µs")) {
         columns.add("at least");
         columns.add("at most");
       }
@@ -187,10 +189,10 @@ public final class Cells extends Benchmark {
         reported(first, "p99"));
   }
 
-  private static double reported(JsonNode turn, String figure) {
+  private static double reported(JsonNode turn, String metric) {
     return RatioMedian.of(
-        turn.path("reported").path(figure).asDouble(Double.NaN),
-        turn.path("kernel").path(figure).asDouble(Double.NaN));
+        turn.path("reported").path(metric).asDouble(Double.NaN),
+        turn.path("kernel").path(metric).asDouble(Double.NaN));
   }
 
   private static void add(List<Object> row, PairedRatio.Estimate estimate) {

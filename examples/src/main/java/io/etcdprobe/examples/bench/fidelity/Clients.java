@@ -5,7 +5,8 @@ import io.etcdprobe.examples.bench.parts.PutLoad;
 import java.io.IOException;
 
 /**
- * Sends puts to a member until it is closed. The rate is the load's rate plus one per second. At exactly the probe's rate, the two would stay in phase, and one might always wait for the other.
+ * Sends puts to a member until it is closed. The rate is the load's rate plus one per second. At
+ * exactly the probe's rate, the two would stay in phase, and one might always wait for the other.
  */
 final class Clients implements AutoCloseable {
 
@@ -13,9 +14,7 @@ final class Clients implements AutoCloseable {
   private final Thread thread;
   private volatile boolean ending;
 
-  /**
-   * Sends puts for the warm-up period, then continues in a background thread.
-   */
+  /** Sends puts for the warm-up period, then continues in a background thread. */
   Clients(String url, Load load) throws InterruptedException {
     puts = new PutLoad(url, load.valueBytes());
     puts.run(load.rate(), Math.max(1, load.warmupSeconds()));
@@ -32,9 +31,7 @@ final class Clients implements AutoCloseable {
     }
   }
 
-  /**
-   * Throws an exception if any put has failed.
-   */
+  /** Throws an exception if any put has failed. */
   void check() throws IOException {
     if (puts.failed() > 0) {
       throw new IOException("etcd failed " + puts.failed() + " puts");

@@ -8,23 +8,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tracks which file each descriptor of a process refers to. It checks ten times per second, because etcd's descriptors change at a WAL segment cut.
+ * Tracks which file each descriptor of a process refers to. It checks ten times per second, because
+ * etcd's descriptors change at a WAL segment cut.
  */
 final class DescriptorWatch implements AutoCloseable {
 
   private static final long INTERVAL_MILLIS = 100;
 
-  /**
-   * The purpose of an etcd file. The probe uses the same file names as etcd.
-   */
+  /** The purpose of an etcd file. The probe uses the same file names as etcd. */
   enum Role {
     WAL,
     DATABASE,
     OTHER;
 
-    /**
-     * Returns the role of a file, given the target of its descriptor's symbolic link.
-     */
+    /** Returns the role of a file, given the target of its descriptor's symbolic link. */
     static Role of(String link) {
       String path = link.endsWith(" (deleted)") ? link.substring(0, link.length() - 10) : link;
       if (path.endsWith("/db")) {
@@ -48,7 +45,7 @@ final class DescriptorWatch implements AutoCloseable {
   private void run() {
     try {
       while (!stopped) {
-        look();
+        scan();
         Thread.sleep(INTERVAL_MILLIS);
       }
     } catch (InterruptedException end) {
@@ -56,7 +53,7 @@ final class DescriptorWatch implements AutoCloseable {
     }
   }
 
-  private synchronized void look() {
+  private synchronized void scan() {
     long micros = System.nanoTime() / 1000;
     try (DirectoryStream<Path> links = Files.newDirectoryStream(table)) {
       for (Path link : links) {
@@ -80,7 +77,8 @@ final class DescriptorWatch implements AutoCloseable {
   }
 
   /**
-   * Returns the role that a descriptor had at the given time, according to the last check before that time.
+   * Returns the role that a descriptor had at the given time, according to the last check before
+   * that time.
    */
   synchronized Role role(long descriptor, long micros) {
     TreeMap<Long, Role> roles = seen.get(descriptor);

@@ -1,7 +1,7 @@
 package io.etcdprobe.examples.bench.fidelity;
 
 import io.etcdprobe.examples.bench.fidelity.FidelityRound.Load;
-import io.etcdprobe.examples.bench.fidelity.FidelityRound.Seen;
+import io.etcdprobe.examples.bench.fidelity.FidelityRound.Measurement;
 import io.etcdprobe.examples.bench.fidelity.FidelityRound.Side;
 import io.etcdprobe.examples.bench.figures.Benchmark;
 import io.etcdprobe.examples.bench.figures.LatencyFigure;
@@ -19,7 +19,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Compares the probe's fdatasync latency with etcd's. Three programs take turns on one disk: a real etcd member under a put load, the probe at the same load, and the fio recipe. All three are measured with a kernel trace of their fdatasync calls.
+ * Compares the probe's fdatasync latency with etcd's. Three programs take turns on one disk: a real
+ * etcd member under a put load, the probe at the same load, and the fio recipe. All three are
+ * measured with a kernel trace of their fdatasync calls.
  *
  * <p>The target is a probe-to-etcd ratio between 0.80 and 1.25 for the mean, p50 and p99.
  */
@@ -81,7 +83,7 @@ public final class Fidelity extends Benchmark {
     FidelityTables tables = new FidelityTables(rate, FIGURES);
     List<Side> order = new ArrayList<>(List.of(Side.values()));
     for (int number = 1; number <= rounds; number++) {
-      Map<Side, Seen> seen = new EnumMap<>(Side.class);
+      Map<Side, Measurement> seen = new EnumMap<>(Side.class);
       for (Side side : order) {
         out.progress("round %d of %d: %s".formatted(number, rounds, side.label()));
         seen.put(side, round.measure(side));

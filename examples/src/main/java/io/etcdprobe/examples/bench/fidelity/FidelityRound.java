@@ -23,13 +23,12 @@ import java.util.Set;
 import org.HdrHistogram.Histogram;
 
 /**
- * Runs each program of the comparison once and measures it with a kernel trace. Each run starts with an empty directory and leaves it empty.
+ * Runs each program of the comparison once and measures it with a kernel trace. Each run starts
+ * with an empty directory and leaves it empty.
  */
 final class FidelityRound {
 
-  /**
-   * One of the programs whose writes are compared.
-   */
+  /** One of the programs whose writes are compared. */
   enum Side {
     ETCD("etcd"),
     PROBE("probe"),
@@ -52,10 +51,11 @@ final class FidelityRound {
    * @param wal the calls on the WAL files, or on the single file of fio
    * @param database the calls on the bbolt database file
    * @param proposals the number of completed puts, or of proposals made durable
-   * @param reported the WAL fdatasync latencies that the program itself reported. It is empty for etcd and fio.
+   * @param reported the WAL fdatasync latencies that the program itself reported. It is empty for
+   *     etcd and fio.
    * @param complete false if the kernel dropped trace events
    */
-  record Seen(
+  record Measurement(
       SyncAccount.Files wal,
       SyncAccount.Files database,
       long proposals,
@@ -67,19 +67,13 @@ final class FidelityRound {
     }
   }
 
-  /**
-   * The put load and the duration of one run.
-   */
+  /** The put load and the duration of one run. */
   record Load(int rate, int valueBytes, int seconds, int warmupSeconds) {}
 
-  /**
-   * The kernel events to trace.
-   */
+  /** The kernel events to trace. */
   static final List<String> EVENTS = TraceFs.calls("fdatasync", "write", "pwrite64");
 
-  /**
-   * The scheduler events that show how long a thread waited for a CPU.
-   */
+  /** The scheduler events that show how long a thread waited for a CPU. */
   static final List<String> SCHEDULER = List.of("sched/sched_waking", "sched/sched_switch");
 
   private static final int CALIBRATION_SECONDS = 3;
@@ -96,29 +90,24 @@ final class FidelityRound {
   /**
    * The settings for the probe and fio runs, derived from the etcd run.
    *
-   * @param proposalBytes the proposal size at which the probe's WAL grows as much per proposal as etcd's WAL grows per put. It differs from the value size, because a put request contains more than the value.
-   * @param busy the CPU utilization during the etcd run, from 0 to 1, as measured by {@link ProcessorTime}
+   * @param proposalBytes the proposal size at which the probe's WAL grows as much per proposal as
+   *     etcd's WAL grows per put. It differs from the value size, because a put request contains
+   *     more than the value.
+   * @param busy the CPU utilization during the etcd run, from 0 to 1, as measured by {@link
+   *     CpuTime}
    */
   record Calibration(int proposalBytes, double busy) {}
 
-  /**
-   * The environment in which the compared programs run.
-   */
+  /** The environment in which the compared programs run. */
   interface Surroundings {
 
-    /**
-     * Uses the etcd on the PATH and does not move processes to a cgroup.
-     */
+    /** Uses the etcd on the PATH and does not move processes to a cgroup. */
     Surroundings PLAIN = pid -> {};
 
-    /**
-     * Prepares a process before it starts its work, for example by moving it to a cgroup.
-     */
+    /** Prepares a process before it starts its work, for example by moving it to a cgroup. */
     void admit(long pid) throws IOException;
 
-    /**
-     * Returns the etcd executable to run.
-     */
+    /** Returns the etcd executable to run. */
     default String etcd() {
       return "etcd";
     }
@@ -134,9 +123,7 @@ final class FidelityRound {
     this.calibration = new Calibration(load.valueBytes, 0);
   }
 
-  /**
-   * Reuses a proposal size that {@link #calibrate} found earlier.
-   */
+  /** Reuses a proposal size that {@link #calibrate} found earlier. */
   void calibrated(int proposalBytes) {
     calibration = new Calibration(proposalBytes, calibration.busy);
   }
@@ -146,7 +133,8 @@ final class FidelityRound {
   }
 
   /**
-   * Runs etcd and the probe briefly to find the proposal size and CPU utilization that match etcd's.
+   * Runs etcd and the probe briefly to find the proposal size and CPU utilization that match
+   * etcd's.
    */
   void calibrate() throws Exception {
     Load shortly = new Load(load.rate, load.valueBytes, CALIBRATION_SECONDS, 2);
@@ -157,7 +145,7 @@ final class FidelityRound {
             Math.max(1, (int) Math.round(load.valueBytes + wanted - had)), calibration.busy);
   }
 
-  Seen measure(Side side) throws Exception {
+  Measurement measure(Side side) throws Exception {
     settle();
     if (side == Side.ETCD) {
       return etcd(load);
@@ -171,9 +159,9 @@ final class FidelityRound {
   /**
    * Runs etcd and the probe at the same time and measures each of them separately.
    *
-   * @param beside the trace for the probe, because the round's own trace follows etcd
+   * @param probeTrace the trace for the probe, because the round's own trace follows etcd
    */
-  Map<Side, Seen> together(TraceFs beside) throws Exception {
+  Map<Side, Measurement> together(TraceFs probeTrace) throws Exception {
     settle();
     try (EtcdMember member =
         cleanup.own(EtcdMember.prepare(EtcdBuild.of(surroundings.etcd()), directory))) {
@@ -181,15 +169,15 @@ final class FidelityRound {
       trace.follow(Set.of(member.pid()));
       member.start();
       try (DescriptorWatch etcds = new DescriptorWatch(member.pid());
-          LowPriority polite = new LowPriority();
+          LowPriority lowPriority = new LowPriority();
           Clients clients = cleanup.own(new Clients(member.url(), load));
           ProbeProcess probe = cleanup.own(new ProbeProcess(job(load)));
           DescriptorWatch probes = new DescriptorWatch(probe.pid())) {
-        polite.renew();
+        lowPriority.renew();
         surroundings.admit(probe.pid());
-        beside.follow(Set.of(probe.pid()));
+        probeTrace.follow(Set.of(probe.pid()));
         ProbeResult result = probe.run(load.warmupSeconds + load.seconds + 60L);
-        SyncAccount ours = account(beside, result.fromNanos(), result.toNanos(), probes);
+        SyncAccount ours = account(probeTrace, result.fromNanos(), result.toNanos(), probes);
         SyncAccount theirs = account(trace, result.fromNanos(), result.toNanos(), etcds);
         clients.check();
         return Map.of(
@@ -201,16 +189,15 @@ final class FidelityRound {
     }
   }
 
-  /**
-   * Measures fio with nothing else running, which is how users run it before they install etcd.
-   */
-  Seen alone() throws Exception {
+  /** Measures fio with nothing else running, which is how users run it before they install etcd. */
+  Measurement alone() throws Exception {
     settle();
     return fio();
   }
 
   /**
-   * Waits until the disk has finished deleting the files of the previous run. With the discard mount option, the file system discards freed segments only after the commit that freed them.
+   * Waits until the disk has finished deleting the files of the previous run. With the discard
+   * mount option, the file system discards freed segments only after the commit that freed them.
    */
   private void settle() throws IOException, InterruptedException {
     try (FileChannel channel = FileChannel.open(directory)) {
@@ -219,18 +206,18 @@ final class FidelityRound {
     Thread.sleep(SETTLE_MILLIS);
   }
 
-  private Seen etcd(Load load) throws Exception {
+  private Measurement etcd(Load load) throws Exception {
     try (EtcdMember member =
         cleanup.own(EtcdMember.prepare(EtcdBuild.of(surroundings.etcd()), directory))) {
       surroundings.admit(member.pid());
       trace.follow(Set.of(member.pid()));
       member.start();
       try (DescriptorWatch descriptors = new DescriptorWatch(member.pid());
-          LowPriority polite = new LowPriority();
+          LowPriority lowPriority = new LowPriority();
           PutLoad puts = new PutLoad(member.url(), load.valueBytes)) {
         puts.run(load.rate, Math.max(1, load.warmupSeconds));
-        polite.renew();
-        ProcessorTime since = ProcessorTime.now();
+        lowPriority.renew();
+        CpuTime since = CpuTime.now();
         long from = System.nanoTime();
         long answered = puts.run(load.rate, load.seconds);
         calibration = new Calibration(calibration.proposalBytes, since.untilNow());
@@ -253,7 +240,7 @@ final class FidelityRound {
         load.warmupSeconds * 1_000_000_000L);
   }
 
-  private Seen probe(Load load) throws Exception {
+  private Measurement probe(Load load) throws Exception {
     try (ProbeProcess probe = cleanup.own(new ProbeProcess(job(load)));
         DescriptorWatch descriptors = new DescriptorWatch(probe.pid())) {
       surroundings.admit(probe.pid());
@@ -264,7 +251,7 @@ final class FidelityRound {
     }
   }
 
-  private Seen fio() throws Exception {
+  private Measurement fio() throws Exception {
     try (FioRecipe fio = cleanup.own(new FioRecipe(directory))) {
       surroundings.admit(fio.pid());
       trace.follow(Set.of(fio.pid()));
@@ -284,8 +271,8 @@ final class FidelityRound {
     return account;
   }
 
-  private static Seen seen(SyncAccount account, long proposals, Histogram reported) {
-    return new Seen(
+  private static Measurement seen(SyncAccount account, long proposals, Histogram reported) {
+    return new Measurement(
         account.of(Role.WAL), account.of(Role.DATABASE), proposals, reported, account.complete());
   }
 }

@@ -1,6 +1,6 @@
 package io.etcdprobe.examples.bench.fidelity;
 
-import io.etcdprobe.examples.bench.fidelity.FidelityRound.Seen;
+import io.etcdprobe.examples.bench.fidelity.FidelityRound.Measurement;
 import io.etcdprobe.examples.bench.fidelity.FidelityRound.Side;
 import io.etcdprobe.examples.bench.figures.LatencyFigure;
 import io.etcdprobe.examples.bench.figures.Output;
@@ -24,7 +24,7 @@ final class FidelityTables {
   private final RatioTable reportedRatios;
   private boolean complete = true;
 
-  FidelityTables(int rate, LatencyFigure... figures) {
+  FidelityTables(int rate, LatencyFigure... metrics) {
     syncs =
         new Table(
             "fdatasync by the kernel's account, µs, at " + rate + " puts/s",
@@ -51,37 +51,37 @@ final class FidelityTables {
             "db commits",
             "db writes/commit",
             "db B/commit");
-    walRatios = new RatioTable("WAL fdatasync, ratio to etcd", "etcd", figures);
-    databaseRatios = new RatioTable("bbolt fdatasync, ratio to etcd", "etcd", figures);
+    walRatios = new RatioTable("WAL fdatasync, ratio to etcd", "etcd", metrics);
+    databaseRatios = new RatioTable("bbolt fdatasync, ratio to etcd", "etcd", metrics);
     reportedRatios =
         new RatioTable(
-            "the probe's own histogram, ratio to the kernel's account", "kernel", figures);
+            "the probe's own histogram, ratio to the kernel's account", "kernel", metrics);
   }
 
-  void add(int round, Map<Side, Seen> all) {
-    Seen etcd = seen(all, Side.ETCD);
+  void add(int round, Map<Side, Measurement> all) {
+    Measurement etcd = seen(all, Side.ETCD);
     for (Side side : Side.values()) {
-      Seen seen = seen(all, side);
+      Measurement seen = seen(all, side);
       complete &= seen.complete();
       addRows(round, side, seen);
       if (side != Side.ETCD) {
         walRatios.add(round, side.label(), seen.wal().syncs, etcd.wal().syncs);
       }
     }
-    Seen probe = seen(all, Side.PROBE);
+    Measurement probe = seen(all, Side.PROBE);
     databaseRatios.add(round, "probe", probe.database().syncs, etcd.database().syncs);
     reportedRatios.add(round, "probe", probe.reported(), probe.wal().syncs);
   }
 
-  private static Seen seen(Map<Side, Seen> all, Side side) {
-    Seen seen = all.get(side);
+  private static Measurement seen(Map<Side, Measurement> all, Side side) {
+    Measurement seen = all.get(side);
     if (seen == null) {
       throw new IllegalArgumentException("no turn of " + side);
     }
     return seen;
   }
 
-  private void addRows(int round, Side side, Seen seen) {
+  private void addRows(int round, Side side, Measurement seen) {
     Histogram wal = seen.wal().syncs;
     Histogram database = seen.database().syncs;
     syncs.row(
@@ -110,8 +110,8 @@ final class FidelityTables {
         RatioMedian.of(seen.database().writtenBytes, commits));
   }
 
-  private static double micros(LatencyFigure figure, Histogram histogram) {
-    return figure.of(histogram) / NANOS_PER_MICRO;
+  private static double micros(LatencyFigure metric, Histogram histogram) {
+    return metric.of(histogram) / NANOS_PER_MICRO;
   }
 
   void print(Output out) {

@@ -14,29 +14,24 @@ import java.util.function.BiFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * Computes the duration of each fdatasync and the bytes written from the kernel trace of one process. It covers one time window and counts the WAL and the database separately.
+ * Computes the duration of each fdatasync and the bytes written from the kernel trace of one
+ * process. It covers one time window and counts the WAL and the database separately.
  *
  * <p>An fdatasync counts only if it starts and ends within the window.
  */
 final class SyncAccount {
 
-  /**
-   * The statistics of the system calls on all files that have the same role.
-   */
+  /** The statistics of the system calls on all files that have the same role. */
   static final class Files {
     final Histogram syncs = LatencyRecorder.emptyHistogram();
 
-    /**
-     * The fdatasync calls, grouped by the second of the window in which they started.
-     */
+    /** The fdatasync calls, grouped by the second of the window in which they started. */
     final List<List<Sync>> bySecond = new ArrayList<>();
 
     long writes;
     long writtenBytes;
 
-    /**
-     * Returns the mean size of a write in bytes, or 0 if there were no writes.
-     */
+    /** Returns the mean size of a write in bytes, or 0 if there were no writes. */
     double meanWriteBytes() {
       return writes == 0 ? 0 : (double) writtenBytes / writes;
     }
@@ -46,14 +41,13 @@ final class SyncAccount {
    * One fdatasync call.
    *
    * @param micros the time from entry to exit, in microseconds
-   * @param waited the microseconds of that time in which the thread was runnable but waiting for a CPU. It is 0 if the trace has no scheduler events.
+   * @param waited the microseconds of that time in which the thread was runnable but waiting for a
+   *     CPU. It is 0 if the trace has no scheduler events.
    */
   record Sync(long micros, long waited) {}
 
-  /**
-   * An fdatasync call that has not returned yet.
-   */
-  private static final class Begun {
+  /** An fdatasync call that has not returned yet. */
+  private static final class PendingSync {
 
     private static final long NOT_READY = -1;
 
@@ -62,7 +56,7 @@ final class SyncAccount {
     private long readySince = NOT_READY;
     private long waited;
 
-    Begun(long micros, Role role) {
+    PendingSync(long micros, Role role) {
       this.micros = micros;
       this.role = role;
     }
@@ -84,7 +78,7 @@ final class SyncAccount {
   private final long fromMicros;
   private final long toMicros;
   private final BiFunction<Long, Long, Role> roles;
-  private final Map<Integer, Begun> underWay = new HashMap<>();
+  private final Map<Integer, PendingSync> inProgress = new HashMap<>();
   private final Map<Role, Files> files = new EnumMap<>(Role.class);
   private boolean complete = true;
 
@@ -122,11 +116,12 @@ final class SyncAccount {
 
   private void sync(TraceLine line) {
     if (line.entry()) {
-      underWay.put(
-          line.thread(), new Begun(line.micros(), roles.apply(line.descriptor(), line.micros())));
+      inProgress.put(
+          line.thread(),
+          new PendingSync(line.micros(), roles.apply(line.descriptor(), line.micros())));
       return;
     }
-    Begun begun = underWay.remove(line.thread());
+    PendingSync begun = inProgress.remove(line.thread());
     if (begun != null && within(begun.micros) && within(line.micros()) && line.result() == 0) {
       long took = line.micros() - begun.micros;
       of(begun.role).syncs.recordValue(Math.max(1, took * 1000));
@@ -140,12 +135,12 @@ final class SyncAccount {
   }
 
   private void schedule(String text) {
-    if (underWay.isEmpty()) {
+    if (inProgress.isEmpty()) {
       return;
     }
     WakingLine waking = WakingLine.parse(text);
     if (waking != null) {
-      Begun woken = underWay.get(waking.thread());
+      PendingSync woken = inProgress.get(waking.thread());
       if (woken != null) {
         woken.ready(waking.micros());
       }
@@ -155,11 +150,11 @@ final class SyncAccount {
     if (line == null) {
       return;
     }
-    Begun previous = underWay.get(line.previous());
+    PendingSync previous = inProgress.get(line.previous());
     if (previous != null && line.ready()) {
       previous.ready(line.micros());
     }
-    Begun next = underWay.get(line.next());
+    PendingSync next = inProgress.get(line.next());
     if (next != null) {
       next.runs(line.micros());
     }
@@ -185,9 +180,7 @@ final class SyncAccount {
     return found;
   }
 
-  /**
-   * Returns false if the kernel's trace buffer overflowed and events were lost.
-   */
+  /** Returns false if the kernel's trace buffer overflowed and events were lost. */
   boolean complete() {
     return complete;
   }

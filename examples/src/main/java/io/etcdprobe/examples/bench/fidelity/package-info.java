@@ -1,6 +1,4 @@
-/**
- * Compares the probe's fdatasync latency with etcd's, as measured by a kernel trace.
- */
+/** Compares the probe's fdatasync latency with etcd's, as measured by a kernel trace. */
 @NullMarked
 package io.etcdprobe.examples.bench.fidelity;
 

@@ -7,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/**
- * Describes the machine and the disk of a benchmark in one line.
- */
+/** Describes the machine and the disk of a benchmark in one line. */
 public final class Host {
 
   private Host() {}

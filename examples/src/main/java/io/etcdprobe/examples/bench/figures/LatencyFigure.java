@@ -2,9 +2,7 @@ package io.etcdprobe.examples.bench.figures;
 
 import org.HdrHistogram.AbstractHistogram;
 
-/**
- * A statistic of a latency distribution, used to compare two tools.
- */
+/** A statistic of a latency distribution, used to compare two tools. */
 public enum LatencyFigure {
   MEAN("mean", -1),
   P50("p50", 50),
@@ -24,9 +22,7 @@ public enum LatencyFigure {
     return label;
   }
 
-  /**
-   * Returns this statistic in nanoseconds, or NaN if the histogram is empty.
-   */
+  /** Returns this statistic in nanoseconds, or NaN if the histogram is empty. */
   public double of(AbstractHistogram histogram) {
     if (histogram.getTotalCount() == 0) {
       return Double.NaN;

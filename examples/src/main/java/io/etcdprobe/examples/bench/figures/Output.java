@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Prints the output of a benchmark, which consists of a host description, tables and notes. Text is printed immediately. With {@code --json}, a single object is printed at the end instead. Progress always goes to standard error.
+ * Prints the output of a benchmark, which consists of a host description, tables and notes. Text is
+ * printed immediately. With {@code --json}, a single object is printed at the end instead. Progress
+ * always goes to standard error.
  */
 @SuppressWarnings("SystemOut") // This class prints a command's output.
 public final class Output {
@@ -25,9 +27,7 @@ public final class Output {
     }
   }
 
-  /**
-   * Prints a progress line to standard error.
-   */
+  /** Prints a progress line to standard error. */
   public void progress(String line) {
     System.err.println(line);
   }

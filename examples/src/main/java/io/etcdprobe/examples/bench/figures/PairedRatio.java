@@ -7,9 +7,13 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Computes ratios between two sets of latencies that were measured at the same time, second by second. Noise on the machine affects both sets and cancels out, whereas it would dominate the ratio of alternating measurements.
+ * Computes ratios between two sets of latencies that were measured at the same time, second by
+ * second. Noise on the machine affects both sets and cancels out, whereas it would dominate the
+ * ratio of alternating measurements.
  *
- * <p>The confidence interval comes from a block bootstrap. Whole seconds are resampled with replacement, for both sets together, because successive latencies are correlated (Künsch, The jackknife and the bootstrap for general stationary observations, 1989).
+ * <p>The confidence interval comes from a block bootstrap. Whole seconds are resampled with
+ * replacement, for both sets together, because successive latencies are correlated (Künsch, The
+ * jackknife and the bootstrap for general stationary observations, 1989).
  */
 public final class PairedRatio {
 
@@ -41,22 +45,19 @@ public final class PairedRatio {
   }
 
   /**
-   * A ratio with its 95% confidence interval. The values are NaN if there is too little data to compare.
+   * A ratio with its 95% confidence interval. The values are NaN if there is too little data to
+   * compare.
    *
    * @param ratio ours divided by theirs, computed from all latencies
    */
   public record Estimate(double ratio, double atLeast, double atMost) {}
 
-  /**
-   * Computes a statistic of the latencies, weighting each by how often its second was drawn.
-   */
+  /** Computes a statistic of the latencies, weighting each by how often its second was drawn. */
   private interface Statistic {
     double of(Times times, int[] drawn);
   }
 
-  /**
-   * Returns the ratio of the means.
-   */
+  /** Returns the ratio of the means. */
   public Estimate means() {
     return estimate(Times::mean);
   }
@@ -70,9 +71,7 @@ public final class PairedRatio {
     return estimate((times, drawn) -> times.quantile(drawn, quantile));
   }
 
-  /**
-   * Returns the ratio of the fractions of latencies that exceed a limit.
-   */
+  /** Returns the ratio of the fractions of latencies that exceed a limit. */
   public Estimate sharesOver(long limit) {
     return estimate((times, drawn) -> times.shareOver(drawn, limit));
   }
@@ -98,16 +97,12 @@ public final class PairedRatio {
     return RatioMedian.of(statistic.of(ours, drawn), statistic.of(theirs, drawn));
   }
 
-  /**
-   * The latencies of one program, in ascending order.
-   */
+  /** The latencies of one program, in ascending order. */
   private static final class Times {
 
     private final long[] times;
 
-    /**
-     * The second in which each latency was measured.
-     */
+    /** The second in which each latency was measured. */
     private final int[] seconds;
 
     Times(List<long[]> bySecond) {

@@ -3,7 +3,8 @@ package io.etcdprobe.examples.bench.figures;
 import java.util.Arrays;
 
 /**
- * Summarizes the ratios of alternating rounds by their median, so that a single noisy round does not decide the result.
+ * Summarizes the ratios of alternating rounds by their median, so that a single noisy round does
+ * not decide the result.
  */
 public final class RatioMedian {
 
@@ -12,14 +13,16 @@ public final class RatioMedian {
   private RatioMedian() {}
 
   /**
-   * Returns {@code ours / theirs}, or NaN if {@code theirs} is not positive or {@code ours} is not finite.
+   * Returns {@code ours / theirs}, or NaN if {@code theirs} is not positive or {@code ours} is not
+   * finite.
    */
   public static double of(double ours, double theirs) {
     return theirs > 0 && Double.isFinite(ours) ? ours / theirs : Double.NaN;
   }
 
   /**
-   * Returns the median, ignoring NaN values. For an even number of values, it is the mean of the middle two. Returns NaN if there are no values.
+   * Returns the median, ignoring NaN values. For an even number of values, it is the mean of the
+   * middle two. Returns NaN if there are no values.
    */
   public static double median(double... values) {
     double[] sorted =
@@ -32,11 +35,15 @@ public final class RatioMedian {
   }
 
   /**
-   * Returns an interval that contains the true median with at least 95% confidence, for any distribution. NaN values are ignored.
+   * Returns an interval that contains the true median with at least 95% confidence, for any
+   * distribution. NaN values are ignored.
    *
-   * <p>The interval excludes the same number of values at each end. That number comes from the binomial distribution with one fair coin toss per value (the inverted sign test; Conover, Practical Nonparametric Statistics, section 3.2).
+   * <p>The interval excludes the same number of values at each end. That number comes from the
+   * binomial distribution with one fair coin toss per value (the inverted sign test; Conover,
+   * Practical Nonparametric Statistics, section 3.2).
    *
-   * @return the lower and upper bound. Both are NaN for fewer than six values, which is too few for 95% confidence.
+   * @return the lower and upper bound. Both are NaN for fewer than six values, which is too few for
+   *     95% confidence.
    */
   public static double[] intervalOfMedian(double... values) {
     double[] sorted =
@@ -48,7 +55,8 @@ public final class RatioMedian {
   }
 
   /**
-   * Returns how many values to exclude at each end, or -1 if even the full range gives less than 95% confidence.
+   * Returns how many values to exclude at each end, or -1 if even the full range gives less than
+   * 95% confidence.
    */
   private static int outside(int values) {
     double logOfAll = values * Math.log(2);

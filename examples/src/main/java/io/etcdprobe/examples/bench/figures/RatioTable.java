@@ -9,13 +9,13 @@ import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * Builds a table of latency ratios with one row per round. Summary rows follow for each comparison. They show the median of the ratios, its 95% confidence interval (if there are enough rounds), and the ratio of the pooled samples of all rounds.
+ * Builds a table of latency ratios with one row per round. Summary rows follow for each comparison.
+ * They show the median of the ratios, its 95% confidence interval (if there are enough rounds), and
+ * the ratio of the pooled samples of all rounds.
  */
 public final class RatioTable {
 
-  /**
-   * The results of one comparison across all rounds.
-   */
+  /** The results of one comparison across all rounds. */
   private static final class Series {
     final List<double[]> ratios = new ArrayList<>();
     final Histogram ours;
@@ -31,7 +31,7 @@ public final class RatioTable {
 
   private final String title;
   private final String base;
-  private final LatencyFigure[] figures;
+  private final LatencyFigure[] metrics;
   private final List<Object[]> rows = new ArrayList<>();
   private final Map<String, Series> series = new LinkedHashMap<>();
 
@@ -40,10 +40,10 @@ public final class RatioTable {
    *
    * @param base the name of the baseline that all programs are compared with
    */
-  public RatioTable(String title, String base, LatencyFigure... figures) {
+  public RatioTable(String title, String base, LatencyFigure... metrics) {
     this.title = title;
     this.base = base;
-    this.figures = figures.clone();
+    this.metrics = metrics.clone();
   }
 
   /** Adds one round of one comparison. */
@@ -57,15 +57,16 @@ public final class RatioTable {
   }
 
   private double[] ratios(Histogram ours, Histogram theirs) {
-    double[] ratios = new double[figures.length];
-    for (int i = 0; i < figures.length; i++) {
-      ratios[i] = RatioMedian.of(figures[i].of(ours), figures[i].of(theirs));
+    double[] ratios = new double[metrics.length];
+    for (int i = 0; i < metrics.length; i++) {
+      ratios[i] = RatioMedian.of(metrics[i].of(ours), metrics[i].of(theirs));
     }
     return ratios;
   }
 
   /**
-   * Returns the median ratios of one comparison across all rounds, one for each statistic in column order.
+   * Returns the median ratios of one comparison across all rounds, one for each statistic in column
+   * order.
    */
   double[] medians(String program) {
     return each(program, RatioMedian::median);
@@ -73,19 +74,19 @@ public final class RatioTable {
 
   private double[] each(String program, ToDoubleFunction<double[]> summary) {
     List<double[]> rounds = series.containsKey(program) ? series.get(program).ratios : List.of();
-    double[] summaries = new double[figures.length];
-    for (int i = 0; i < figures.length; i++) {
-      int figure = i;
+    double[] summaries = new double[metrics.length];
+    for (int i = 0; i < metrics.length; i++) {
+      int metric = i;
       summaries[i] =
-          summary.applyAsDouble(rounds.stream().mapToDouble(ratios -> ratios[figure]).toArray());
+          summary.applyAsDouble(rounds.stream().mapToDouble(ratios -> ratios[metric]).toArray());
     }
     return summaries;
   }
 
   public Table table() {
     List<String> columns = new ArrayList<>(List.of("round", "program / " + base));
-    for (LatencyFigure figure : figures) {
-      columns.add(figure.label());
+    for (LatencyFigure metric : metrics) {
+      columns.add(metric.label());
     }
     Table table = new Table(title, columns.toArray(String[]::new));
     rows.forEach(table::row);

@@ -1,5 +1,6 @@
 /**
- * Contains the code that all benchmarks share: arguments, ratios with confidence intervals, tables and the host description.
+ * Contains the code that all benchmarks share: arguments, ratios with confidence intervals, tables
+ * and the host description.
  */
 @NullMarked
 package io.etcdprobe.examples.bench.figures;

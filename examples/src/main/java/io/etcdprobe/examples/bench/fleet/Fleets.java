@@ -29,11 +29,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures the cost of watching hundreds of clusters with one process. The baseline is a Prometheus server that scrapes the same members and evaluates etcd alerts. The members are simulated from recorded metrics pages with increasing counters.
+ * Measures the cost of watching hundreds of clusters with one process. The baseline is a Prometheus
+ * server that scrapes the same members and evaluates etcd alerts. The members are simulated from
+ * recorded metrics pages with increasing counters.
  *
- * <p>The benchmark then makes some members hang or exit, and compares the detection time with that of a single-cluster watch. A soak test checks that resource usage does not grow while members come and go.
+ * <p>The benchmark then makes some members hang or exit, and compares the detection time with that
+ * of a single-cluster watch. A soak test checks that resource usage does not grow while members
+ * come and go.
  *
- * <p>The target is at most half of the CPU time and memory of Prometheus, and at most one CPU and 512 MB.
+ * <p>The target is at most half of the CPU time and memory of Prometheus, and at most one CPU and
+ * 512 MB.
  */
 @Command(name = "fleet", description = "Measures the cost of watching hundreds of clusters.")
 public final class Fleets extends Benchmark {
@@ -186,7 +191,7 @@ public final class Fleets extends Benchmark {
         Process watch =
             cleanup
                 .own(
-                    new Ended(
+                    new OwnedProcess(
                         new ProcessBuilder(
                                 probe,
                                 "watch",
@@ -214,8 +219,8 @@ public final class Fleets extends Benchmark {
           }
           TimeUnit.MILLISECONDS.sleep(50);
         }
-        members.goOn(member);
-        Cleanup.end(watch);
+        members.recover(member);
+        Cleanup.terminate(watch);
         table.row("c" + cluster, kind.text, among, single);
       }
       out.table(table);
@@ -231,9 +236,7 @@ public final class Fleets extends Benchmark {
       return false;
     }
 
-    /**
-     * Returns the last report that a watch has printed completely.
-     */
+    /** Returns the last report that a watch has printed completely. */
     private JsonNode lastOf(Path reports) throws IOException {
       String text = Files.readString(reports);
       String whole = text.substring(0, text.lastIndexOf('\n') + 1).strip();
@@ -304,7 +307,7 @@ public final class Fleets extends Benchmark {
     private Process start(String name, List<String> command) throws IOException {
       return cleanup
           .own(
-              new Ended(
+              new OwnedProcess(
                   new ProcessBuilder(command)
                       .redirectErrorStream(true)
                       .redirectOutput(scratch.resolve(name + ".log").toFile())
@@ -313,19 +316,15 @@ public final class Fleets extends Benchmark {
     }
   }
 
-  /**
-   * A fault to inject into one member. Member 1 of each cluster is the leader.
-   */
+  /** A fault to inject into one member. Member 1 of each cluster is the leader. */
   private record Fault(String text, int member, BiConsumer<ReplayedMembers, Address> begin) {}
 
-  /**
-   * Stops a process when the benchmark run is cleaned up.
-   */
-  private record Ended(Process process) implements AutoCloseable {
+  /** Stops a process when the benchmark run is cleaned up. */
+  private record OwnedProcess(Process process) implements AutoCloseable {
 
     @Override
     public void close() {
-      Cleanup.end(process);
+      Cleanup.terminate(process);
     }
   }
 }

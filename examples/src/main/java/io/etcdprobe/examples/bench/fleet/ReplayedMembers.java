@@ -44,13 +44,15 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Simulates any number of etcd members. Each has its own address in 127.0.0.0/8, with one port for gRPC and one for HTTP. Each cluster has three members, and the first is the leader. Half of the clusters replay pages recorded from etcd 3.4, and the rest from etcd 3.5.
+ * Simulates any number of etcd members. Each has its own address in 127.0.0.0/8, with one port for
+ * gRPC and one for HTTP. Each cluster has three members, and the first is the leader. Half of the
+ * clusters replay pages recorded from etcd 3.4, and the rest from etcd 3.5.
  */
 final class ReplayedMembers implements AutoCloseable {
 
   private static final int MEMBERS = 3;
   private static final int CLUSTERS_IN_A_NETWORK = 250;
-  static final int PROPOSALS_A_SECOND = 5;
+  static final int PROPOSALS_PER_SECOND = 5;
 
   private static final Context.Key<Address> ADDRESS = Context.key("address");
 
@@ -96,12 +98,12 @@ final class ReplayedMembers implements AutoCloseable {
 
     static Recorded of(Path pages, String version, String leader, String follower, String other)
         throws IOException {
-      Path folder = pages.resolve(version);
-      String variables = Files.readString(folder.resolve("debug-vars-leader.json"));
+      Path directory = pages.resolve(version);
+      String variables = Files.readString(directory.resolve("debug-vars-leader.json"));
       return new Recorded(
           version,
-          new ReplayedPage(folder.resolve("metrics-leader.txt")),
-          new ReplayedPage(folder.resolve("metrics-follower.txt")),
+          new ReplayedPage(directory.resolve("metrics-leader.txt")),
+          new ReplayedPage(directory.resolve("metrics-follower.txt")),
           variables.substring(0, variables.indexOf("\"raft.status\"")),
           leader,
           follower,
@@ -110,7 +112,8 @@ final class ReplayedMembers implements AutoCloseable {
   }
 
   /**
-   * The gRPC logger. It is turned off because some clients try HTTP on the gRPC port, and gRPC would log every attempt.
+   * The gRPC logger. It is turned off because some clients try HTTP on the gRPC port, and gRPC
+   * would log every attempt.
    */
   private static final Logger GRPC = Logger.getLogger("io.grpc");
 
@@ -123,9 +126,7 @@ final class ReplayedMembers implements AutoCloseable {
    */
   private final Map<Address, Long> ended = new ConcurrentHashMap<>();
 
-  /**
-   * The number of times that each member was replaced.
-   */
+  /** The number of times that each member was replaced. */
   private final Map<Address, Integer> replaced = new ConcurrentHashMap<>();
 
   private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
@@ -168,31 +169,23 @@ final class ReplayedMembers implements AutoCloseable {
     return http.getAddress().getPort();
   }
 
-  /**
-   * Makes a member accept requests but never respond.
-   */
+  /** Makes a member accept requests but never respond. */
   void hang(Address member) {
     hanging.add(member);
   }
 
-  /**
-   * Makes a member reject every request, as if its process had exited.
-   */
+  /** Makes a member reject every request, as if its process had exited. */
   void end(Address member) {
     ended.put(member, events());
   }
 
-  /**
-   * Makes a member respond normally again.
-   */
-  void goOn(Address member) {
+  /** Makes a member respond normally again. */
+  void recover(Address member) {
     hanging.remove(member);
     ended.remove(member);
   }
 
-  /**
-   * Replaces the member at this address with one that has a new member ID.
-   */
+  /** Replaces the member at this address with one that has a new member ID. */
   void replace(Address member) {
     replaced.merge(member, 1, Integer::sum);
   }
@@ -205,7 +198,7 @@ final class ReplayedMembers implements AutoCloseable {
   }
 
   private long events() {
-    return PROPOSALS_A_SECOND * ((System.nanoTime() - begin) / 1_000_000_000);
+    return PROPOSALS_PER_SECOND * ((System.nanoTime() - begin) / 1_000_000_000);
   }
 
   private Recorded recorded(Address member) {
@@ -243,7 +236,8 @@ final class ReplayedMembers implements AutoCloseable {
   }
 
   /**
-   * Maps the recorded member IDs to those of the simulated cluster. A follower takes the ID of the recorded follower, because a page mostly refers to its own member.
+   * Maps the recorded member IDs to those of the simulated cluster. A follower takes the ID of the
+   * recorded follower, because a page mostly refers to its own member.
    */
   private Map<String, String> ids(Address address, Recorded of) {
     int follower = address.member == 1 ? 2 : address.member;
@@ -329,7 +323,7 @@ final class ReplayedMembers implements AutoCloseable {
   private final class Maintenance extends MaintenanceGrpc.MaintenanceImplBase {
 
     @Override
-    public void status(StatusRequest question, StreamObserver<StatusResponse> client) {
+    public void status(StatusRequest request, StreamObserver<StatusResponse> client) {
       Address address = ADDRESS.get();
       long index = 1000 + events();
       send(
@@ -347,7 +341,7 @@ final class ReplayedMembers implements AutoCloseable {
     }
 
     @Override
-    public void alarm(AlarmRequest question, StreamObserver<AlarmResponse> client) {
+    public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> client) {
       send(client, AlarmResponse.newBuilder().setHeader(header(ADDRESS.get())).build());
     }
   }
@@ -355,12 +349,12 @@ final class ReplayedMembers implements AutoCloseable {
   private final class Keys extends KVGrpc.KVImplBase {
 
     @Override
-    public void range(RangeRequest question, StreamObserver<RangeResponse> client) {
+    public void range(RangeRequest request, StreamObserver<RangeResponse> client) {
       send(client, RangeResponse.newBuilder().setHeader(header(ADDRESS.get())).build());
     }
 
     @Override
-    public void txn(TxnRequest question, StreamObserver<TxnResponse> client) {
+    public void txn(TxnRequest request, StreamObserver<TxnResponse> client) {
       send(client, TxnResponse.newBuilder().setHeader(header(ADDRESS.get())).build());
     }
   }
@@ -368,7 +362,7 @@ final class ReplayedMembers implements AutoCloseable {
   private final class Membership extends ClusterGrpc.ClusterImplBase {
 
     @Override
-    public void memberList(MemberListRequest question, StreamObserver<MemberListResponse> client) {
+    public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> client) {
       Address address = ADDRESS.get();
       MemberListResponse.Builder list = MemberListResponse.newBuilder().setHeader(header(address));
       for (int member = 1; member <= MEMBERS; member++) {

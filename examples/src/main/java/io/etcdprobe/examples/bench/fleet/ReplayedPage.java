@@ -12,12 +12,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replays a metrics page recorded from a real member, with increasing counters and the member IDs of a simulated cluster.
+ * Replays a metrics page recorded from a real member, with increasing counters and the member IDs
+ * of a simulated cluster.
  */
 final class ReplayedPage {
 
   /**
-   * Matches the counters that increase in a healthy cluster. All other metrics, such as error counts, stay constant.
+   * Matches the counters that increase in a healthy cluster. All other metrics, such as error
+   * counts, stay constant.
    */
   private static final Pattern GROWS =
       Pattern.compile(
@@ -31,9 +33,7 @@ final class ReplayedPage {
   private static final Pattern SAMPLE = Pattern.compile("([a-z_]+)(\\{.*\\})? ([0-9.e+-]+)");
   private static final Pattern MEMBER = Pattern.compile("[0-9a-f]{14,16}");
 
-  /**
-   * The duration in seconds that each event adds to a histogram's sum.
-   */
+  /** The duration in seconds that each event adds to a histogram's sum. */
   private static final double EVENT_SECONDS = 0.0004;
 
   /**
@@ -43,7 +43,8 @@ final class ReplayedPage {
       "etcd_network_peer_received_bytes_total{From=\"0\"}";
 
   /**
-   * The bytes received per link heartbeat interval. Two peers each send 30 bytes on each of two streams.
+   * The bytes received per link heartbeat interval. Two peers each send 30 bytes on each of two
+   * streams.
    */
   private static final int LINK_HEARTBEAT_BYTES = 2 * 2 * 30;
 
@@ -69,9 +70,7 @@ final class ReplayedPage {
 
   private final List<Part> parts = new ArrayList<>();
 
-  /**
-   * Parses a recorded metrics page.
-   */
+  /** Parses a recorded metrics page. */
   ReplayedPage(Path file) throws IOException {
     for (String each : Files.readAllLines(file)) {
       // Mark all peers as active, because the pages were recorded while one member was stopped.
@@ -115,7 +114,8 @@ final class ReplayedPage {
    */
   byte[] now(Map<String, String> ids, long events) {
     ByteArrayOutputStream page = new ByteArrayOutputStream(200_000);
-    long heartbeats = (long) (events / LINK_HEARTBEAT_SECONDS / ReplayedMembers.PROPOSALS_A_SECOND);
+    long heartbeats =
+        (long) (events / LINK_HEARTBEAT_SECONDS / ReplayedMembers.PROPOSALS_PER_SECOND);
     for (Part part : parts) {
       byte[] bytes =
           switch (part) {

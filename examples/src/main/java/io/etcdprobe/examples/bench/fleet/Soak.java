@@ -16,7 +16,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Runs a soak test to check that the resource usage of the watching process does not grow. For hours, members hang, exit, recover and are replaced, and clusters are removed from the list and added again.
+ * Runs a soak test to check that the resource usage of the watching process does not grow. For
+ * hours, members hang, exit, recover and are replaced, and clusters are removed from the list and
+ * added again.
  */
 final class Soak {
 
@@ -40,7 +42,8 @@ final class Soak {
   private final RandomGenerator random;
 
   /**
-   * The members with an active fault, each with the {@link System#nanoTime} at which the fault ends.
+   * The members with an active fault, each with the {@link System#nanoTime} at which the fault
+   * ends.
    */
   private final Map<Address, Long> troubled = new HashMap<>();
 
@@ -54,9 +57,7 @@ final class Soak {
     this.random = random;
   }
 
-  /**
-   * Runs the soak test and returns the resource usage of the process over time.
-   */
+  /** Runs the soak test and returns the resource usage of the process over time. */
   Table run(long pid, Duration length) throws IOException, InterruptedException {
     Table table =
         new Table(
@@ -90,7 +91,7 @@ final class Soak {
     for (Iterator<Map.Entry<Address, Long>> all = troubled.entrySet().iterator(); all.hasNext(); ) {
       Map.Entry<Address, Long> each = all.next();
       if (now - each.getValue() >= 0) {
-        members.goOn(each.getKey());
+        members.recover(each.getKey());
         all.remove();
       }
     }

@@ -27,7 +27,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures the memory, CPU time, bytes written and threads of a sidecar that runs alongside one member of a real three-member cluster. For comparison, it measures the member and node_exporter (if installed) at the same time. All are scraped every 15s, as Prometheus would do.
+ * Measures the memory, CPU time, bytes written and threads of a sidecar that runs alongside one
+ * member of a real three-member cluster. For comparison, it measures the member and node_exporter
+ * (if installed) at the same time. All are scraped every 15s, as Prometheus would do.
  *
  * <p>The budget is 80 MB of anonymous memory.
  */
@@ -154,7 +156,7 @@ public final class Footprint extends Benchmark {
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .start();
-      cleanup.own(() -> Cleanup.end(process));
+      cleanup.own(() -> Cleanup.terminate(process));
       return process;
     } catch (IOException notInstalled) {
       return null;

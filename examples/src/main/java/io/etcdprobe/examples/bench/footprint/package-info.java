@@ -1,6 +1,4 @@
-/**
- * Measures the resource usage of a sidecar: memory, CPU time, threads, writes and scrape cost.
- */
+/** Measures the resource usage of a sidecar: memory, CPU time, threads, writes and scrape cost. */
 @NullMarked
 package io.etcdprobe.examples.bench.footprint;
 

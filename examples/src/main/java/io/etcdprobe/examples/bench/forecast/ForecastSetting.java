@@ -12,7 +12,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One scenario of the forecast benchmark, which combines election timing with a pattern of disk stalls.
+ * One scenario of the forecast benchmark, which combines election timing with a pattern of disk
+ * stalls.
  *
  * @param name the name used on the command line
  * @param timing the cluster's heartbeat interval and election timeout
@@ -20,9 +21,7 @@ import java.util.List;
  */
 record ForecastSetting(String name, ElectionTiming timing, StallLaw stalls) {
 
-  /**
-   * A short heartbeat interval and election timeout, which produce many events to count.
-   */
+  /** A short heartbeat interval and election timeout, which produce many events to count. */
   private static final ElectionTiming TIGHT =
       new ElectionTiming(Duration.ofMillis(50), Duration.ofMillis(500));
 

@@ -13,9 +13,11 @@ import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 
 /**
- * Checks the forecasts of the {@code disk} command. For each setting, the predicted late heartbeats and leadership losses are compared with the counts from a real cluster on the same kind of disk.
+ * Checks the forecasts of the {@code disk} command. For each setting, the predicted late heartbeats
+ * and leadership losses are compared with the counts from a real cluster on the same kind of disk.
  *
- * <p>The target is that the count is within the forecast interval in nine of ten cases. Where at least ten events were counted, the forecast should be within a factor of two.
+ * <p>The target is that the count is within the forecast interval in nine of ten cases. Where at
+ * least ten events were counted, the forecast should be within a factor of two.
  */
 @Command(
     name = "forecast",

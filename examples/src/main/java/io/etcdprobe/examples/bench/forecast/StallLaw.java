@@ -4,19 +4,19 @@ import java.io.IOException;
 import java.util.SplittableRandom;
 
 /**
- * Describes the random process that generates disk stalls. All disks of a setting use the same process, but stall at different times.
+ * Describes the random process that generates disk stalls. All disks of a setting use the same
+ * process, but stall at different times.
  */
 sealed interface StallLaw {
 
-  /**
-   * A disk that the block layer limits to {@code iops} writes per second.
-   */
+  /** A disk that the block layer limits to {@code iops} writes per second. */
   record Throttled(int iops) implements StallLaw {}
 
   /**
    * A disk that stalls repeatedly.
    *
-   * @param meanGapMillis the mean time between two bursts of stalls. The gaps are exponentially distributed.
+   * @param meanGapMillis the mean time between two bursts of stalls. The gaps are exponentially
+   *     distributed.
    * @param train the number of stalls in one burst
    * @param shortestMillis the minimum duration of a stall
    * @param moreMillis the mean of the random time that is added to the minimum duration
@@ -25,16 +25,12 @@ sealed interface StallLaw {
   record Freezing(int meanGapMillis, int train, int shortestMillis, int moreMillis, Law law)
       implements StallLaw {}
 
-  /**
-   * The probability distribution of stall durations.
-   */
+  /** The probability distribution of stall durations. */
   enum Law {
     FIXED,
     UNIFORM,
     EXPONENTIAL,
-    /**
-     * A generalized Pareto distribution with shape 0.3, which has a heavy tail.
-     */
+    /** A generalized Pareto distribution with shape 0.3, which has a heavy tail. */
     HEAVY
   }
 

@@ -21,7 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs one forecast setting. A three-member cluster runs on stalling disks, while the {@code disk} command runs on a fourth disk that has the same kind of stalls at different times. The command finishes first, and the cluster's events are counted for longer.
+ * Runs one forecast setting. A three-member cluster runs on stalling disks, while the {@code disk}
+ * command runs on a fourth disk that has the same kind of stalls at different times. The command
+ * finishes first, and the cluster's events are counted for longer.
  */
 final class Trial {
 
@@ -31,7 +33,8 @@ final class Trial {
   private static final int VALUE_BYTES = 256;
 
   /**
-   * The proposal size that {@code disk --like} measures for a member that receives puts of {@code VALUE_BYTES}.
+   * The proposal size that {@code disk --like} measures for a member that receives puts of {@code
+   * VALUE_BYTES}.
    */
   private static final int PROPOSAL_BYTES = 280;
 
@@ -150,7 +153,7 @@ final class Trial {
         group.start(
             command,
             new ProcessBuilder().redirectOutput(output.toFile()).redirectError(errors.toFile()));
-    cleanup.own(() -> Cleanup.end(process));
+    cleanup.own(() -> Cleanup.terminate(process));
     if (!process.waitFor(seconds + PATIENCE_SECONDS, TimeUnit.SECONDS) || Files.size(output) == 0) {
       throw new IOException("disk gave no report: " + Files.readString(errors).strip());
     }

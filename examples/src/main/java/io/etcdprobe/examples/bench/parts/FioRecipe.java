@@ -9,7 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Runs the fio command that is commonly used to test a disk for etcd: {@code fio --rw=write --ioengine=sync --fdatasync=1 --size=22m --bs=2300}.
+ * Runs the fio command that is commonly used to test a disk for etcd: {@code fio --rw=write
+ * --ioengine=sync --fdatasync=1 --size=22m --bs=2300}.
  */
 public final class FioRecipe implements AutoCloseable {
 
@@ -17,9 +18,7 @@ public final class FioRecipe implements AutoCloseable {
   private final Path output;
   private final GatedProcess process;
 
-  /**
-   * The fdatasync count and latencies that fio reports. Latencies are in nanoseconds.
-   */
+  /** The fdatasync count and latencies that fio reports. Latencies are in nanoseconds. */
   public record Syncs(long count, double mean, double p50, double p99, double max) {}
 
   public FioRecipe(Path directory) throws IOException {
@@ -55,9 +54,7 @@ public final class FioRecipe implements AutoCloseable {
     return parse(text);
   }
 
-  /**
-   * Parses fio's JSON output, skipping any messages that fio prints before it.
-   */
+  /** Parses fio's JSON output, skipping any messages that fio prints before it. */
   static Syncs parse(String text) throws IOException {
     int begin = text.indexOf('{');
     JsonNode latency =

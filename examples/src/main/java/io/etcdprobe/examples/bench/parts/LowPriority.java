@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives all threads of this process the lowest priority until it is closed. The benchmark's load simulates clients on other machines, so it should not compete with etcd for the CPUs of this machine.
+ * Gives all threads of this process the lowest priority until it is closed. The benchmark's load
+ * simulates clients on other machines, so it should not compete with etcd for the CPUs of this
+ * machine.
  */
 public final class LowPriority implements AutoCloseable {
 
@@ -19,9 +21,7 @@ public final class LowPriority implements AutoCloseable {
     renice(LOWEST);
   }
 
-  /**
-   * Lowers the priority again, to include threads that have started since the last call.
-   */
+  /** Lowers the priority again, to include threads that have started since the last call. */
   public void renew() throws IOException {
     renice(LOWEST);
   }

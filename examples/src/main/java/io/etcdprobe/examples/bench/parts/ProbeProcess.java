@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs the probe in a new JVM, as a user would. This way, only the probe's own warm-up triggers JIT compilation.
+ * Runs the probe in a new JVM, as a user would. This way, only the probe's own warm-up triggers JIT
+ * compilation.
  */
 public final class ProbeProcess implements AutoCloseable {
 
@@ -45,9 +46,7 @@ public final class ProbeProcess implements AutoCloseable {
     return process.pid();
   }
 
-  /**
-   * Starts the measurement and waits for the result.
-   */
+  /** Starts the measurement and waits for the result. */
   public ProbeResult run(long timeoutSeconds) throws IOException, InterruptedException {
     process.go();
     process.await(timeoutSeconds);
@@ -60,9 +59,7 @@ public final class ProbeProcess implements AutoCloseable {
     Files.deleteIfExists(output);
   }
 
-  /**
-   * Runs in the child process. Reads one job from the arguments and prints its result.
-   */
+  /** Runs in the child process. Reads one job from the arguments and prints its result. */
   @SuppressWarnings("SystemOut") // The parent process reads this output.
   public static void main(String[] arguments) {
     ProbeJob job =

@@ -16,7 +16,8 @@ import org.HdrHistogram.Histogram;
 /**
  * The result of a probe run, in a form that can be passed between processes.
  *
- * @param fromNanos the start of the measurement on the {@link System#nanoTime} clock, which all processes on a machine share
+ * @param fromNanos the start of the measurement on the {@link System#nanoTime} clock, which all
+ *     processes on a machine share
  * @param toNanos the end of the measurement on the same clock
  * @param batches the number of write and fdatasync pairs
  */
@@ -44,9 +45,7 @@ public record ProbeResult(
         latency);
   }
 
-  /**
-   * Returns the mean time per proposal in nanoseconds, including the time between system calls.
-   */
+  /** Returns the mean time per proposal in nanoseconds, including the time between system calls. */
   public double periodNanos() {
     return (double) (toNanos - fromNanos) / proposals;
   }
@@ -72,7 +71,8 @@ public record ProbeResult(
   /**
    * Parses the output of {@link #encoded}.
    *
-   * @throws IllegalArgumentException if the lines are not a valid result. The message includes the lines.
+   * @throws IllegalArgumentException if the lines are not a valid result. The message includes the
+   *     lines.
    */
   static ProbeResult decode(List<String> lines) {
     long[] run = null;

@@ -17,13 +17,12 @@ public record ProcessUsage(
     long anonymousKib, long residentKib, long threads, double cpuSeconds, long writtenBytes) {
 
   /**
-   * The value of {@code sysconf(_SC_CLK_TCK)}, which is 100 on every Linux platform that Java supports.
+   * The value of {@code sysconf(_SC_CLK_TCK)}, which is 100 on every Linux platform that Java
+   * supports.
    */
   private static final double TICKS_PER_SECOND = 100;
 
-  /**
-   * Reads the current resource usage of a process from /proc.
-   */
+  /** Reads the current resource usage of a process from /proc. */
   public static ProcessUsage of(long pid) throws IOException {
     Path proc = Path.of("/proc", Long.toString(pid));
     List<String> status = Files.readAllLines(proc.resolve("status"));

@@ -40,11 +40,12 @@ public final class PutLoad implements AutoCloseable {
   }
 
   /**
-   * Sends puts for the given time, waits for their responses, and returns the number that succeeded.
+   * Sends puts for the given time, waits for their responses, and returns the number that
+   * succeeded.
    */
   public long run(double ratePerSecond, double seconds) throws InterruptedException {
     long before = answered.get();
-    Semaphore room = new Semaphore(IN_FLIGHT);
+    Semaphore permits = new Semaphore(IN_FLIGHT);
     long start = System.nanoTime();
     Schedule schedule = new Schedule(start, ratePerSecond);
     long planned = (long) (ratePerSecond * seconds);
@@ -55,29 +56,27 @@ public final class PutLoad implements AutoCloseable {
         LockSupport.parkNanos(wait);
         wait = at - System.nanoTime();
       }
-      room.acquire();
-      put(k, room);
+      permits.acquire();
+      put(k, permits);
     }
-    if (!room.tryAcquire(IN_FLIGHT, 30, TimeUnit.SECONDS)) {
+    if (!permits.tryAcquire(IN_FLIGHT, 30, TimeUnit.SECONDS)) {
       throw new IllegalStateException("etcd left puts unanswered for 30 s");
     }
     return answered.get() - before;
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The callback counts the result.
-  private void put(long k, Semaphore room) {
+  private void put(long k, Semaphore permits) {
     ByteSequence key =
         ByteSequence.from("/bench/key-%04d".formatted(k % KEYS), StandardCharsets.US_ASCII);
     puts.put(key, value)
         .whenComplete((response, failure) -> {
           (failure == null ? answered : failed).incrementAndGet();
-          room.release();
+          permits.release();
         });
   }
 
-  /**
-   * Returns the number of puts that failed.
-   */
+  /** Returns the number of puts that failed. */
   public long failed() {
     return failed.get();
   }

@@ -9,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * Scrapes {@code /metrics} the way Prometheus does, with a persistent connection, compression and the OpenMetrics format. It reads the response without parsing the body, so the measured time is almost entirely spent in the server and the kernel.
+ * Scrapes {@code /metrics} the way Prometheus does, with a persistent connection, compression and
+ * the OpenMetrics format. It reads the response without parsing the body, so the measured time is
+ * almost entirely spent in the server and the kernel.
  */
 public final class Scraper implements AutoCloseable {
 
@@ -19,11 +21,9 @@ public final class Scraper implements AutoCloseable {
   private final Socket socket;
   private final InputStream in;
   private final byte[] request;
-  private final byte[] answer = new byte[1 << 20];
+  private final byte[] response = new byte[1 << 20];
 
-  /**
-   * Connects to a port on the loopback interface.
-   */
+  /** Connects to a port on the loopback interface. */
   Scraper(int port) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setTcpNoDelay(true);
@@ -40,9 +40,7 @@ public final class Scraper implements AutoCloseable {
             .getBytes(StandardCharsets.US_ASCII);
   }
 
-  /**
-   * Scrapes once and returns the size of the response body in bytes, as it was sent.
-   */
+  /** Scrapes once and returns the size of the response body in bytes, as it was sent. */
   public int scrape() throws IOException {
     socket.getOutputStream().write(request);
     int read = 0;
@@ -59,19 +57,17 @@ public final class Scraper implements AutoCloseable {
   }
 
   private int more(int read) throws IOException {
-    int more = in.read(answer, read, answer.length - read);
+    int more = in.read(response, read, response.length - read);
     if (more <= 0) {
       throw new EOFException("the sidecar's answer ended after " + read + " bytes");
     }
     return more;
   }
 
-  /**
-   * Returns the offset of the body, or -1 if the headers are not complete yet.
-   */
+  /** Returns the offset of the body, or -1 if the headers are not complete yet. */
   private int body(int read) {
     for (int i = 3; i < read; i++) {
-      if (answer[i] == '\n' && answer[i - 2] == '\n' && answer[i - 1] == '\r') {
+      if (response[i] == '\n' && response[i - 2] == '\n' && response[i - 1] == '\r') {
         return i + 1;
       }
     }
@@ -79,7 +75,7 @@ public final class Scraper implements AutoCloseable {
   }
 
   private int length(int body) throws IOException {
-    String head = new String(answer, 0, body, StandardCharsets.US_ASCII).toLowerCase(Locale.ROOT);
+    String head = new String(response, 0, body, StandardCharsets.US_ASCII).toLowerCase(Locale.ROOT);
     int at = head.indexOf(LENGTH);
     if (!head.startsWith("http/1.1 200") || at < 0) {
       throw new IOException("the sidecar answered " + head.lines().findFirst().orElse("nothing"));

@@ -11,17 +11,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Runs a real sidecar with its default settings, on a free port of the loopback interface.
- */
+/** Runs a real sidecar with its default settings, on a free port of the loopback interface. */
 public final class SidecarProcess implements AutoCloseable {
 
   private static final Duration READY_WITHIN = Duration.ofSeconds(30);
 
-  /**
-   * The gRPC requests that the sidecar sends to every member, regardless of its options.
-   */
-  private static final List<String> QUESTIONS =
+  /** The gRPC requests that the sidecar sends to every member, regardless of its options. */
+  private static final List<String> OPERATIONS =
       List.of("status", "linearizable-read", "serializable-read");
 
   private final HttpClient http = HttpClient.newHttpClient();
@@ -30,7 +26,8 @@ public final class SidecarProcess implements AutoCloseable {
   private final String url;
 
   /**
-   * Starts the sidecar. Waits until it has produced its first report and every member has responded to each kind of request.
+   * Starts the sidecar. Waits until it has produced its first report and every member has responded
+   * to each kind of request.
    *
    * @param program the etcd-probe executable
    * @param endpoints the endpoints of the members, with the sidecar's local member first
@@ -71,12 +68,13 @@ public final class SidecarProcess implements AutoCloseable {
   }
 
   /**
-   * Returns whether at least the given number of members responded to the latest request of each kind.
+   * Returns whether at least the given number of members responded to the latest request of each
+   * kind.
    */
   public boolean answered(int members) throws IOException, InterruptedException {
     List<String> lines = scrape().lines().toList();
-    for (String question : QUESTIONS) {
-      String operation = "operation=\"" + question + "\"";
+    for (String request : OPERATIONS) {
+      String operation = "operation=\"" + request + "\"";
       if (lines.stream()
               .filter(line -> line.startsWith("etcd_probe_member_latency_seconds{"))
               .filter(line -> line.contains(operation))
@@ -99,9 +97,7 @@ public final class SidecarProcess implements AutoCloseable {
     return get("/metrics").body();
   }
 
-  /**
-   * Returns a new scraper for the sidecar. The caller must close it.
-   */
+  /** Returns a new scraper for the sidecar. The caller must close it. */
   public Scraper scraper() throws IOException {
     return new Scraper(port);
   }
@@ -112,7 +108,7 @@ public final class SidecarProcess implements AutoCloseable {
 
   @Override
   public void close() {
-    Cleanup.end(process);
+    Cleanup.terminate(process);
     http.close();
   }
 }

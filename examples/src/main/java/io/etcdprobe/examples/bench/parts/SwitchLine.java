@@ -20,23 +20,21 @@ import org.jspecify.annotations.Nullable;
 public record SwitchLine(long micros, int previous, boolean ready, int next) {
 
   // A thread name can contain any text, so the pattern relies on the fixed text around it.
-  private static final Pattern SHAPE =
+  private static final Pattern LINE_PATTERN =
       Pattern.compile(
           "^.*-\\d{1,9}\\s+\\[\\d{1,5}\\]\\s+\\S+\\s+(\\d{1,12})\\.(\\d{6}): sched_switch:"
               + " prev_comm=.* prev_pid=(\\d{1,9}) prev_prio=-?\\d+ prev_state=(R?)\\S*"
               + " ==> next_comm=.* next_pid=(\\d{1,9}) next_prio=-?\\d+$");
 
-  /**
-   * Parses a line. Returns null for comments, other events and lines in any other format.
-   */
+  /** Parses a line. Returns null for comments, other events and lines in any other format. */
   public static @Nullable SwitchLine parse(String line) {
-    Matcher shape = SHAPE.matcher(line);
-    return shape.matches()
+    Matcher matcher = LINE_PATTERN.matcher(line);
+    return matcher.matches()
         ? new SwitchLine(
-            Long.parseLong(shape.group(1)) * 1_000_000 + Long.parseLong(shape.group(2)),
-            Integer.parseInt(shape.group(3)),
-            !shape.group(4).isEmpty(),
-            Integer.parseInt(shape.group(5)))
+            Long.parseLong(matcher.group(1)) * 1_000_000 + Long.parseLong(matcher.group(2)),
+            Integer.parseInt(matcher.group(3)),
+            !matcher.group(4).isEmpty(),
+            Integer.parseInt(matcher.group(5)))
         : null;
   }
 }

@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Records kernel events of selected processes in a separate tracefs instance. The trace uses CLOCK_MONOTONIC, which is also the clock of {@link System#nanoTime}.
+ * Records kernel events of selected processes in a separate tracefs instance. The trace uses
+ * CLOCK_MONOTONIC, which is also the clock of {@link System#nanoTime}.
  */
 public final class TraceFs implements AutoCloseable {
 
@@ -28,7 +29,8 @@ public final class TraceFs implements AutoCloseable {
   /**
    * Creates the tracefs instance. Nothing is recorded until {@link #follow} is called.
    *
-   * @param events the event paths relative to the {@code events} directory, such as {@code sched/sched_switch}
+   * @param events the event paths relative to the {@code events} directory, such as {@code
+   *     sched/sched_switch}
    */
   public TraceFs(List<String> events) throws IOException {
     instance =
@@ -64,7 +66,8 @@ public final class TraceFs implements AutoCloseable {
   }
 
   /**
-   * Returns the reason why these events cannot be traced on this machine, or an empty string if they can.
+   * Returns the reason why these events cannot be traced on this machine, or an empty string if
+   * they can.
    */
   public static String missing(List<String> events) {
     for (String event : events) {
@@ -81,9 +84,7 @@ public final class TraceFs implements AutoCloseable {
     return Files.isWritable(ROOT.resolve("instances")) ? "" : ROOT + "/instances: root needed";
   }
 
-  /**
-   * Clears the trace and starts recording the given threads and their children.
-   */
+  /** Clears the trace and starts recording the given threads and their children. */
   public void follow(Set<? extends Number> threads) throws IOException {
     put("tracing_on", "0");
     put("trace", "");
@@ -91,9 +92,7 @@ public final class TraceFs implements AutoCloseable {
     put("tracing_on", "1");
   }
 
-  /**
-   * Stops recording and passes the trace lines to the reader in chronological order.
-   */
+  /** Stops recording and passes the trace lines to the reader in chronological order. */
   public void stop(Consumer<String> reader) throws IOException {
     put("tracing_on", "0");
     // Read as ISO-8859-1, because a thread name can contain any bytes.

@@ -26,7 +26,7 @@ public record TraceLine(
   // A thread name can contain anything, including spaces, dashes and brackets. The greedy prefix
   // makes the pattern match the last "-PID [CPU] flags seconds.micros: sys_". That is the real one,
   // because only arguments follow it.
-  private static final Pattern SHAPE =
+  private static final Pattern LINE_PATTERN =
       Pattern.compile(
           "^.*-(\\d{1,9})\\s+\\[\\d{1,5}\\]\\s+\\S+\\s+(\\d{1,12})\\.(\\d{6}):"
               + " sys_([a-z0-9_]+)(?:\\((.*)\\)| -> (-?(?:0x)?[0-9a-f]+))$");
@@ -37,27 +37,25 @@ public record TraceLine(
   private static final Pattern COUNT =
       Pattern.compile("(?:^|, )count: (0x)?([0-9a-f]{1,15})(?:,|$)");
 
-  /**
-   * Parses a line. Returns null for comments, other events and lines in any other format.
-   */
+  /** Parses a line. Returns null for comments, other events and lines in any other format. */
   public static @Nullable TraceLine parse(String line) {
     if (line.startsWith("#")) {
       return null;
     }
-    Matcher shape = SHAPE.matcher(line);
-    if (!shape.matches()) {
+    Matcher matcher = LINE_PATTERN.matcher(line);
+    if (!matcher.matches()) {
       return null;
     }
-    String arguments = shape.group(5);
+    String arguments = matcher.group(5);
     try {
       return new TraceLine(
-          Integer.parseInt(shape.group(1)),
-          Long.parseLong(shape.group(2)) * 1_000_000 + Long.parseLong(shape.group(3)),
-          shape.group(4),
+          Integer.parseInt(matcher.group(1)),
+          Long.parseLong(matcher.group(2)) * 1_000_000 + Long.parseLong(matcher.group(3)),
+          matcher.group(4),
           arguments != null,
           arguments == null ? -1 : argument(DESCRIPTOR, arguments),
           arguments == null ? -1 : argument(COUNT, arguments),
-          arguments != null ? 0 : result(shape.group(6)));
+          arguments != null ? 0 : result(matcher.group(6)));
     } catch (NumberFormatException malformed) {
       return null;
     }
@@ -74,9 +72,7 @@ public record TraceLine(
         : Long.parseLong(text);
   }
 
-  /**
-   * Returns whether the line reports that events were lost because the buffer was full.
-   */
+  /** Returns whether the line reports that events were lost because the buffer was full. */
   public static boolean reportsLoss(String line) {
     if (line.startsWith("CPU:")) {
       return line.contains("[LOST ");

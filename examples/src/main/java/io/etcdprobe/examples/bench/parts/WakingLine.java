@@ -15,20 +15,18 @@ import org.jspecify.annotations.Nullable;
  */
 public record WakingLine(long micros, int thread) {
 
-  private static final Pattern SHAPE =
+  private static final Pattern LINE_PATTERN =
       Pattern.compile(
           "^.*-\\d{1,9}\\s+\\[\\d{1,5}\\]\\s+\\S+\\s+(\\d{1,12})\\.(\\d{6}): sched_waking:"
               + " comm=.* pid=(\\d{1,9}) prio=-?\\d+ target_cpu=\\d+$");
 
-  /**
-   * Parses a line. Returns null for comments, other events and lines in any other format.
-   */
+  /** Parses a line. Returns null for comments, other events and lines in any other format. */
   public static @Nullable WakingLine parse(String line) {
-    Matcher shape = SHAPE.matcher(line);
-    return shape.matches()
+    Matcher matcher = LINE_PATTERN.matcher(line);
+    return matcher.matches()
         ? new WakingLine(
-            Long.parseLong(shape.group(1)) * 1_000_000 + Long.parseLong(shape.group(2)),
-            Integer.parseInt(shape.group(3)))
+            Long.parseLong(matcher.group(1)) * 1_000_000 + Long.parseLong(matcher.group(2)),
+            Integer.parseInt(matcher.group(3)))
         : null;
   }
 }

@@ -31,7 +31,8 @@ record Comparison(Cleanup cleanup, Path scratch, Output out, int rounds) {
   private record Cost(double seconds, double megabytes, int status) {}
 
   /**
-   * Runs each program on the given number of CPUs and prints a table that compares the first program with each of them.
+   * Runs each program on the given number of CPUs and prints a table that compares the first
+   * program with each of them.
    */
   void run(String title, int cpus, List<Side> sides) throws IOException, InterruptedException {
     Cost[][] costs = new Cost[sides.size()][rounds];
@@ -80,7 +81,7 @@ record Comparison(Cleanup cleanup, Path scratch, Output out, int rounds) {
             .redirectOutput(scratch.resolve("out").toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
-    cleanup.own(() -> Cleanup.end(process));
+    cleanup.own(() -> Cleanup.terminate(process));
     long peak = peakKilobytes(process.pid());
     while (!process.waitFor(20, TimeUnit.MILLISECONDS)) {
       peak = Math.max(peak, peakKilobytes(process.pid()));

@@ -12,7 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Writes a synthetic Prometheus dump of three members that are scraped every 15s. It contains every series from a real member's metrics page, with one sample per scrape.
+ * Writes a synthetic Prometheus dump of three members that are scraped every 15s. It contains every
+ * series from a real member's metrics page, with one sample per scrape.
  */
 final class LongDump {
 
@@ -22,9 +23,7 @@ final class LongDump {
 
   private LongDump() {}
 
-  /**
-   * Writes a dump that covers the given number of hours, and returns its size in bytes.
-   */
+  /** Writes a dump that covers the given number of hours, and returns its size in bytes. */
   static long write(String clientUrl, Path file, int hours)
       throws IOException, InterruptedException {
     List<String> page = page(clientUrl);

@@ -15,14 +15,10 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Generates long logs by repeating short real logs.
- */
+/** Generates long logs by repeating short real logs. */
 final class LongLog {
 
-  /**
-   * The directory with the real logs of three members, relative to the repository root.
-   */
+  /** The directory with the real logs of three members, relative to the repository root. */
   static final String SAMPLES =
       "etcd-watch/src/test/resources/io/etcdprobe/watch/explain/log/3.5.30";
 
@@ -35,7 +31,8 @@ final class LongLog {
   private LongLog() {}
 
   /**
-   * Writes a log that repeats the sample once per simulated day, with slow-request lines in between, as in most long logs.
+   * Writes a log that repeats the sample once per simulated day, with slow-request lines in
+   * between, as in most long logs.
    *
    * @param bytes the minimum size of the log
    * @return the size of the log in bytes
@@ -65,7 +62,8 @@ final class LongLog {
   }
 
   /**
-   * Writes a crash-loop log of the given size by repeating the whole sample, including startup, at the given interval.
+   * Writes a crash-loop log of the given size by repeating the whole sample, including startup, at
+   * the given interval.
    */
   static void restarts(Path sample, Path file, long bytes, Duration interval) throws IOException {
     List<String> lines = Files.readAllLines(sample);
@@ -82,7 +80,8 @@ final class LongLog {
   }
 
   /**
-   * Copies the lines of a log, converting each to another format, until the output reaches the given size.
+   * Copies the lines of a log, converting each to another format, until the output reaches the
+   * given size.
    */
   static void wrap(Path log, Path file, long bytes, UnaryOperator<String> form) throws IOException {
     long written = 0;

@@ -15,20 +15,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures the run time and memory of {@code explain} on long logs and metrics dumps. It compares them with other programs in alternating runs on one CPU.
+ * Measures the run time and memory of {@code explain} on long logs and metrics dumps. It compares
+ * them with other programs in alternating runs on one CPU.
  *
  * <p>{@code --against} names another etcd-probe build to compare with on the same log.
  *
- * <p>The targets are at most 1/15 of the time of {@code jq}, 4 times that of {@code grep}, and 1/4 of that of {@code promtool}. Lines wrapped in JSON may take twice as long.
+ * <p>The targets are at most 1/15 of the time of {@code jq}, 4 times that of {@code grep}, and 1/4
+ * of that of {@code promtool}. Lines wrapped in JSON may take twice as long.
  */
 @Command(name = "past", description = "Measures how fast explain reads logs and metrics.")
 public final class Past extends Benchmark {
 
   private static final long MEGABYTE = 1_000_000;
 
-  /**
-   * The JSON formats in which container runtimes and log stores wrap log lines.
-   */
+  /** The JSON formats in which container runtimes and log stores wrap log lines. */
   private enum Wrapping {
     DOCKER("the same in Docker's JSON") {
       @Override
@@ -111,7 +111,8 @@ public final class Past extends Benchmark {
   }
 
   /**
-   * Returns the commands to compare on a log. These are either two etcd-probe builds, or etcd-probe, jq and grep.
+   * Returns the commands to compare on a log. These are either two etcd-probe builds, or
+   * etcd-probe, jq and grep.
    *
    * @param against the other build, or an empty string if there is none
    */

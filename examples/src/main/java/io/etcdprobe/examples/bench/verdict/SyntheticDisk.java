@@ -3,9 +3,11 @@ package io.etcdprobe.examples.bench.verdict;
 import java.util.SplittableRandom;
 
 /**
- * Simulates a disk with random latencies. The parameters of the latency distribution are also random. This class is not thread-safe.
+ * Simulates a disk with random latencies. The parameters of the latency distribution are also
+ * random. This class is not thread-safe.
  *
- * <p>The median latency is between 0.2ms and 40ms, so about a third of the disks are close to a limit.
+ * <p>The median latency is between 0.2ms and 40ms, so about a third of the disks are close to a
+ * limit.
  */
 final class SyntheticDisk {
 
@@ -13,53 +15,38 @@ final class SyntheticDisk {
   private static final double MILLI = 1e6;
 
   /**
-   * The number of fdatasync calls that etcd's load makes in 20s, at 150 appends and 9 commits per second.
+   * The number of fdatasync calls that etcd's load makes in 20s, at 150 appends and 9 commits per
+   * second.
    */
   private static final long CREDIT = 20 * (150 + 2 * 9);
 
-  /**
-   * The latency pattern of a simulated disk.
-   */
+  /** The latency pattern of a simulated disk. */
   enum Kind {
-    /**
-     * Latencies are mostly log-normal, with a heavy Pareto tail.
-     */
+    /** Latencies are mostly log-normal, with a heavy Pareto tail. */
     TAIL("log-normal with a heavy tail", false),
-    /**
-     * Latency increases by up to 50% during the first minute.
-     */
+    /** Latency increases by up to 50% during the first minute. */
     DRIFT("slower and slower", false),
     /**
-     * Burst credits keep the disk fast for 20s of etcd's load. After that, it is several times slower.
+     * Burst credits keep the disk fast for 20s of etcd's load. After that, it is several times
+     * slower.
      */
     CREDIT("credit that ends after 20 s", false),
-    /**
-     * At regular intervals, all writes stall for several milliseconds.
-     */
+    /** At regular intervals, all writes stall for several milliseconds. */
     PERIODIC("periodic stalls", false),
     /**
-     * Latencies have two log-normal modes, and a write tends to be in the same mode as the previous write.
+     * Latencies have two log-normal modes, and a write tends to be in the same mode as the previous
+     * write.
      */
     TWO_HUMPS("two humps", false),
-    /**
-     * The number of writes per second is capped.
-     */
+    /** The number of writes per second is capped. */
     CAP("cap on writes", true),
-    /**
-     * Writes per second are capped, but unused capacity accumulates as burst credits.
-     */
+    /** Writes per second are capped, but unused capacity accumulates as burst credits. */
     REFILL("cap with a credit that fills again", true),
-    /**
-     * The first write after an idle period must wait for the device to wake up.
-     */
+    /** The first write after an idle period must wait for the device to wake up. */
     SLEEP("sleeps between writes", false),
-    /**
-     * Some database commits are slow, but WAL writes are not.
-     */
+    /** Some database commits are slow, but WAL writes are not. */
     DATABASE("only some commits are slow", false),
-    /**
-     * After 20s, the disk becomes several times slower, regardless of how much was written.
-     */
+    /** After 20s, the disk becomes several times slower, regardless of how much was written. */
     LATER("slow from the 20th second on", false);
 
     private final String text;
@@ -75,7 +62,8 @@ final class SyntheticDisk {
     }
 
     /**
-     * Returns whether the write rate is capped. Such a disk takes more than a minute to reach a steady state.
+     * Returns whether the write rate is capped. Such a disk takes more than a minute to reach a
+     * steady state.
      */
     boolean capped() {
       return capped;
@@ -109,11 +97,12 @@ final class SyntheticDisk {
   /**
    * Creates a disk of the given kind.
    *
-   * @param law the seed for the distribution's parameters. The same seed gives the same distribution.
+   * @param distributionSeed the seed for the distribution's parameters. The same seed gives the
+   *     same distribution.
    * @param run the seed for the individual latencies of one run
    */
-  SyntheticDisk(Kind kind, long law, long run) {
-    SplittableRandom drawn = new SplittableRandom(law);
+  SyntheticDisk(Kind kind, long distributionSeed, long run) {
+    SplittableRandom drawn = new SplittableRandom(distributionSeed);
     this.kind = kind;
     this.median = MILLI * logUniform(drawn, 0.2, 40);
     this.sigma = drawn.nextDouble(0.1, 0.7);
@@ -186,16 +175,12 @@ final class SyntheticDisk {
     return nanos;
   }
 
-  /**
-   * Returns how long the last fdatasync waited for write credits or for the device to wake up.
-   */
+  /** Returns how long the last fdatasync waited for write credits or for the device to wake up. */
   double waitedNanos() {
     return waited;
   }
 
-  /**
-   * Returns the maximum sustained writes per second, or infinity if the disk has no cap.
-   */
+  /** Returns the maximum sustained writes per second, or infinity if the disk has no cap. */
   double cap() {
     return kind.capped() ? perSecond : Double.POSITIVE_INFINITY;
   }

@@ -28,22 +28,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Simulates one run of the {@code disk} command on a synthetic disk.
  *
- * <p>Proposals arrive at 150 per second, and all pending proposals are written as one batch. A commit with two fdatasync calls starts 100ms after the previous commit ends. Four times per second, the run checks whether it can stop early. A burst of back-to-back writes follows, unless a burst during the warm-up has already shown headroom.
+ * <p>Proposals arrive at 150 per second, and all pending proposals are written as one batch. A
+ * commit with two fdatasync calls starts 100ms after the previous commit ends. Four times per
+ * second, the run checks whether it can stop early. A burst of back-to-back writes follows, unless
+ * a burst during the warm-up has already shown headroom.
  */
 final class SyntheticRun {
 
   static final DiskBounds BOUNDS = DiskBounds.defaults(ElectionTiming.DEFAULT);
 
   private static final double SECOND = 1e9;
-  private static final double BETWEEN = SECOND / 150;
+  private static final double PROPOSAL_INTERVAL = SECOND / 150;
 
-  /**
-   * After this time, {@code disk} continues only if the disk can still pass.
-   */
+  /** After this time, {@code disk} continues only if the disk can still pass. */
   private static final double ENOUGH = 50 * SECOND;
 
   private static final double SETTLED = 20 * SECOND;
-  private static final double LOOK = SECOND / 4;
+  private static final double CHECK_INTERVAL = SECOND / 4;
   private static final int WRITE_BYTES = 2_372;
   private static final double BETWEEN_COMMITS = SECOND / 10;
 
@@ -84,7 +85,7 @@ final class SyntheticRun {
     boolean quick = false;
     if (earlyBurst && EarlyBurst.isWorthwhile(fsync, BOUNDS)) {
       long nanos = areQuick(burst) ? write(burst) : 0;
-      quick = nanos > 0 && burst.writesAreQuick(nanos);
+      quick = nanos > 0 && burst.writesAreFast(nanos);
       now += burst.restNanos(nanos);
     } else {
       run(2 * SECOND, false);
@@ -95,7 +96,7 @@ final class SyntheticRun {
     if (quick) {
       early.allowFewCommits(burst);
     }
-    forget();
+    resetMeasurements();
   }
 
   private boolean areQuick(EarlyBurst burst) {
@@ -104,21 +105,21 @@ final class SyntheticRun {
       now += took;
       burst.commit(took);
     }
-    return burst.commitsAreQuick();
+    return burst.commitsAreFast();
   }
 
   private long write(EarlyBurst burst) {
     double began = now;
-    double look = LOOK;
+    double nextCheck = CHECK_INTERVAL;
     for (long bytes = 0;
-        now - began < Burst.MOST_NANOS && bytes < EarlyBurst.MOST_BYTES;
+        now - began < Burst.MAX_NANOS && bytes < EarlyBurst.MAX_BYTES;
         bytes += WRITE_BYTES) {
       long took = disk.fsyncNanos(now);
       now += took;
       burst.end().durable(took);
       burst.writes().add((long) (now - began), took);
-      if (now - began >= look) {
-        look = now - began + LOOK;
+      if (now - began >= nextCheck) {
+        nextCheck = now - began + CHECK_INTERVAL;
         if (burst.due((long) (now - began))) {
           break;
         }
@@ -132,7 +133,7 @@ final class SyntheticRun {
   /**
    * Discards the measurements so far and restarts the measurement period. The disk keeps its state.
    */
-  void forget() {
+  void resetMeasurements() {
     fsync = LatencyRecorder.emptyHistogram();
     commits = LatencyRecorder.emptyHistogram();
     stalls.clear();
@@ -156,16 +157,19 @@ final class SyntheticRun {
    * @param untilCertain whether to stop as soon as the verdict is certain
    */
   void run(double nanos, boolean untilCertain) {
-    double look = now + LOOK;
+    double nextCheck = now + CHECK_INTERVAL;
     while (now < nanos) {
       now = Math.max(now, arrival);
       commitsUntil(now);
       long took = disk.fsyncNanos(now);
-      arrival = Math.max(arrival + BETWEEN, Math.floor(now / BETWEEN + 1) * BETWEEN);
+      arrival =
+          Math.max(
+              arrival + PROPOSAL_INTERVAL,
+              Math.floor(now / PROPOSAL_INTERVAL + 1) * PROPOSAL_INTERVAL);
       now += took;
       durable(took);
-      if (untilCertain && now >= look) {
-        look = now + LOOK;
+      if (untilCertain && now >= nextCheck) {
+        nextCheck = now + CHECK_INTERVAL;
         if (early.due(longestStall, (long) (now - begin))) {
           decided = true;
           return;
@@ -204,21 +208,22 @@ final class SyntheticRun {
   }
 
   /**
-   * Simulates the back-to-back writes after the run, until the verdict on the write rate is certain.
+   * Simulates the back-to-back writes after the run, until the verdict on the write rate is
+   * certain.
    */
   private SequentialIops burst() {
     WriteCounter writes = new WriteCounter();
     double began = now;
-    double least = LOOK;
+    double least = CHECK_INTERVAL;
     for (long bytes = 0;
-        now - began < Burst.MOST_NANOS && bytes < Burst.MOST_BYTES;
+        now - began < Burst.MAX_NANOS && bytes < Burst.MAX_BYTES;
         bytes += WRITE_BYTES) {
       long took = disk.fsyncNanos(now);
       now += took;
       long at = (long) (now - began);
       writes.add(at, took);
       if (at >= least) {
-        least = at + LOOK;
+        least = at + CHECK_INTERVAL;
         SequentialIops rate = writes.rate(at);
         if (Burst.isDecided(rate, BOUNDS.sequentialIops())) {
           return rate;
@@ -228,9 +233,7 @@ final class SyntheticRun {
     return writes.rate((long) (now - began));
   }
 
-  /**
-   * Returns the verdict that the {@code disk} command would give.
-   */
+  /** Returns the verdict that the {@code disk} command would give. */
   Verdict verdict() {
     long measured = (long) (now - begin);
     Map<Bound, Status> certain = decided ? early.certain() : Map.of();
@@ -252,23 +255,17 @@ final class SyntheticRun {
         3);
   }
 
-  /**
-   * Returns the simulated time so far, in nanoseconds.
-   */
+  /** Returns the simulated time so far, in nanoseconds. */
   double nanos() {
     return now;
   }
 
-  /**
-   * Returns the fraction of fdatasync calls that took at least the given time.
-   */
+  /** Returns the fraction of fdatasync calls that took at least the given time. */
   double fsyncShare(double nanos) {
     return share(fsync, nanos);
   }
 
-  /**
-   * Returns the fraction of commits that took at least the given time.
-   */
+  /** Returns the fraction of commits that took at least the given time. */
   double commitShare(double nanos) {
     return share(commits, nanos);
   }
@@ -281,7 +278,8 @@ final class SyntheticRun {
   }
 
   /**
-   * Returns the sustained rate of sequential durable writes per second, after any burst credits are used up.
+   * Returns the sustained rate of sequential durable writes per second, after any burst credits are
+   * used up.
    */
   double writesPerSecond() {
     return Math.min(disk.cap(), settledWrites * SECOND / settledSum);

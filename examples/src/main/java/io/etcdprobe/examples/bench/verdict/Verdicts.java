@@ -24,9 +24,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * Measures how often the verdicts of {@code disk} are wrong and how long they take. Synthetic disks are measured like real ones, with and without an early burst. The true values come from ten more minutes of simulation.
+ * Measures how often the verdicts of {@code disk} are wrong and how long they take. Synthetic disks
+ * are measured like real ones, with and without an early burst. The true values come from ten more
+ * minutes of simulation.
  *
- * <p>A verdict is wrong if it passes a disk with a metric beyond its limit, or fails a metric that is within its limit. If the true value is within 10% of the limit, either verdict counts as correct.
+ * <p>A verdict is wrong if it passes a disk with a metric beyond its limit, or fails a metric that
+ * is within its limit. If the true value is within 10% of the limit, either verdict counts as
+ * correct.
  */
 @Command(
     name = "verdict",
@@ -35,16 +39,12 @@ public final class Verdicts implements Callable<Integer> {
 
   private static final double MINUTE = 60e9;
 
-  /**
-   * The default of {@code disk --duration}, in nanoseconds.
-   */
-  private static final double LONGEST = 100e9;
+  /** The default of {@code disk --duration}, in nanoseconds. */
+  private static final double MAX_DURATION_NANOS = 100e9;
 
   private static final int TRUTH_RUNS = 10;
 
-  /**
-   * A value within this factor of a limit may be judged either way.
-   */
+  /** A value within this factor of a limit may be judged either way. */
   private static final double NEAR = 1.1;
 
   private static final double P99 = 0.01;
@@ -60,9 +60,7 @@ public final class Verdicts implements Callable<Integer> {
   @Option(names = "--json", description = "print one JSON object instead of tables")
   boolean json;
 
-  /**
-   * Counts the verdicts for the disks of one kind, either with or without an early burst.
-   */
+  /** Counts the verdicts for the disks of one kind, either with or without an early burst. */
   private static final class Count {
     private int disks;
     private int passedWrongly;
@@ -92,15 +90,14 @@ public final class Verdicts implements Callable<Integer> {
     }
   }
 
-  /**
-   * The range of statuses that count as correct for one metric, from best to worst.
-   */
+  /** The range of statuses that count as correct for one metric, from best to worst. */
   private record Truth(Status best, Status worst) {
 
     /**
      * Returns the correct statuses for a true value.
      *
-     * @param soft the true value divided by the soft limit. A ratio of 1 or more violates the limit.
+     * @param soft the true value divided by the soft limit. A ratio of 1 or more violates the
+     *     limit.
      * @param hard the true value divided by the hard limit
      */
     static Truth of(double soft, double hard) {
@@ -126,10 +123,10 @@ public final class Verdicts implements Callable<Integer> {
       with.put(kind, new Count());
       without.put(kind, new Count());
       for (int i = 0; i < disks / kinds; i++) {
-        long law = 1_000_003L * seed + 31L * i + kind.name().hashCode();
-        Map<Bound, Truth> truth = truth(kind, law);
-        measure(kind, law, true, truth, with.get(kind));
-        measure(kind, law, false, truth, without.get(kind));
+        long distributionSeed = 1_000_003L * seed + 31L * i + kind.name().hashCode();
+        Map<Bound, Truth> truth = truth(kind, distributionSeed);
+        measure(kind, distributionSeed, true, truth, with.get(kind));
+        measure(kind, distributionSeed, false, truth, without.get(kind));
       }
       out.progress(kind.text() + ": done");
     }
@@ -190,27 +187,38 @@ public final class Verdicts implements Callable<Integer> {
   }
 
   private static void measure(
-      SyntheticDisk.Kind kind, long law, boolean earlyBurst, Map<Bound, Truth> truth, Count count) {
-    SyntheticRun run = new SyntheticRun(new SyntheticDisk(kind, law, law ^ 0x5deece66dL), true);
+      SyntheticDisk.Kind kind,
+      long distributionSeed,
+      boolean earlyBurst,
+      Map<Bound, Truth> truth,
+      Count count) {
+    SyntheticRun run =
+        new SyntheticRun(
+            new SyntheticDisk(kind, distributionSeed, distributionSeed ^ 0x5deece66dL), true);
     run.warmUp(earlyBurst);
-    run.measure(LONGEST);
+    run.measure(MAX_DURATION_NANOS);
     Verdict verdict = run.verdict();
     count.add(verdict, run.nanos() / 1e9, truth);
   }
 
-  private static Map<Bound, Truth> truth(SyntheticDisk.Kind kind, long law) {
+  private static Map<Bound, Truth> truth(SyntheticDisk.Kind kind, long distributionSeed) {
     double[] fsync = new double[2];
     double[] commit = new double[2];
     double rate = 0;
     Limits wal = SyntheticRun.BOUNDS.walFsyncP99();
     Limits backend = SyntheticRun.BOUNDS.backendCommitP99();
     Limits writes = SyntheticRun.BOUNDS.sequentialIops();
-    SyntheticRun run = new SyntheticRun(new SyntheticDisk(kind, law, law + 7_919L), false);
+    SyntheticRun run =
+        new SyntheticRun(
+            new SyntheticDisk(kind, distributionSeed, distributionSeed + 7_919L), false);
     for (int i = 0; i < TRUTH_RUNS; i++) {
       if (i > 0 && !kind.capped()) {
-        run = new SyntheticRun(new SyntheticDisk(kind, law, law + 7_919L * (i + 1)), false);
+        run =
+            new SyntheticRun(
+                new SyntheticDisk(kind, distributionSeed, distributionSeed + 7_919L * (i + 1)),
+                false);
       }
-      run.forget();
+      run.resetMeasurements();
       run.run(kind.capped() ? (i + 1) * MINUTE : MINUTE, false);
       fsync[0] += run.fsyncShare(wal.soft()) / P99 / TRUTH_RUNS;
       fsync[1] += run.fsyncShare(wal.hard()) / P99 / TRUTH_RUNS;
@@ -231,7 +239,8 @@ public final class Verdicts implements Callable<Integer> {
   }
 
   /**
-   * Returns whether the verdict rates a metric worse than it really is. Stalls are ignored, because an observed stall cannot be a false alarm.
+   * Returns whether the verdict rates a metric worse than it really is. Stalls are ignored, because
+   * an observed stall cannot be a false alarm.
    */
   private static boolean failsWrongly(Verdict verdict, Map<Bound, Truth> truth) {
     for (Reason reason : verdict.reasons()) {

@@ -1,6 +1,4 @@
-/**
- * Measures how often the verdicts of the {@code disk} command are wrong and how long they take.
- */
+/** Measures how often the verdicts of the {@code disk} command are wrong and how long they take. */
 @NullMarked
 package io.etcdprobe.examples.bench.verdict;
 

@@ -31,9 +31,7 @@ public record Addresses(
     flags = List.copyOf(flags);
   }
 
-  /**
-   * Returns addresses with one URL for clients and one for peers.
-   */
+  /** Returns addresses with one URL for clients and one for peers. */
   public static Addresses at(String scheme, String host, Layout.Ports ports) {
     String client = url(scheme, host, ports.client());
     return new Addresses(
@@ -87,9 +85,7 @@ public record Addresses(
         more);
   }
 
-  /**
-   * Returns the etcd command-line arguments for these addresses.
-   */
+  /** Returns the etcd command-line arguments for these addresses. */
   public List<String> arguments() {
     List<String> arguments =
         new ArrayList<>(

@@ -13,7 +13,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Finds and removes cgroups in the v1 hierarchies. Each member has one cgroup for each {@link Controller}.
+ * Finds and removes cgroups in the v1 hierarchies. Each member has one cgroup for each {@link
+ * Controller}.
  */
 public final class Cgroups {
 
@@ -28,9 +29,7 @@ public final class Cgroups {
 
   private Cgroups() {}
 
-  /**
-   * Returns the mount point of a controller's hierarchy, or empty if it is not mounted.
-   */
+  /** Returns the mount point of a controller's hierarchy, or empty if it is not mounted. */
   public static Optional<Path> mount(Controller controller) throws IOException {
     String option = controller.name().toLowerCase(Locale.ROOT);
     return Files.readAllLines(Path.of("/proc/self/mounts")).stream()
@@ -41,9 +40,7 @@ public final class Cgroups {
         .findFirst();
   }
 
-  /**
-   * Kills all processes in a cgroup and its children by PID, and then removes these cgroups.
-   */
+  /** Kills all processes in a cgroup and its children by PID, and then removes these cgroups. */
   static void remove(Path group) throws IOException {
     if (!Files.isDirectory(group)) {
       return;
@@ -66,7 +63,8 @@ public final class Cgroups {
   }
 
   /**
-   * Removes the write limits that simulate a disk hang, because a process cannot exit while it waits for disk I/O.
+   * Removes the write limits that simulate a disk hang, because a process cannot exit while it
+   * waits for disk I/O.
    */
   private static void unthrottle(Path group) throws IOException {
     Path limits = group.resolve("blkio.throttle.write_bps_device");

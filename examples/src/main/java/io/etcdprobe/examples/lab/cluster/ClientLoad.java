@@ -14,7 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests at a fixed rate to each member in turn, without waiting for earlier responses. When {@link #IN_FLIGHT} requests are pending, further requests are skipped and counted.
+ * Sends requests at a fixed rate to each member in turn, without waiting for earlier responses.
+ * When {@link #IN_FLIGHT} requests are pending, further requests are skipped and counted.
  */
 public final class ClientLoad implements AutoCloseable {
 
@@ -22,16 +23,16 @@ public final class ClientLoad implements AutoCloseable {
   private static final int KEYS = 1000;
   private static final int MIB = 1 << 20;
   private static final int FILL_BYTES = MIB / 2;
-  private static final Duration FILL_PATIENCE = Duration.ofSeconds(30);
+  private static final Duration FILL_TIMEOUT = Duration.ofSeconds(30);
   private static final long SEED = 0x6c6f6164;
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Gateway gateway;
   private final List<String> urls;
   private final AtomicLong answered = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
   private final AtomicLong notSent = new AtomicLong();
-  private final Semaphore room = new Semaphore(IN_FLIGHT);
+  private final Semaphore permits = new Semaphore(IN_FLIGHT);
   private @Nullable Thread thread;
 
   private interface Request {
@@ -43,9 +44,7 @@ public final class ClientLoad implements AutoCloseable {
     this.urls = urls;
   }
 
-  /**
-   * Starts a load that puts values of the given size, cycling through {@link #KEYS} keys.
-   */
+  /** Starts a load that puts values of the given size, cycling through {@link #KEYS} keys. */
   public static ClientLoad puts(Gateway gateway, List<String> urls, int rate, int bytes) {
     byte[] value = new byte[bytes];
     new Random(SEED).nextBytes(value);
@@ -62,9 +61,7 @@ public final class ClientLoad implements AutoCloseable {
     return load;
   }
 
-  /**
-   * Starts a load that reads all of the lab's keys with linearizable range requests.
-   */
+  /** Starts a load that reads all of the lab's keys with linearizable range requests. */
   public static ClientLoad reads(Gateway gateway, List<String> urls, int rate) {
     String body =
         "{\"key\":\""
@@ -78,7 +75,8 @@ public final class ClientLoad implements AutoCloseable {
   }
 
   /**
-   * Fills the database with the given number of MiB. Each value has its own key, which the loads do not use.
+   * Fills the database with the given number of MiB. Each value has its own key, which the loads do
+   * not use.
    */
   static void fill(Gateway gateway, List<String> urls, int mib) throws IOException {
     byte[] value = new byte[FILL_BYTES];
@@ -86,13 +84,13 @@ public final class ClientLoad implements AutoCloseable {
     String text = Base64.getEncoder().encodeToString(value);
     int all = mib * (MIB / FILL_BYTES);
     for (int done = 0; done < all; done += urls.size()) {
-      List<CompletableFuture<Boolean>> underWay = new ArrayList<>();
+      List<CompletableFuture<Boolean>> pending = new ArrayList<>();
       for (int i = 0; i < urls.size(); i++) {
         String key = Gateway.base64("/fill/" + (done + i));
         String body = "{\"key\":\"" + key + "\",\"value\":\"" + text + "\"}";
-        underWay.add(gateway.send(urls.get(i), "/v3/kv/put", body, FILL_PATIENCE));
+        pending.add(gateway.send(urls.get(i), "/v3/kv/put", body, FILL_TIMEOUT));
       }
-      if (!underWay.stream().allMatch(CompletableFuture::join)) {
+      if (!pending.stream().allMatch(CompletableFuture::join)) {
         throw new IOException("the database could not be filled");
       }
     }
@@ -113,7 +111,7 @@ public final class ClientLoad implements AutoCloseable {
         }
         wait = schedule.intendedNanos(k) - System.nanoTime();
       }
-      if (room.tryAcquire()) {
+      if (permits.tryAcquire()) {
         send(urls.get((int) (k % urls.size())), path, request.body(k));
       } else {
         notSent.incrementAndGet();
@@ -124,16 +122,14 @@ public final class ClientLoad implements AutoCloseable {
   @SuppressWarnings("FutureReturnValueIgnored") // The callback counts the result.
   private void send(String url, String path, String body) {
     gateway
-        .send(url, path, body, PATIENCE)
+        .send(url, path, body, TIMEOUT)
         .whenComplete((success, never) -> {
-          room.release();
+          permits.release();
           (Boolean.TRUE.equals(success) ? answered : failed).incrementAndGet();
         });
   }
 
-  /**
-   * Returns the numbers of successful, failed and skipped requests as text.
-   */
+  /** Returns the numbers of successful, failed and skipped requests as text. */
   public String summary() {
     return "%d answered, %d failed, %d not sent"
         .formatted(answered.get(), failed.get(), notSent.get());

@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lab cluster with the members m1 to m3 and the proxies between them. A fault may add a fourth member.
+ * A lab cluster with the members m1 to m3 and the proxies between them. A fault may add a fourth
+ * member.
  */
 public final class Cluster {
 
@@ -30,13 +31,14 @@ public final class Cluster {
   private static final int DISK_MIB = 600;
 
   /**
-   * The disk space needed, as a multiple of the database size. It covers the database, its copy during a defragmentation or snapshot, and the WAL.
+   * The disk space needed, as a multiple of the database size. It covers the database, its copy
+   * during a defragmentation or snapshot, and the WAL.
    */
   private static final int DISK_PER_DATABASE = 4;
 
   private static final long HEALTHY_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * The configuration of a cluster.
@@ -131,16 +133,12 @@ public final class Cluster {
     return credentials;
   }
 
-  /**
-   * Returns the URL of each member's JSON gateway.
-   */
+  /** Returns the URL of each member's JSON gateway. */
   public List<String> gateways() {
     return members().stream().map(member -> member.addresses().pages()).toList();
   }
 
-  /**
-   * Returns the endpoints and options that the watchdog needs to connect to this cluster.
-   */
+  /** Returns the endpoints and options that the watchdog needs to connect to this cluster. */
   public WatchdogAccess access() {
     List<String> options = new ArrayList<>();
     if (credentials != null) {
@@ -177,9 +175,7 @@ public final class Cluster {
     }
   }
 
-  /**
-   * Starts one member with its existing data and waits until it is healthy.
-   */
+  /** Starts one member with its existing data and waits until it is healthy. */
   public void restart(Member member) throws IOException, InterruptedException {
     member.start(peers(), "existing");
     awaitHealthy(member, System.nanoTime() + HEALTHY_WITHIN_NANOS);
@@ -191,7 +187,7 @@ public final class Cluster {
    * @param name the name of a metric that has no labels
    */
   public double metric(Member member, String name) throws IOException, InterruptedException {
-    String page = gateway.get(member.addresses().pages(), "/metrics", PATIENCE);
+    String page = gateway.get(member.addresses().pages(), "/metrics", TIMEOUT);
     return page.lines()
         .filter(line -> line.startsWith(name + " "))
         .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
@@ -208,7 +204,7 @@ public final class Cluster {
   private void awaitHealthy(Member member, long deadline) throws IOException, InterruptedException {
     while (!healthy(member)) {
       if (member.pid() < 0 || deadline - System.nanoTime() < 0) {
-        throw new IOException(member.name() + " did not start:\n" + member.lastWords(5));
+        throw new IOException(member.name() + " did not start:\n" + member.logTail(5));
       }
       LockSupport.parkNanos(POLL_NANOS);
     }
@@ -224,17 +220,15 @@ public final class Cluster {
     }
   }
 
-  /**
-   * Compacts the key history up to the latest revision.
-   */
+  /** Compacts the key history up to the latest revision. */
   public void compact(Member through) throws IOException, InterruptedException {
-    JsonNode answer =
+    JsonNode response =
         gateway.post(
             through.addresses().pages(),
             "/v3/kv/range",
             "{\"key\":\"" + Gateway.base64("/lab") + "\"}",
-            PATIENCE);
-    String revision = answer.path("header").path("revision").asText();
+            TIMEOUT);
+    String revision = response.path("header").path("revision").asText();
     gateway.post(
         through.addresses().pages(),
         "/v3/kv/compaction",
@@ -248,7 +242,8 @@ public final class Cluster {
   }
 
   /**
-   * Returns the command that saves a snapshot of a member's database. It uses the etcdctl in the same directory as etcd.
+   * Returns the command that saves a snapshot of a member's database. It uses the etcdctl in the
+   * same directory as etcd.
    */
   public List<String> snapshotCommand(Member member, Path file) {
     List<String> command = new ArrayList<>();
@@ -284,7 +279,7 @@ public final class Cluster {
 
   private JsonNode post(Member member, String path, String body)
       throws IOException, InterruptedException {
-    return gateway.post(member.addresses().pages(), path, body, PATIENCE);
+    return gateway.post(member.addresses().pages(), path, body, TIMEOUT);
   }
 
   /**
@@ -344,14 +339,12 @@ public final class Cluster {
     return scratch.directory().resolve("backup.db");
   }
 
-  /**
-   * Removes a member from the cluster, deletes its data, and adds it again as a new member.
-   */
+  /** Removes a member from the cluster, deletes its data, and adds it again as a new member. */
   public void replace(Member member) throws IOException, InterruptedException {
     List<Member> others = new ArrayList<>(members());
     others.remove(member);
     String through = others.getFirst().addresses().pages();
-    JsonNode list = gateway.post(through, "/v3/cluster/member/list", "{}", PATIENCE);
+    JsonNode list = gateway.post(through, "/v3/cluster/member/list", "{}", TIMEOUT);
     String id = "";
     for (JsonNode each : list.path("members")) {
       if (each.path("name").asText().equals(member.name())) {
@@ -365,18 +358,14 @@ public final class Cluster {
     restart(member);
   }
 
-  /**
-   * Stops a member and restarts it with another etcd build and its existing data.
-   */
+  /** Stops a member and restarts it with another etcd build and its existing data. */
   public void upgrade(Member member, Path other) throws IOException, InterruptedException {
     member.stop();
     member.upgrade(other);
     restart(member);
   }
 
-  /**
-   * Adds m4 as a learner and starts it.
-   */
+  /** Adds m4 as a learner and starts it. */
   public Newcomer addLearner(Member through) throws IOException, InterruptedException {
     Member learner = make(SIZE + 1);
     String gate = through.addresses().pages();
@@ -385,38 +374,32 @@ public final class Cluster {
     return new Newcomer(gate, id, learner);
   }
 
-  /**
-   * Adds a member to the cluster but never starts it.
-   */
-  public Newcomer addNobody(Member through) throws IOException, InterruptedException {
+  /** Adds a member to the cluster but never starts it. */
+  public Newcomer addUnstartedMember(Member through) throws IOException, InterruptedException {
     String gate = through.addresses().pages();
     String scheme = plan.layout().secured() ? "https" : "http";
     String host = plan.layout() == Layout.IPV6 ? "[::1]" : "127.0.0.1";
     return new Newcomer(gate, add(gate, Addresses.url(scheme, host, FreePorts.one()), false), null);
   }
 
-  /**
-   * Promotes the learner to a voting member.
-   */
+  /** Promotes the learner to a voting member. */
   public void promote(Member through) throws IOException, InterruptedException {
     String gate = through.addresses().pages();
-    JsonNode list = gateway.post(gate, "/v3/cluster/member/list", "{}", PATIENCE);
+    JsonNode list = gateway.post(gate, "/v3/cluster/member/list", "{}", TIMEOUT);
     for (JsonNode each : list.path("members")) {
       if (each.path("isLearner").asBoolean()) {
         gateway.post(
             gate,
             "/v3/cluster/member/promote",
             "{\"ID\":\"" + each.path("ID").asText() + "\"}",
-            PATIENCE);
+            TIMEOUT);
         return;
       }
     }
     throw new IOException("no learner to promote");
   }
 
-  /**
-   * A member that was added to the cluster by an injected fault.
-   */
+  /** A member that was added to the cluster by an injected fault. */
   public final class Newcomer {
     private final String through;
     private final String id;
@@ -428,9 +411,7 @@ public final class Cluster {
       this.member = member;
     }
 
-    /**
-     * Removes this member from the cluster and stops it.
-     */
+    /** Removes this member from the cluster and stops it. */
     public void leave() throws IOException, InterruptedException {
       remove(through, id);
       if (member != null) {
@@ -447,11 +428,11 @@ public final class Cluster {
             through,
             "/v3/cluster/member/add",
             "{\"peerURLs\":[\"" + peerUrl + "\"],\"isLearner\":" + learner + "}",
-            PATIENCE);
+            TIMEOUT);
     return added.path("member").path("ID").asText();
   }
 
   private void remove(String through, String id) throws IOException, InterruptedException {
-    gateway.post(through, "/v3/cluster/member/remove", "{\"ID\":\"" + id + "\"}", PATIENCE);
+    gateway.post(through, "/v3/cluster/member/remove", "{\"ID\":\"" + id + "\"}", TIMEOUT);
   }
 }

@@ -13,9 +13,7 @@ import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An HTTP client for the JSON gateway and the other HTTP endpoints of members.
- */
+/** An HTTP client for the JSON gateway and the other HTTP endpoints of members. */
 final class Gateway implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -40,33 +38,30 @@ final class Gateway implements AutoCloseable {
    *
    * @throws IOException if the request fails or the response status is not 200
    */
-  JsonNode post(String url, String path, String body, Duration patience)
+  JsonNode post(String url, String path, String body, Duration timeout)
       throws IOException, InterruptedException {
-    HttpResponse<String> answer =
-        http.send(request(url, path, body, patience), HttpResponse.BodyHandlers.ofString());
-    if (answer.statusCode() != 200) {
-      throw new IOException(path + " at " + url + ": " + answer.body().strip());
+    HttpResponse<String> response =
+        http.send(request(url, path, body, timeout), HttpResponse.BodyHandlers.ofString());
+    if (response.statusCode() != 200) {
+      throw new IOException(path + " at " + url + ": " + response.body().strip());
     }
-    return JSON.readTree(answer.body());
+    return JSON.readTree(response.body());
   }
 
-  /**
-   * Sends a request asynchronously. The result tells whether it succeeded.
-   */
-  CompletableFuture<Boolean> send(String url, String path, String body, Duration patience) {
-    return http.sendAsync(
-            request(url, path, body, patience), HttpResponse.BodyHandlers.discarding())
-        .handle((answer, failed) -> failed == null && answer.statusCode() == 200);
+  /** Sends a request asynchronously. The result tells whether it succeeded. */
+  CompletableFuture<Boolean> send(String url, String path, String body, Duration timeout) {
+    return http.sendAsync(request(url, path, body, timeout), HttpResponse.BodyHandlers.discarding())
+        .handle((response, failed) -> failed == null && response.statusCode() == 200);
   }
 
-  String get(String url, String path, Duration patience) throws IOException, InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(url + path)).timeout(patience).build();
+  String get(String url, String path, Duration timeout) throws IOException, InterruptedException {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(url + path)).timeout(timeout).build();
     return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
   }
 
-  private static HttpRequest request(String url, String path, String body, Duration patience) {
+  private static HttpRequest request(String url, String path, String body, Duration timeout) {
     return HttpRequest.newBuilder(URI.create(url + path))
-        .timeout(patience)
+        .timeout(timeout)
         .POST(HttpRequest.BodyPublishers.ofString(body))
         .build();
   }

@@ -6,9 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The blkio, cpu and memory cgroups of one member, or of the lab's helper processes.
- */
+/** The blkio, cpu and memory cgroups of one member, or of the lab's helper processes. */
 public final class Group implements AutoCloseable {
 
   private static final int PERIOD_MICROS = 100_000;
@@ -36,9 +34,7 @@ public final class Group implements AutoCloseable {
     return Files.createDirectories(root.resolve(run).resolve(name));
   }
 
-  /**
-   * Starts a process that is in these cgroups before the command starts to run.
-   */
+  /** Starts a process that is in these cgroups before the command starts to run. */
   public Process start(List<String> command, ProcessBuilder process) throws IOException {
     List<String> joined =
         new ArrayList<>(
@@ -55,9 +51,7 @@ public final class Group implements AutoCloseable {
     return process.command(joined).start();
   }
 
-  /**
-   * Moves a running process into these cgroups.
-   */
+  /** Moves a running process into these cgroups. */
   public void admit(long pid) throws IOException {
     Files.writeString(blkio.resolve("cgroup.procs"), Long.toString(pid));
     Files.writeString(cpu.resolve("cgroup.procs"), Long.toString(pid));
@@ -74,9 +68,7 @@ public final class Group implements AutoCloseable {
     Files.writeString(blkio.resolve("blkio.throttle.write_iops_device"), device + " " + iops);
   }
 
-  /**
-   * Limits reads from a device in the same way that {@link #limitWrites} limits writes.
-   */
+  /** Limits reads from a device in the same way that {@link #limitWrites} limits writes. */
   public void limitReads(String device, int iops) throws IOException {
     Files.writeString(blkio.resolve("blkio.throttle.read_iops_device"), device + " " + iops);
   }
@@ -91,9 +83,7 @@ public final class Group implements AutoCloseable {
     Files.writeString(blkio.resolve("blkio.throttle.write_bps_device"), device + " " + bytes);
   }
 
-  /**
-   * Limits the processes in these cgroups to a percentage of one CPU.
-   */
+  /** Limits the processes in these cgroups to a percentage of one CPU. */
   public void limitCpu(int percent) throws IOException {
     Files.writeString(cpu.resolve("cpu.cfs_period_us"), Integer.toString(PERIOD_MICROS));
     Files.writeString(
@@ -105,7 +95,8 @@ public final class Group implements AutoCloseable {
   }
 
   /**
-   * Limits the memory of the processes in these cgroups, including their page cache. A value of -1 removes the limit.
+   * Limits the memory of the processes in these cgroups, including their page cache. A value of -1
+   * removes the limit.
    */
   public void limitMemory(long bytes) throws IOException {
     Files.writeString(memory.resolve("memory.limit_in_bytes"), Long.toString(bytes));

@@ -14,7 +14,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * A CA and one certificate signed by it, which both members and clients use. They are created with openssl for each lab cluster.
+ * A CA and one certificate signed by it, which both members and clients use. They are created with
+ * openssl for each lab cluster.
  */
 public final class LabCertificates {
 
@@ -25,9 +26,7 @@ public final class LabCertificates {
   private final Path key;
   private final SSLContext context;
 
-  /**
-   * Creates the keys and certificates as files in the given directory.
-   */
+  /** Creates the keys and certificates as files in the given directory. */
   LabCertificates(Path directory) throws IOException {
     ca = directory.resolve("ca.crt");
     certificate = directory.resolve("lab.crt");
@@ -97,9 +96,7 @@ public final class LabCertificates {
     return made;
   }
 
-  /**
-   * Returns the TLS context for the lab's own requests.
-   */
+  /** Returns the TLS context for the lab's own requests. */
   public SSLContext context() {
     return context;
   }
@@ -108,9 +105,7 @@ public final class LabCertificates {
     return ca;
   }
 
-  /**
-   * Returns the certificate, which Kubernetes accepts as an administrator credential.
-   */
+  /** Returns the certificate, which Kubernetes accepts as an administrator credential. */
   public Path certificate() {
     return certificate;
   }
@@ -119,9 +114,7 @@ public final class LabCertificates {
     return key;
   }
 
-  /**
-   * Returns the etcd arguments that enable TLS and require client certificates.
-   */
+  /** Returns the etcd arguments that enable TLS and require client certificates. */
   List<String> memberArguments() {
     return List.of(
         "--cert-file=" + certificate,
@@ -134,9 +127,7 @@ public final class LabCertificates {
         "--peer-trusted-ca-file=" + ca);
   }
 
-  /**
-   * Returns the TLS command-line options for the watchdog.
-   */
+  /** Returns the TLS command-line options for the watchdog. */
   List<String> watchdogOptions() {
     return List.of(
         "--cacert", ca.toString(), "--cert", certificate.toString(), "--key", key.toString());

@@ -4,13 +4,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The ways in which the members' listen URLs and advertised URLs are configured.
- */
+/** The ways in which the members' listen URLs and advertised URLs are configured. */
 public enum Layout {
-  /**
-   * Each member has one plain HTTP client URL at 127.0.0.1.
-   */
+  /** Each member has one plain HTTP client URL at 127.0.0.1. */
   @JsonProperty("plain")
   PLAIN(false, false) {
     @Override
@@ -20,7 +16,8 @@ public enum Layout {
   },
 
   /**
-   * Each member has three working client URLs. Members m1 and m2 also advertise one that does not work.
+   * Each member has three working client URLs. Members m1 and m2 also advertise one that does not
+   * work.
    */
   @JsonProperty("several-client-urls")
   SEVERAL_CLIENT_URLS(false, false) {
@@ -42,7 +39,8 @@ public enum Layout {
   },
 
   /**
-   * The client and peer ports require TLS and client certificates. Metrics are served over plain HTTP on a separate port.
+   * The client and peer ports require TLS and client certificates. Metrics are served over plain
+   * HTTP on a separate port.
    */
   @JsonProperty("kubeadm")
   KUBEADM(true, false) {
@@ -54,7 +52,8 @@ public enum Layout {
   },
 
   /**
-   * Like the kubeadm layout, but HTTP and gRPC are served on different ports. The watchdog is given the metrics endpoint.
+   * Like the kubeadm layout, but HTTP and gRPC are served on different ports. The watchdog is given
+   * the metrics endpoint.
    */
   @JsonProperty("k3s")
   K3S(true, true) {
@@ -69,9 +68,7 @@ public enum Layout {
     }
   },
 
-  /**
-   * All URLs use the IPv6 loopback address [::1].
-   */
+  /** All URLs use the IPv6 loopback address [::1]. */
   @JsonProperty("ipv6")
   IPV6(false, false) {
     @Override
@@ -81,7 +78,8 @@ public enum Layout {
   },
 
   /**
-   * The watchdog is given only the endpoint of m1, and the advertised addresses of m2 and m3 are unreachable.
+   * The watchdog is given only the endpoint of m1, and the advertised addresses of m2 and m3 are
+   * unreachable.
    */
   @JsonProperty("unreachable-from-here")
   UNREACHABLE_FROM_HERE(false, false) {
@@ -116,14 +114,10 @@ public enum Layout {
   /** The IP addresses of the Kubernetes nodes, which {@code examples/lab/isolated} sets up. */
   public static final List<String> NODES = List.of("192.0.2.1", "192.0.2.2", "192.0.2.3");
 
-  /**
-   * The port on which etcd serves metrics without TLS on a Kubernetes node.
-   */
+  /** The port on which etcd serves metrics without TLS on a Kubernetes node. */
   public static final int NODE_METRICS_PORT = 2381;
 
-  /**
-   * The flag that members need if {@link #httpApart} is true. It was added in etcd 3.5.10.
-   */
+  /** The flag that members need if {@link #httpApart} is true. It was added in etcd 3.5.10. */
   public static final String CLIENT_HTTP_URLS = "--listen-client-http-urls";
 
   private final boolean secured;
@@ -141,29 +135,24 @@ public enum Layout {
    */
   public abstract Addresses addresses(int index, Ports ports);
 
-  /**
-   * Returns whether clients and peers need certificates.
-   */
+  /** Returns whether clients and peers need certificates. */
   public boolean secured() {
     return secured;
   }
 
-  /**
-   * Returns whether HTTP and gRPC are served on different ports.
-   */
+  /** Returns whether HTTP and gRPC are served on different ports. */
   public boolean httpApart() {
     return httpApart;
   }
 
-  /**
-   * Returns whether this layout includes a Kubernetes control plane.
-   */
+  /** Returns whether this layout includes a Kubernetes control plane. */
   public boolean kubernetes() {
     return this == STACKED || this == EXTERNAL;
   }
 
   /**
-   * Returns a member's addresses with kubeadm's ports and flags. Peers connect directly, without the lab's proxy.
+   * Returns a member's addresses with kubeadm's ports and flags. Peers connect directly, without
+   * the lab's proxy.
    */
   private static Addresses onNode(int index) {
     String host = NODES.get(index - 1);

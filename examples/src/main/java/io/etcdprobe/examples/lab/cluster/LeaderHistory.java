@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds the history of leaders from the Raft status of all members.
  *
- * <p>A leadership ends when the leader reports that it no longer leads, or when a majority of members is in a later term. The second rule is needed because a partitioned leader does not notice the change. A single member in a later term does not end a leadership. The next leadership starts when a member is leader in a later term.
+ * <p>A leadership ends when the leader reports that it no longer leads, or when a majority of
+ * members is in a later term. The second rule is needed because a partitioned leader does not
+ * notice the change. A single member in a later term does not end a leadership. The next leadership
+ * starts when a member is leader in a later term.
  */
 public final class LeaderHistory {
 
@@ -25,9 +28,7 @@ public final class LeaderHistory {
     majority = members / 2 + 1;
   }
 
-  /**
-   * Records a member's Raft status and detects leader changes.
-   */
+  /** Records a member's Raft status and detects leader changes. */
   public synchronized void accept(String member, long atNanos, RaftStatus status) {
     last.put(member, status);
     LeaderChange now = current;
@@ -51,30 +52,22 @@ public final class LeaderHistory {
     return last.values().stream().filter(latest -> latest.term() > now.term()).count() >= majority;
   }
 
-  /**
-   * Records that a member did not respond. The member may still be the leader.
-   */
+  /** Records that a member did not respond. The member may still be the leader. */
   public synchronized void silent(String member) {
     last.remove(member);
   }
 
-  /**
-   * Returns the current leader, if there is one.
-   */
+  /** Returns the current leader, if there is one. */
   public synchronized Optional<String> leader() {
     return Optional.ofNullable(led && current != null ? current.to() : null);
   }
 
-  /**
-   * Returns a member's latest status, or empty if it did not respond to the latest request.
-   */
+  /** Returns a member's latest status, or empty if it did not respond to the latest request. */
   public synchronized Optional<RaftStatus> last(String member) {
     return Optional.ofNullable(last.get(member));
   }
 
-  /**
-   * Returns all leader changes in chronological order, including the first election.
-   */
+  /** Returns all leader changes in chronological order, including the first election. */
   public synchronized List<LeaderChange> changes() {
     return List.copyOf(changes);
   }

@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Polls the Raft state of every member continuously and records the leader changes.
- */
+/** Polls the Raft state of every member continuously and records the leader changes. */
 public final class LeaderRecorder implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
 
-  private final long everyNanos;
+  private final long intervalNanos;
   private final LeaderHistory history;
   private final Gateway gateway;
   private final List<Thread> threads = new ArrayList<>();
@@ -28,12 +26,10 @@ public final class LeaderRecorder implements AutoCloseable {
     this(members, credentials, Duration.ofMillis(100));
   }
 
-  /**
-   * Starts polling every member at the given interval.
-   */
+  /** Starts polling every member at the given interval. */
   public LeaderRecorder(
       List<Member> members, @Nullable LabCertificates credentials, Duration interval) {
-    everyNanos = interval.toNanos();
+    intervalNanos = interval.toNanos();
     gateway = new Gateway(credentials);
     history = new LeaderHistory(members.size());
     for (Member member : members) {
@@ -48,9 +44,9 @@ public final class LeaderRecorder implements AutoCloseable {
   private void poll(Member member) {
     try {
       while (!Thread.currentThread().isInterrupted()) {
-        long next = System.nanoTime() + everyNanos;
+        long next = System.nanoTime() + intervalNanos;
         try {
-          String vars = gateway.get(member.addresses().pages(), "/debug/vars", PATIENCE);
+          String vars = gateway.get(member.addresses().pages(), "/debug/vars", REQUEST_TIMEOUT);
           history.accept(member.name(), System.nanoTime(), RaftStatus.parse(vars));
         } catch (IOException | IllegalArgumentException down) {
           history.silent(member.name());

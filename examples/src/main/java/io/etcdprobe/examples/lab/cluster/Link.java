@@ -10,21 +10,18 @@ package io.etcdprobe.examples.lab.cluster;
  */
 public record Link(long delayNanos, long jitterNanos, double loss, boolean held) {
 
-  /**
-   * A link with no delay and no loss.
-   */
+  /** A link with no delay and no loss. */
   public static final Link CLEAN = new Link(0, 0, 0, false);
 
   /**
-   * The minimum TCP retransmission timeout on Linux. The timeout doubles each time the same segment is lost.
+   * The minimum TCP retransmission timeout on Linux. The timeout doubles each time the same segment
+   * is lost.
    */
   public static final long RETRANSMISSION_NANOS = 200_000_000L;
 
-  private static final int RETRANSMISSIONS_AT_MOST = 6;
+  private static final int MAX_RETRANSMISSIONS = 6;
 
-  /**
-   * Returns a link that combines the delay and loss of this link and the other link.
-   */
+  /** Returns a link that combines the delay and loss of this link and the other link. */
   public Link and(Link other) {
     return new Link(
         delayNanos + other.delayNanos,
@@ -36,15 +33,15 @@ public record Link(long delayNanos, long jitterNanos, double loss, boolean held)
   /**
    * Returns a random delay for one chunk, in nanoseconds, including jitter and retransmissions.
    *
-   * @param dice a source of random numbers from 0 (inclusive) to 1 (exclusive)
+   * @param random a source of random numbers from 0 (inclusive) to 1 (exclusive)
    */
-  public long latenessNanos(java.util.function.DoubleSupplier dice) {
+  public long sampleDelayNanos(java.util.function.DoubleSupplier random) {
     long late = delayNanos;
     if (jitterNanos > 0) {
-      late += (long) (dice.getAsDouble() * jitterNanos);
+      late += (long) (random.getAsDouble() * jitterNanos);
     }
     long wait = RETRANSMISSION_NANOS;
-    for (int i = 0; loss > 0 && i < RETRANSMISSIONS_AT_MOST && dice.getAsDouble() < loss; i++) {
+    for (int i = 0; loss > 0 && i < MAX_RETRANSMISSIONS && random.getAsDouble() < loss; i++) {
       late += wait;
       wait *= 2;
     }

@@ -8,7 +8,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the state of all network links between members. A delay or loss that is set for a member applies to all links of that member.
+ * Holds the state of all network links between members. A delay or loss that is set for a member
+ * applies to all links of that member.
  */
 public final class Links {
 
@@ -26,9 +27,7 @@ public final class Links {
     }
   }
 
-  /**
-   * Returns whether all links are free of injected faults.
-   */
+  /** Returns whether all links are free of injected faults. */
   public boolean clean() {
     lock.lock();
     try {
@@ -57,9 +56,7 @@ public final class Links {
     return from == null ? far : far.and(byMember.getOrDefault(from, Link.CLEAN));
   }
 
-  /**
-   * Waits until the link between the two members is no longer blocked.
-   */
+  /** Waits until the link between the two members is no longer blocked. */
   public void awaitOpen(@Nullable String from, String to) throws InterruptedException {
     lock.lock();
     try {

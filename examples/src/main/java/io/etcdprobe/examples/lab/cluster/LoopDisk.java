@@ -6,13 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Provides a dedicated disk for one member. The disk is an image file that is attached to a loop device, formatted and mounted.
+ * Provides a dedicated disk for one member. The disk is an image file that is attached to a loop
+ * device, formatted and mounted.
  */
 public final class LoopDisk implements AutoCloseable {
 
-  /**
-   * The file systems on which etcd is commonly run.
-   */
+  /** The file systems on which etcd is commonly run. */
   public enum FileSystem {
     EXT4,
     XFS,
@@ -57,15 +56,14 @@ public final class LoopDisk implements AutoCloseable {
     return mount;
   }
 
-  /**
-   * Returns the device number in the form MAJOR:MINOR.
-   */
+  /** Returns the device number in the form MAJOR:MINOR. */
   public String device() {
     return device;
   }
 
   /**
-   * Fills the disk until only {@code leaveKib} KiB are free, or as close to that as the file system allows.
+   * Fills the disk until only {@code leaveKib} KiB are free, or as close to that as the file system
+   * allows.
    */
   public void fill(int leaveKib) throws IOException {
     long free = Files.getFileStore(mount).getUnallocatedSpace() / 1024;

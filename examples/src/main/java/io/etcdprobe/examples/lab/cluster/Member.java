@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs a real etcd member with its own disk and cgroups.
- */
+/** Runs a real etcd member with its own disk and cgroups. */
 public final class Member implements AutoCloseable {
 
   private final String name;
@@ -20,7 +18,7 @@ public final class Member implements AutoCloseable {
   private final LoopDisk disk;
   private final Group group;
   private final Addresses addresses;
-  private final List<String> more;
+  private final List<String> extraArguments;
   private Path program;
   private @Nullable Process process;
 
@@ -29,7 +27,7 @@ public final class Member implements AutoCloseable {
    *
    * @param program the path of the etcd binary
    * @param addresses the URLs that the member listens on and advertises
-   * @param more additional command-line arguments for etcd
+   * @param extraArguments additional command-line arguments for etcd
    */
   public Member(
       String name,
@@ -38,14 +36,14 @@ public final class Member implements AutoCloseable {
       LoopDisk disk,
       Group group,
       Addresses addresses,
-      List<String> more) {
+      List<String> extraArguments) {
     this.name = name;
     this.program = program;
     this.log = directory.resolve(name + ".log");
     this.disk = disk;
     this.group = group;
     this.addresses = addresses;
-    this.more = more;
+    this.extraArguments = extraArguments;
   }
 
   public String name() {
@@ -56,9 +54,7 @@ public final class Member implements AutoCloseable {
     return addresses;
   }
 
-  /**
-   * Sets the etcd binary that the member uses from its next start.
-   */
+  /** Sets the etcd binary that the member uses from its next start. */
   public synchronized void upgrade(Path other) {
     program = other;
   }
@@ -71,9 +67,7 @@ public final class Member implements AutoCloseable {
     return group;
   }
 
-  /**
-   * Returns the process ID, or -1 if the member is not running.
-   */
+  /** Returns the process ID, or -1 if the member is not running. */
   public synchronized long pid() {
     return process != null && process.isAlive() ? process.pid() : -1;
   }
@@ -97,7 +91,7 @@ public final class Member implements AutoCloseable {
                 "--logger=zap",
                 "--log-outputs=stderr"));
     command.addAll(addresses.arguments());
-    command.addAll(more);
+    command.addAll(extraArguments);
     process =
         group.start(
             command,
@@ -106,9 +100,7 @@ public final class Member implements AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())));
   }
 
-  /**
-   * Returns the WAL segment that etcd is currently writing.
-   */
+  /** Returns the WAL segment that etcd is currently writing. */
   public Path wal() throws IOException {
     try (Stream<Path> files = Files.list(data().resolve("member").resolve("wal"))) {
       return files
@@ -122,9 +114,7 @@ public final class Member implements AutoCloseable {
     return disk.mount().resolve("data");
   }
 
-  /**
-   * Sends a signal, such as STOP or CONT, to the etcd process.
-   */
+  /** Sends a signal, such as STOP or CONT, to the etcd process. */
   public void signal(String signal) throws IOException {
     long pid = pid();
     if (pid > 0) {
@@ -132,21 +122,17 @@ public final class Member implements AutoCloseable {
     }
   }
 
-  /**
-   * Kills the etcd process and waits for it to exit.
-   */
+  /** Kills the etcd process and waits for it to exit. */
   public synchronized void kill() {
     if (process != null) {
       process.destroyForcibly().onExit().join();
     }
   }
 
-  /**
-   * Stops the etcd process gracefully, as an administrator would.
-   */
+  /** Stops the etcd process gracefully, as an administrator would. */
   public synchronized void stop() {
     if (process != null && process.isAlive()) {
-      Cleanup.end(process);
+      Cleanup.terminate(process);
     }
   }
 
@@ -158,10 +144,8 @@ public final class Member implements AutoCloseable {
     return log;
   }
 
-  /**
-   * Returns the last lines of the member's log.
-   */
-  public String lastWords(int lines) {
+  /** Returns the last lines of the member's log. */
+  public String logTail(int lines) {
     try {
       List<String> all = Files.readAllLines(log);
       return String.join("\n", all.subList(Math.max(0, all.size() - lines), all.size()));

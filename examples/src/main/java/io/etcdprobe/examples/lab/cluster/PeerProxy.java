@@ -17,14 +17,18 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proxies the connections from other members to one member's peer port. The data of each connection passes through a {@link Link} in both directions and stays in order.
+ * Proxies the connections from other members to one member's peer port. The data of each connection
+ * passes through a {@link Link} in both directions and stays in order.
  *
- * <p>The proxy finds the connecting member in the kernel's socket table. As a result, a fault on one member also affects the connections that this member opens, while connections between the other members are unaffected. Like TCP, a blocked link keeps the data in flight until the link is unblocked or one side closes the connection.
+ * <p>The proxy finds the connecting member in the kernel's socket table. As a result, a fault on
+ * one member also affects the connections that this member opens, while connections between the
+ * other members are unaffected. Like TCP, a blocked link keeps the data in flight until the link is
+ * unblocked or one side closes the connection.
  */
 final class PeerProxy implements AutoCloseable {
 
   private static final int CHUNK_BYTES = 16 * 1024;
-  private static final int CHUNKS_UNDER_WAY = 256;
+  private static final int MAX_CHUNKS_IN_FLIGHT = 256;
   private static final long SEED = 0x6c696e6b;
 
   private final String member;
@@ -34,9 +38,7 @@ final class PeerProxy implements AutoCloseable {
   private final ServerSocket listener;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
-  /**
-   * Holds the name of the connecting member. The name is null until the lookup has found it.
-   */
+  /** Holds the name of the connecting member. The name is null until the lookup has found it. */
   private final class Caller {
     final int port;
     volatile @Nullable String name;
@@ -50,9 +52,7 @@ final class PeerProxy implements AutoCloseable {
     }
   }
 
-  /**
-   * A block of data in flight. An empty chunk marks the end of the stream.
-   */
+  /** A block of data in flight. An empty chunk marks the end of the stream. */
   private static final class Chunk {
     final byte[] bytes;
     final long dueNanos;
@@ -93,19 +93,19 @@ final class PeerProxy implements AutoCloseable {
   private void listen() {
     while (!listener.isClosed()) {
       try {
-        Socket near = listener.accept();
-        Thread.ofVirtual().start(() -> connect(near));
+        Socket clientSocket = listener.accept();
+        Thread.ofVirtual().start(() -> connect(clientSocket));
       } catch (IOException closed) {
         return;
       }
     }
   }
 
-  private void connect(Socket near) {
-    open.add(near);
-    Socket far = new Socket();
-    open.add(far);
-    Caller caller = new Caller(near.getPort());
+  private void connect(Socket clientSocket) {
+    open.add(clientSocket);
+    Socket memberSocket = new Socket();
+    open.add(memberSocket);
+    Caller caller = new Caller(clientSocket.getPort());
     try {
       if (links.clean()) {
         // The lookup is slow and is not needed until a fault is injected. It runs on a platform
@@ -116,11 +116,11 @@ final class PeerProxy implements AutoCloseable {
         caller.lookUp();
       }
       links.awaitOpen(caller.name, member);
-      far.connect(target);
-      near.setTcpNoDelay(true);
-      far.setTcpNoDelay(true);
-      Thread back = pump(far, near, caller);
-      Thread forth = pump(near, far, caller);
+      memberSocket.connect(target);
+      clientSocket.setTcpNoDelay(true);
+      memberSocket.setTcpNoDelay(true);
+      Thread back = pump(memberSocket, clientSocket, caller);
+      Thread forth = pump(clientSocket, memberSocket, caller);
       forth.join();
       back.join();
     } catch (IOException gone) {
@@ -128,17 +128,15 @@ final class PeerProxy implements AutoCloseable {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } finally {
-      close(near);
-      close(far);
+      close(clientSocket);
+      close(memberSocket);
     }
   }
 
-  /**
-   * Copies data in one direction until either socket is closed, and returns the writer thread.
-   */
+  /** Copies data in one direction until either socket is closed, and returns the writer thread. */
   private Thread pump(Socket from, Socket to, Caller caller) {
-    BlockingQueue<Chunk> underWay = new ArrayBlockingQueue<>(CHUNKS_UNDER_WAY);
-    Random dice = new Random(SEED);
+    BlockingQueue<Chunk> inFlight = new ArrayBlockingQueue<>(MAX_CHUNKS_IN_FLIGHT);
+    Random random = new Random(SEED);
     Thread.ofVirtual()
         .start(() -> {
           byte[] buffer = new byte[CHUNK_BYTES];
@@ -146,13 +144,13 @@ final class PeerProxy implements AutoCloseable {
             try {
               InputStream in = from.getInputStream();
               for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-                long late = links.between(caller.name, member).latenessNanos(dice::nextDouble);
-                underWay.put(new Chunk(Arrays.copyOf(buffer, n), System.nanoTime() + late));
+                long late = links.between(caller.name, member).sampleDelayNanos(random::nextDouble);
+                inFlight.put(new Chunk(Arrays.copyOf(buffer, n), System.nanoTime() + late));
               }
             } catch (IOException closed) {
               // The END chunk that is queued next tells the writer that the socket is closed.
             }
-            underWay.put(END);
+            inFlight.put(END);
           } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
           }
@@ -161,10 +159,10 @@ final class PeerProxy implements AutoCloseable {
         .start(() -> {
           try {
             OutputStream out = to.getOutputStream();
-            Chunk next = underWay.take();
+            Chunk next = inFlight.take();
             while (next.bytes.length > 0) {
               deliver(next, out, caller);
-              next = underWay.take();
+              next = inFlight.take();
             }
             to.shutdownOutput();
           } catch (IOException gone) {

@@ -5,7 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 /**
- * Holds a member's Raft state as reported at {@code /debug/vars}. That endpoint stays up to date even while the Raft loop is blocked on the disk.
+ * Holds a member's Raft state as reported at {@code /debug/vars}. That endpoint stays up to date
+ * even while the Raft loop is blocked on the disk.
  *
  * @param id the member's ID, in hexadecimal without leading zeros
  * @param leads whether the member considers itself the leader

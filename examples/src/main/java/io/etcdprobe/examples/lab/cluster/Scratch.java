@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Manages the temporary directory of a lab run and cleans up after runs that were killed.
  *
- * <p>The directory identifies all resources of a run. The run's cgroups have the same name as the directory, and its mount points and loop device files are inside the directory. A run holds a lock on a file in the directory, so a free lock means that the run no longer exists.
+ * <p>The directory identifies all resources of a run. The run's cgroups have the same name as the
+ * directory, and its mount points and loop device files are inside the directory. A run holds a
+ * lock on a file in the directory, so a free lock means that the run no longer exists.
  */
 public final class Scratch implements AutoCloseable {
 
@@ -40,16 +42,12 @@ public final class Scratch implements AutoCloseable {
     return directory;
   }
 
-  /**
-   * Returns the name of the directory, which is also the name of the run's cgroups.
-   */
+  /** Returns the name of the directory, which is also the name of the run's cgroups. */
   public String name() {
     return directory.getFileName().toString();
   }
 
-  /**
-   * Removes the resources that killed runs left behind, and returns the removed directories.
-   */
+  /** Removes the resources that killed runs left behind, and returns the removed directories. */
   public static List<String> removeLeftovers(Path parent) throws IOException {
     List<Path> candidates;
     try (Stream<Path> found = Files.list(parent)) {

@@ -5,12 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs short-lived system commands.
- */
+/** Runs short-lived system commands. */
 public final class Shell {
 
-  private static final int PATIENCE_SECONDS = 60;
+  private static final int TIMEOUT_SECONDS = 60;
 
   private Shell() {}
 
@@ -24,7 +22,7 @@ public final class Shell {
     try {
       process.getOutputStream().close();
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         throw new IOException(List.of(command) + " does not end");
       }
       if (process.exitValue() != 0) {
@@ -39,9 +37,7 @@ public final class Shell {
     }
   }
 
-  /**
-   * Runs a cleanup command. If the command fails, prints the error instead of throwing it.
-   */
+  /** Runs a cleanup command. If the command fails, prints the error instead of throwing it. */
   static void tryRun(String... command) {
     try {
       run(command);

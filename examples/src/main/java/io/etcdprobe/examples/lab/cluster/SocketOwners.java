@@ -11,9 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Searches the kernel's socket tables for the member that owns a given local port.
- */
+/** Searches the kernel's socket tables for the member that owns a given local port. */
 final class SocketOwners {
 
   private static final List<Path> TABLES =
@@ -24,7 +22,8 @@ final class SocketOwners {
   private SocketOwners() {}
 
   /**
-   * Returns the member that owns the socket with the given local port, or null if no member owns it or the socket no longer exists.
+   * Returns the member that owns the socket with the given local port, or null if no member owns it
+   * or the socket no longer exists.
    *
    * @param pids the process ID of each member, by member name
    */

@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
  * Holds the endpoints and options that a watchdog needs to connect to the cluster.
  *
  * @param endpoints the client URLs, which replace {@code {endpoints}} in the watchdog's command
- * @param options the certificate options and other required options, which replace {@code {access}} in the watchdog's command
+ * @param options the certificate options and other required options, which replace {@code {access}}
+ *     in the watchdog's command
  */
 public record WatchdogAccess(List<String> endpoints, List<String> options) {
 
@@ -19,9 +20,7 @@ public record WatchdogAccess(List<String> endpoints, List<String> options) {
     options = List.copyOf(options);
   }
 
-  /**
-   * Returns the shell command with its placeholders replaced by the endpoints and options.
-   */
+  /** Returns the shell command with its placeholders replaced by the endpoints and options. */
   public String fill(String command) {
     return command
         .replace("{endpoints}", String.join(",", endpoints))

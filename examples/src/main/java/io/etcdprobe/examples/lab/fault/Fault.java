@@ -4,7 +4,8 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 
 /**
- * Defines the faults that can be injected into a member, and their parameters. The {@code fault} field in a scenario's timeline selects the fault type.
+ * Defines the faults that can be injected into a member, and their parameters. The {@code fault}
+ * field in a scenario's timeline selects the fault type.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "fault")
 @JsonSubTypes({
@@ -44,36 +45,33 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 public sealed interface Fault {
 
   /**
-   * Returns whether the fault ends by itself. The timeline step of such a fault must not have an {@code until} field.
+   * Returns whether the fault ends by itself. The timeline step of such a fault must not have an
+   * {@code until} field.
    */
   default boolean instant() {
     return false;
   }
 
-  /**
-   * Limits the member's disk to {@code iops} writes per second.
-   */
+  /** Limits the member's disk to {@code iops} writes per second. */
   record DiskIops(int iops) implements Fault {}
 
-  /**
-   * Limits the member's disk throughput to {@code mib} MiB per second.
-   */
+  /** Limits the member's disk throughput to {@code mib} MiB per second. */
   record DiskRate(int mib) implements Fault {}
 
-  /**
-   * Blocks all of the member's writes in the block layer, so its next fdatasync hangs.
-   */
+  /** Blocks all of the member's writes in the block layer, so its next fdatasync hangs. */
   record DiskHang() implements Fault {}
 
   /**
    * Delays each fdatasync by {@code millis} milliseconds.
    *
-   * @param walOnly whether to delay only the fdatasync calls on the WAL, and not the calls on the database
+   * @param walOnly whether to delay only the fdatasync calls on the WAL, and not the calls on the
+   *     database
    */
   record SyncDelay(int millis, boolean walOnly) implements Fault {}
 
   /**
-   * Delays the next fdatasync of the WAL by {@code millis} milliseconds. Later calls are not delayed.
+   * Delays the next fdatasync of the WAL by {@code millis} milliseconds. Later calls are not
+   * delayed.
    */
   record SyncStall(int millis) implements Fault {
     @Override
@@ -82,54 +80,46 @@ public sealed interface Fault {
     }
   }
 
-  /**
-   * Delays one out of {@code every} fdatasync calls on the WAL by {@code millis} milliseconds.
-   */
+  /** Delays one out of {@code every} fdatasync calls on the WAL by {@code millis} milliseconds. */
   record SyncSpikes(int millis, int every) implements Fault {}
 
-  /**
-   * Runs another process that grows a file on the member's disk by {@code kib} KiB per second.
-   */
+  /** Runs another process that grows a file on the member's disk by {@code kib} KiB per second. */
   record GrowFile(int kib) implements Fault {}
 
-  /**
-   * Creates empty files until only {@code leave} inodes are free on the member's file system.
-   */
+  /** Creates empty files until only {@code leave} inodes are free on the member's file system. */
   record FillInodes(int leave) implements Fault {}
 
   /**
-   * Limits the member to {@code mib} MiB of memory. The member shares this limit with a process that continuously reads a file of the same size.
+   * Limits the member to {@code mib} MiB of memory. The member shares this limit with a process
+   * that continuously reads a file of the same size.
    */
   record MemoryLimit(int mib) implements Fault {}
 
-  /**
-   * Fills the member's disk with an unrelated file until only {@code leaveKib} KiB are free.
-   */
+  /** Fills the member's disk with an unrelated file until only {@code leaveKib} KiB are free. */
   record FillDisk(int leaveKib) implements Fault {}
 
   /**
-   * Runs another process that writes and syncs on the member's file system, and limits the shared disk to {@code iops} IOPS.
+   * Runs another process that writes and syncs on the member's file system, and limits the shared
+   * disk to {@code iops} IOPS.
    */
   record DiskNeighbour(int iops) implements Fault {}
 
-  /**
-   * Pauses the etcd process with SIGSTOP, and resumes it when the fault ends.
-   */
+  /** Pauses the etcd process with SIGSTOP, and resumes it when the fault ends. */
   record Pause() implements Fault {}
 
   /**
-   * Freezes the member's file system, so every write to it hangs, including the writes of a sidecar.
+   * Freezes the member's file system, so every write to it hangs, including the writes of a
+   * sidecar.
    */
   record Freeze() implements Fault {}
 
   /**
-   * Kills the etcd process with SIGKILL. If the fault has an end time, the process is restarted then.
+   * Kills the etcd process with SIGKILL. If the fault has an end time, the process is restarted
+   * then.
    */
   record Kill() implements Fault {}
 
-  /**
-   * Stops the etcd process with SIGTERM and restarts it immediately.
-   */
+  /** Stops the etcd process with SIGTERM and restarts it immediately. */
   record Restart() implements Fault {
     @Override
     public boolean instant() {
@@ -137,9 +127,7 @@ public sealed interface Fault {
     }
   }
 
-  /**
-   * Removes the member from the cluster, deletes its data, and adds it again as a new member.
-   */
+  /** Removes the member from the cluster, deletes its data, and adds it again as a new member. */
   record Replace() implements Fault {
     @Override
     public boolean instant() {
@@ -163,18 +151,16 @@ public sealed interface Fault {
   record LinkDelay(int millis, int jitterMillis) implements Fault {}
 
   /**
-   * Simulates packet loss and TCP retransmission on the member's links. The given percentage of chunks is delayed by 200ms. The same percentage of those chunks is delayed by another 400ms, and so on.
+   * Simulates packet loss and TCP retransmission on the member's links. The given percentage of
+   * chunks is delayed by 200ms. The same percentage of those chunks is delayed by another 400ms,
+   * and so on.
    */
   record LinkLoss(double percent) implements Fault {}
 
-  /**
-   * Blocks all traffic between the member and its peers. Clients can still reach the member.
-   */
+  /** Blocks all traffic between the member and its peers. Clients can still reach the member. */
   record Partition() implements Fault {}
 
-  /**
-   * Defragments the member's database.
-   */
+  /** Defragments the member's database. */
   record Defragment() implements Fault {
     @Override
     public boolean instant() {
@@ -183,7 +169,8 @@ public sealed interface Fault {
   }
 
   /**
-   * Saves a snapshot of the member's database to the member's own disk, and then deletes the snapshot.
+   * Saves a snapshot of the member's database to the member's own disk, and then deletes the
+   * snapshot.
    */
   record SaveSnapshot() implements Fault {
     @Override
@@ -192,9 +179,7 @@ public sealed interface Fault {
     }
   }
 
-  /**
-   * Transfers the leadership to the member.
-   */
+  /** Transfers the leadership to the member. */
   record MoveLeader() implements Fault {
     @Override
     public boolean instant() {
@@ -202,9 +187,7 @@ public sealed interface Fault {
     }
   }
 
-  /**
-   * Saves a snapshot of the member for a later {@link Restore}. This step is harmless.
-   */
+  /** Saves a snapshot of the member for a later {@link Restore}. This step is harmless. */
   record Backup() implements Fault {
     @Override
     public boolean instant() {
@@ -212,9 +195,7 @@ public sealed interface Fault {
     }
   }
 
-  /**
-   * Kills all members and restores them from the last {@link Backup}, without a revision bump.
-   */
+  /** Kills all members and restores them from the last {@link Backup}, without a revision bump. */
   record Restore() implements Fault {
     @Override
     public boolean instant() {
@@ -222,9 +203,7 @@ public sealed interface Fault {
     }
   }
 
-  /**
-   * Compacts all revisions except the latest.
-   */
+  /** Compacts all revisions except the latest. */
   record Compact() implements Fault {
     @Override
     public boolean instant() {
@@ -243,13 +222,12 @@ public sealed interface Fault {
   }
 
   /**
-   * Adds a fourth member, m4, as a learner and starts it. The learner is removed when the fault ends.
+   * Adds a fourth member, m4, as a learner and starts it. The learner is removed when the fault
+   * ends.
    */
   record AddLearner() implements Fault {}
 
-  /**
-   * Promotes the learner to a voting member.
-   */
+  /** Promotes the learner to a voting member. */
   record Promote() implements Fault {
     @Override
     public boolean instant() {
@@ -257,18 +235,12 @@ public sealed interface Fault {
     }
   }
 
-  /**
-   * Adds a member but never starts it. The member is removed when the fault ends.
-   */
+  /** Adds a member but never starts it. The member is removed when the fault ends. */
   record AddMember() implements Fault {}
 
-  /**
-   * Sends extra put requests in addition to the scenario's normal load.
-   */
+  /** Sends extra put requests in addition to the scenario's normal load. */
   record Puts(int rate, int bytes) implements Fault {}
 
-  /**
-   * Sends range requests that read all keys written by the client load.
-   */
+  /** Sends range requests that read all keys written by the client load. */
   record Reads(int rate) implements Fault {}
 }

@@ -16,12 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Injects faults into the members of a lab cluster.
- */
+/** Injects faults into the members of a lab cluster. */
 public final class Injector {
 
-  private static final long STALLED_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long STALL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final int REFILL_IOPS = 300;
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
@@ -43,20 +41,17 @@ public final class Injector {
     this.next = next;
   }
 
-  /**
-   * A handle to an active fault.
-   */
-  public interface InForce {
-    /**
-     * Removes the fault.
-     */
+  /** A handle to an active fault. */
+  public interface ActiveFault {
+    /** Removes the fault. */
     void lift() throws IOException, InterruptedException;
   }
 
   /**
-   * Starts a fault on a member. If the fault ends by itself, this method returns after it has ended.
+   * Starts a fault on a member. If the fault ends by itself, this method returns after it has
+   * ended.
    */
-  public InForce begin(Fault fault, Member member) throws IOException, InterruptedException {
+  public ActiveFault begin(Fault fault, Member member) throws IOException, InterruptedException {
     return switch (fault) {
       case Fault.DiskIops slow -> diskIops(member, slow.iops());
       case Fault.DiskRate slow -> diskRate(member, (long) slow.mib() << 20);
@@ -134,7 +129,7 @@ public final class Injector {
         cluster.promote(member);
         yield () -> {};
       }
-      case Fault.AddMember added -> cluster.addNobody(member)::leave;
+      case Fault.AddMember added -> cluster.addUnstartedMember(member)::leave;
       case Fault.Puts puts ->
           load(ClientLoad.puts(cluster.gateway(), cluster.gateways(), puts.rate(), puts.bytes()));
       case Fault.Reads reads ->
@@ -142,27 +137,28 @@ public final class Injector {
     };
   }
 
-  private static InForce load(ClientLoad load) {
+  private static ActiveFault load(ClientLoad load) {
     return load::close;
   }
 
-  private InForce link(Member member, Link link) {
+  private ActiveFault link(Member member, Link link) {
     cluster.links().set(member.name(), link);
     return () -> cluster.links().set(member.name(), Link.CLEAN);
   }
 
-  private static InForce diskIops(Member member, int iops) throws IOException {
+  private static ActiveFault diskIops(Member member, int iops) throws IOException {
     member.group().limitWrites(member.disk().device(), iops);
     return () -> member.group().limitWrites(member.disk().device(), 0);
   }
 
-  private static InForce diskRate(Member member, long bytesPerSecond) throws IOException {
+  private static ActiveFault diskRate(Member member, long bytesPerSecond) throws IOException {
     member.group().limitBytes(member.disk().device(), bytesPerSecond);
     return () -> member.group().limitBytes(member.disk().device(), 0);
   }
 
   /**
-   * Saves a snapshot to the member's disk. etcdctl runs in the member's cgroup, so both processes share the disk limits.
+   * Saves a snapshot to the member's disk. etcdctl runs in the member's cgroup, so both processes
+   * share the disk limits.
    */
   private void saveSnapshot(Member member) throws IOException, InterruptedException {
     Path file = member.disk().mount().resolve("snapshot");
@@ -173,13 +169,13 @@ public final class Injector {
         throw new IOException("etcdctl could not save a snapshot of " + member.name());
       }
     } finally {
-      Cleanup.end(etcdctl);
+      Cleanup.terminate(etcdctl);
       Files.deleteIfExists(file);
       Files.deleteIfExists(file.resolveSibling("snapshot.part"));
     }
   }
 
-  private InForce syncDelay(Member member, int millis, int every, boolean walOnly)
+  private ActiveFault syncDelay(Member member, int millis, int every, boolean walOnly)
       throws IOException {
     Strace strace =
         new Strace(member.pid(), millis, every, walOnly ? member.wal() : null, helpers, directory);
@@ -193,11 +189,12 @@ public final class Injector {
   }
 
   /**
-   * Delays one fdatasync of the WAL. strace detaches when that delay is over, so the next call is delayed only until strace has detached.
+   * Delays one fdatasync of the WAL. strace detaches when that delay is over, so the next call is
+   * delayed only until strace has detached.
    */
-  private InForce syncStall(Member member, int millis) throws IOException {
+  private ActiveFault syncStall(Member member, int millis) throws IOException {
     try (Strace strace = new Strace(member.pid(), millis, 1, member.wal(), helpers, directory)) {
-      long deadline = System.nanoTime() + STALLED_WITHIN_NANOS;
+      long deadline = System.nanoTime() + STALL_TIMEOUT_NANOS;
       Optional<Strace.Delayed> stalled = strace.first();
       while (stalled.isEmpty()) {
         if (deadline - System.nanoTime() < 0) {
@@ -219,7 +216,7 @@ public final class Injector {
     }
   }
 
-  private InForce fillDisk(Member member, int leaveKib) throws IOException {
+  private ActiveFault fillDisk(Member member, int leaveKib) throws IOException {
     member.disk().fill(leaveKib);
     return () -> {
       member.disk().unfill();
@@ -229,17 +226,17 @@ public final class Injector {
     };
   }
 
-  private InForce growFile(Member member, int kib) throws IOException {
+  private ActiveFault growFile(Member member, int kib) throws IOException {
     Path file = member.disk().mount().resolve("growing");
     Process fio =
         fio(helpers, file, "--rw=write", "--size=1g", "--fallocate=none", "--rate=" + kib + "k");
     return () -> {
-      Cleanup.end(fio);
+      Cleanup.terminate(fio);
       Files.deleteIfExists(file);
     };
   }
 
-  private static InForce fillInodes(Member member, int leave) throws IOException {
+  private static ActiveFault fillInodes(Member member, int leave) throws IOException {
     Path files = Files.createDirectory(member.disk().mount().resolve("empty-files"));
     long count = Long.parseLong(Shell.run("stat", "-f", "-c", "%d", files.toString())) - leave;
     for (long i = 0; i < count; i++) {
@@ -248,7 +245,7 @@ public final class Injector {
     return () -> Shell.run("rm", "-r", files.toString());
   }
 
-  private InForce memoryLimit(Member member, int mib) throws IOException {
+  private ActiveFault memoryLimit(Member member, int mib) throws IOException {
     Path file = member.disk().mount().resolve("large");
     member.group().limitMemory((long) mib << 20);
     // Limit reads, because a RAM-backed disk would otherwise refill the page cache instantly.
@@ -267,7 +264,7 @@ public final class Injector {
     return () -> {
       member.group().limitMemory(-1);
       member.group().limitReads(member.disk().device(), 0);
-      Cleanup.end(fio);
+      Cleanup.terminate(fio);
       Files.deleteIfExists(file);
     };
   }
@@ -280,9 +277,10 @@ public final class Injector {
   }
 
   /**
-   * Starts a process that competes for the member's disk. It runs in the member's cgroup, so both processes share the IOPS limit.
+   * Starts a process that competes for the member's disk. It runs in the member's cgroup, so both
+   * processes share the IOPS limit.
    */
-  private InForce neighbour(Member member, int iops) throws IOException {
+  private ActiveFault neighbour(Member member, int iops) throws IOException {
     member.group().limitWrites(member.disk().device(), iops);
     Path file = member.disk().mount().resolve("neighbour");
     Process fio =
@@ -296,12 +294,12 @@ public final class Injector {
             "--runtime=3600");
     return () -> {
       member.group().limitWrites(member.disk().device(), 0);
-      Cleanup.end(fio);
+      Cleanup.terminate(fio);
       Files.deleteIfExists(file);
     };
   }
 
-  private InForce cpuQuota(Member member, Fault.CpuQuota quota) throws IOException {
+  private ActiveFault cpuQuota(Member member, Fault.CpuQuota quota) throws IOException {
     List<Process> rivals = new ArrayList<>();
     for (int i = 0; i < quota.rivals(); i++) {
       rivals.add(helper(member.group(), "sh", "-c", "while :; do :; done"));
@@ -309,7 +307,7 @@ public final class Injector {
     member.group().limitCpu(quota.percent());
     return () -> {
       member.group().freeCpu();
-      rivals.forEach(Cleanup::end);
+      rivals.forEach(Cleanup::terminate);
     };
   }
 

@@ -14,11 +14,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Attaches strace to a process to delay its fdatasync calls. While attached, strace also adds some overhead to every system call of the process.
+ * Attaches strace to a process to delay its fdatasync calls. While attached, strace also adds some
+ * overhead to every system call of the process.
  */
 public final class Strace implements AutoCloseable {
 
-  private static final long ATTACHED_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long ATTACH_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -75,7 +76,7 @@ public final class Strace implements AutoCloseable {
 
   /** Waits until strace is attached to all threads of the process. */
   void awaitAttached() throws IOException {
-    long deadline = System.nanoTime() + ATTACHED_WITHIN_NANOS;
+    long deadline = System.nanoTime() + ATTACH_TIMEOUT_NANOS;
     while (!attached()) {
       if (!process.isAlive() || deadline - System.nanoTime() < 0) {
         throw new IOException("strace could not attach to process " + pid);
@@ -95,15 +96,14 @@ public final class Strace implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the first delayed call, or empty if no call has been delayed yet.
-   */
+  /** Returns the first delayed call, or empty if no call has been delayed yet. */
   Optional<Delayed> first() throws IOException {
     return Files.readAllLines(output).stream().flatMap(line -> parse(line).stream()).findFirst();
   }
 
   /**
-   * Parses a line of strace output such as {@code THREAD SECONDS.MICROS fdatasync(11) = 0 (DELAYED) <0.000578>}.
+   * Parses a line of strace output such as {@code THREAD SECONDS.MICROS fdatasync(11) = 0 (DELAYED)
+   * <0.000578>}.
    */
   public static Optional<Delayed> parse(String line) {
     String[] fields = line.strip().split("\\s+", -1);
@@ -119,7 +119,7 @@ public final class Strace implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    Cleanup.end(process);
+    Cleanup.terminate(process);
     Files.deleteIfExists(output);
   }
 }

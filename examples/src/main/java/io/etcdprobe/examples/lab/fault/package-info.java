@@ -1,6 +1,4 @@
-/**
- * Defines the fault types, their timing and their targets, and injects the faults.
- */
+/** Defines the fault types, their timing and their targets, and injects the faults. */
 @NullMarked
 package io.etcdprobe.examples.lab.fault;
 

@@ -16,19 +16,22 @@ import java.util.function.LongConsumer;
 import javax.net.ssl.SSLContext;
 
 /**
- * Sends 10 writes, one GET and one LIST per second, distributed round-robin across the API servers. The load is open-loop, so it never waits for a response and never retries.
+ * Sends 10 writes, one GET and one LIST per second, distributed round-robin across the API servers.
+ * The load is open-loop, so it never waits for a response and never retries.
  */
 final class ApiLoad implements AutoCloseable {
 
   /**
-   * The request timeout. It exceeds the API server's own 60s limit, so the server fails a slow request before the client does.
+   * The request timeout. It exceeds the API server's own 60s limit, so the server fails a slow
+   * request before the client does.
    */
   static final Duration TIMEOUT = Duration.ofSeconds(65);
 
   private static final int WRITES_PER_SECOND = 10;
 
   /**
-   * The number of objects that are written in turn. An API server aborts a write after 34s, so two writes to the same object never overlap.
+   * The number of objects that are written in turn. An API server aborts a write after 34s, so two
+   * writes to the same object never overlap.
    */
   private static final int OBJECTS = 35 * WRITES_PER_SECOND;
 
@@ -58,9 +61,7 @@ final class ApiLoad implements AutoCloseable {
     http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(tls).build();
   }
 
-  /**
-   * Returns whether an API server is ready and has created the namespace that the load uses.
-   */
+  /** Returns whether an API server is ready and has created the namespace that the load uses. */
   boolean ready(int server) throws InterruptedException {
     try {
       send(server, "GET", "/readyz", "");
@@ -111,7 +112,8 @@ final class ApiLoad implements AutoCloseable {
   }
 
   /**
-   * Lists the object that was changed by the last acknowledged write. A consistent LIST must include that write.
+   * Lists the object that was changed by the last acknowledged write. A consistent LIST must
+   * include that write.
    */
   private void list(long server) throws IOException, InterruptedException {
     long written = acknowledged.get();

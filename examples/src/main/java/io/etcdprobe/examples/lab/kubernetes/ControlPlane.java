@@ -23,19 +23,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a Kubernetes control plane and a client load. Each member's node has an API server, and m1's node also has a controller manager and a scheduler. As with kubeadm, the controllers use the API server on their own node. Times are {@link System#nanoTime} values.
+ * Runs a Kubernetes control plane and a client load. Each member's node has an API server, and m1's
+ * node also has a controller manager and a scheduler. As with kubeadm, the controllers use the API
+ * server on their own node. Times are {@link System#nanoTime} values.
  */
 public final class ControlPlane {
 
   /**
-   * The environment variable that names the directory of the Kubernetes binaries. If it is not set, the binaries must be on the PATH.
+   * The environment variable that names the directory of the Kubernetes binaries. If it is not set,
+   * the binaries must be on the PATH.
    */
   public static final String DIRECTORY = "ETCD_PROBE_KUBERNETES_DIR";
 
   private static final String API_SERVER = "kube-apiserver";
   private static final String MANAGER = "kube-controller-manager";
   private static final String SCHEDULER = "kube-scheduler";
-  private static final Duration HEALTHY_WITHIN = Duration.ofMinutes(3);
+  private static final Duration HEALTH_TIMEOUT = Duration.ofMinutes(3);
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
   private final List<StaticPod> apiServers = new ArrayList<>();
@@ -116,9 +119,7 @@ public final class ControlPlane {
         .findFirst();
   }
 
-  /**
-   * Returns the reason why this process cannot run a control plane, or empty if it can.
-   */
+  /** Returns the reason why this process cannot run a control plane, or empty if it can. */
   public static Optional<String> missing() throws IOException {
     if (programs().isEmpty()) {
       return Optional.of(
@@ -166,7 +167,8 @@ public final class ControlPlane {
   }
 
   /**
-   * Waits until both controllers hold their leases and every request in a 3s window has succeeded in less than 1s.
+   * Waits until both controllers hold their leases and every request in a 3s window has succeeded
+   * in less than 1s.
    *
    * @throws IOException if that takes more than three minutes
    */
@@ -187,18 +189,14 @@ public final class ControlPlane {
         });
   }
 
-  /**
-   * Waits until all requests sent before the given time have succeeded or failed.
-   */
+  /** Waits until all requests sent before the given time have succeeded or failed. */
   public void awaitResponses(long beforeNanos) throws IOException, InterruptedException {
     await(
         "requests do not end",
         () -> load.writes().completeUntil(beforeNanos) && load.reads().completeUntil(beforeNanos));
   }
 
-  /**
-   * Returns the impact on clients over the whole run. Call {@link #awaitResponses} first.
-   */
+  /** Returns the impact on clients over the whole run. Call {@link #awaitResponses} first. */
   public ClientImpact impact(
       long begin,
       long end,
@@ -226,9 +224,7 @@ public final class ControlPlane {
     return load.writes().between(fromNanos, toNanos);
   }
 
-  /**
-   * Returns one line for each kind of request error that occurred during a run.
-   */
+  /** Returns one line for each kind of request error that occurred during a run. */
   public List<String> errors(long begin, long end) {
     List<String> lines = new ArrayList<>();
     load.writes()
@@ -246,7 +242,7 @@ public final class ControlPlane {
   }
 
   private void await(String problem, Condition condition) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + HEALTHY_WITHIN.toNanos();
+    long deadline = System.nanoTime() + HEALTH_TIMEOUT.toNanos();
     while (!condition.holds()) {
       if (deadline - System.nanoTime() < 0) {
         StringBuilder message = new StringBuilder(problem);

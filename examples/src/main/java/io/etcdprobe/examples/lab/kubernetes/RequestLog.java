@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Records the results of requests. Times are {@link System#nanoTime} values. A request belongs to a time range if it was sent in that range.
+ * Records the results of requests. Times are {@link System#nanoTime} values. A request belongs to a
+ * time range if it was sent in that range.
  */
 final class RequestLog {
 
@@ -25,16 +26,12 @@ final class RequestLog {
     results.add(request);
   }
 
-  /**
-   * Returns whether all requests sent before the given time have completed.
-   */
+  /** Returns whether all requests sent before the given time have completed. */
   synchronized boolean completeUntil(long nanos) {
     return pending.stream().allMatch(sent -> sent - nanos >= 0);
   }
 
-  /**
-   * Summarizes the completed requests that were sent in the given time range.
-   */
+  /** Summarizes the completed requests that were sent in the given time range. */
   Requests summary(long fromNanos, long toNanos) {
     List<ApiRequest> range = between(fromNanos, toNanos);
     List<ApiRequest> failed = range.stream().filter(result -> result.error() != null).toList();
@@ -48,9 +45,7 @@ final class RequestLog {
             .orElse(null));
   }
 
-  /**
-   * Returns how often each error occurred in the given time range.
-   */
+  /** Returns how often each error occurred in the given time range. */
   Map<String, Integer> errors(long fromNanos, long toNanos) {
     Map<String, Integer> counts = new TreeMap<>();
     for (ApiRequest result : between(fromNanos, toNanos)) {
@@ -61,9 +56,7 @@ final class RequestLog {
     return counts;
   }
 
-  /**
-   * Returns the completed requests that were sent in the given time range.
-   */
+  /** Returns the completed requests that were sent in the given time range. */
   synchronized List<ApiRequest> between(long fromNanos, long toNanos) {
     return results.stream()
         .filter(result -> result.sentNanos() - fromNanos >= 0 && result.sentNanos() - toNanos < 0)

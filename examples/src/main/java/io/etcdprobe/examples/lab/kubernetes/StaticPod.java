@@ -16,7 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a Kubernetes component and, like a kubelet, restarts it when it exits. Reads the component's log to track its leader election lease.
+ * Runs a Kubernetes component and, like a kubelet, restarts it when it exits. Reads the component's
+ * log to track its leader election lease.
  */
 final class StaticPod implements AutoCloseable {
 
@@ -84,7 +85,8 @@ final class StaticPod implements AutoCloseable {
   }
 
   /**
-   * Reads the log until the process exits. A lease counts as lost when the component stops renewing it, which is up to 5s before the process exits.
+   * Reads the log until the process exits. A lease counts as lost when the component stops renewing
+   * it, which is up to 5s before the process exits.
    */
   private void follow(Process running) throws IOException {
     long gaveUpNanos = 0;
@@ -111,9 +113,7 @@ final class StaticPod implements AutoCloseable {
     return holdsLease;
   }
 
-  /**
-   * Returns all leases lost since the first start. Times are {@link System#nanoTime} values.
-   */
+  /** Returns all leases lost since the first start. Times are {@link System#nanoTime} values. */
   List<LostLease> lostLeases() {
     return List.copyOf(lostLeases);
   }

@@ -11,9 +11,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param member the member that the finding must name
  * @param causes the accepted causes, starting with the exact cause
- * @param from the start time in seconds. If a fault is scheduled to start at this time, its actual start time is used.
- * @param to the end time in seconds. If a fault is scheduled to end at this time, its actual end time is used.
- * @param severity the lowest severity that counts as a detection. The default is warning. If the value is info, a higher severity counts as wrong.
+ * @param from the start time in seconds. If a fault is scheduled to start at this time, its actual
+ *     start time is used.
+ * @param to the end time in seconds. If a fault is scheduled to end at this time, its actual end
+ *     time is used.
+ * @param severity the lowest severity that counts as a detection. The default is warning. If the
+ *     value is info, a higher severity counts as wrong.
  * @param may whether the finding is optional, for example because it is a side effect of a fault
  */
 public record ExpectedFinding(

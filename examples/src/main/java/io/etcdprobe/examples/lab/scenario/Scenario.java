@@ -10,7 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes a sequence of faults to inject into a cluster, and the findings that they are expected to cause.
+ * Describes a sequence of faults to inject into a cluster, and the findings that they are expected
+ * to cause.
  *
  * @param name the scenario's name, which is also its file name without {@code .json}
  * @param description a one-sentence description
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param load the client load
  * @param seconds how long the cluster is monitored, in seconds
  * @param layout the layout of the members' URLs
- * @param sidecar whether a sidecar next to m1 monitors the cluster instead of the {@code watch} command
+ * @param sidecar whether a sidecar next to m1 monitors the cluster instead of the {@code watch}
+ *     command
  * @param probeDir whether the sidecar has a disk probe. The default is true.
  * @param databaseMib the initial size of the database, in MiB
  * @param etcd additional command-line arguments for each member
@@ -39,13 +41,9 @@ public record Scenario(
     List<Step> timeline,
     List<ExpectedFinding> truth) {
 
-  /**
-   * A constant client load of put requests that cycle through a fixed set of keys.
-   */
+  /** A constant client load of put requests that cycle through a fixed set of keys. */
   public enum Load {
-    /**
-     * No client requests.
-     */
+    /** No client requests. */
     @JsonProperty("none")
     NONE(0, 0),
     @JsonProperty("idle")
@@ -108,23 +106,17 @@ public record Scenario(
     this.truth.forEach(expected -> requireWithin(expected.to()));
   }
 
-  /**
-   * Returns whether the scenario upgrades a member and therefore needs a second etcd build.
-   */
+  /** Returns whether the scenario upgrades a member and therefore needs a second etcd build. */
   public boolean upgrades() {
     return timeline.stream().anyMatch(step -> step.fault() instanceof Fault.Upgrade);
   }
 
-  /**
-   * Returns the configuration of the cluster that the scenario needs.
-   */
+  /** Returns the configuration of the cluster that the scenario needs. */
   public Cluster.Plan plan() {
     return new Cluster.Plan(layout, databaseMib, etcd);
   }
 
-  /**
-   * Returns whether the scenario restores a backup, after which API servers serve stale data.
-   */
+  /** Returns whether the scenario restores a backup, after which API servers serve stale data. */
   public boolean restores() {
     return timeline.stream().anyMatch(step -> step.fault() instanceof Fault.Restore);
   }

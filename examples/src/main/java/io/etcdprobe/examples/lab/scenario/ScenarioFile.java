@@ -47,9 +47,7 @@ public final class ScenarioFile {
                       new KeyReader<>(Severity.class, Severity.values(), Severity::key)))
           .build();
 
-  /**
-   * Deserializes an enum constant from its JSON key.
-   */
+  /** Deserializes an enum constant from its JSON key. */
   private static final class KeyReader<T> extends StdDeserializer<T> {
 
     private static final long serialVersionUID = 1L;
@@ -83,7 +81,8 @@ public final class ScenarioFile {
   /**
    * Reads a scenario from a file.
    *
-   * @throws IOException if the file is unreadable or invalid. The message is meant for the user and names the file.
+   * @throws IOException if the file is unreadable or invalid. The message is meant for the user and
+   *     names the file.
    */
   static Scenario read(Path file) throws IOException {
     Scenario scenario;
@@ -112,9 +111,7 @@ public final class ScenarioFile {
     }
   }
 
-  /**
-   * Reads all scenarios in a directory, sorted by file name.
-   */
+  /** Reads all scenarios in a directory, sorted by file name. */
   public static List<Scenario> readAll(Path directory) throws IOException {
     List<Path> files;
     try (Stream<Path> found = Files.list(directory)) {
@@ -128,7 +125,8 @@ public final class ScenarioFile {
   }
 
   /**
-   * Deserializes a step from one JSON object that holds both the step's fields and the fault's parameters.
+   * Deserializes a step from one JSON object that holds both the step's fields and the fault's
+   * parameters.
    */
   private static final class StepReader extends StdDeserializer<Step> {
 

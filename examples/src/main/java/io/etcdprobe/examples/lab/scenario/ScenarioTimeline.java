@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves a scenario's expected findings for one run, using the actual member names and fault times.
+ * Resolves a scenario's expected findings for one run, using the actual member names and fault
+ * times.
  */
 public final class ScenarioTimeline {
 
@@ -65,9 +66,7 @@ public final class ScenarioTimeline {
     return beginNanos + (long) (seconds * TimeUnit.SECONDS.toNanos(1));
   }
 
-  /**
-   * Returns the member name that a finding must have, or null if any name is accepted.
-   */
+  /** Returns the member name that a finding must have, or null if any name is accepted. */
   public static @Nullable String name(Target target, Map<Target, String> roles) {
     return switch (target) {
       case ALL -> null;

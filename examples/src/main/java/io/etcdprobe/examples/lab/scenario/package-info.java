@@ -1,6 +1,4 @@
-/**
- * Defines scenarios, including their files, timelines and expected findings.
- */
+/** Defines scenarios, including their files, timelines and expected findings. */
 @NullMarked
 package io.etcdprobe.examples.lab.scenario;
 

@@ -4,13 +4,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes how the clients of a Kubernetes control plane were affected during one run. All times are in nanoseconds on the same clock.
+ * Describes how the clients of a Kubernetes control plane were affected during one run. All times
+ * are in nanoseconds on the same clock.
  *
  * @param faultFromNanos the start of the first fault, or the start of the run if there was no fault
  * @param faultToNanos the end of the last fault, or the end of the run if there was no fault
  * @param writes the writes that were sent during the run
  * @param writesInFault the writes that were sent during the fault
- * @param reads the GET and LIST requests. A LIST that misses an acknowledged write counts as failed.
+ * @param reads the GET and LIST requests. A LIST that misses an acknowledged write counts as
+ *     failed.
  * @param lostLeases the leases that controllers lost, in chronological order
  * @param alerts the Prometheus alerts in chronological order, or null if alerts were not evaluated
  */
@@ -36,9 +38,7 @@ public record ClientImpact(
    */
   public record Failure(long sentNanos, long failedNanos) {}
 
-  /**
-   * Records that a controller stopped renewing its lease and exited.
-   */
+  /** Records that a controller stopped renewing its lease and exited. */
   public record LostLease(long atNanos, String controller) {}
 
   /**

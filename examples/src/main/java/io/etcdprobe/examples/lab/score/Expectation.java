@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param member the member that the finding must name, or null if any member is accepted
  * @param causes the accepted causes, starting with the exact cause
- * @param severity the lowest severity that counts as a detection. If the value is info, a higher severity counts as wrong.
+ * @param severity the lowest severity that counts as a detection. If the value is info, a higher
+ *     severity counts as wrong.
  * @param required whether the watchdog must report the finding
  * @param fromNanos the start time, as a {@link System#nanoTime} value
  * @param toNanos the end time, as a {@link System#nanoTime} value
@@ -29,14 +30,16 @@ public record Expectation(
   }
 
   /**
-   * Returns whether this expectation is active at the given time, including the grace period after its end.
+   * Returns whether this expectation is active at the given time, including the grace period after
+   * its end.
    */
-  boolean standsAt(long nanos, long graceNanos) {
+  boolean isActiveAt(long nanos, long graceNanos) {
     return nanos - fromNanos >= 0 && nanos - toNanos <= graceNanos;
   }
 
   /**
-   * Returns whether a finding has the expected member and an accepted cause. Ignores time and severity.
+   * Returns whether a finding has the expected member and an accepted cause. Ignores time and
+   * severity.
    */
   boolean matches(WatchdogReport.Finding finding) {
     return (member == null || member.equals(finding.member()))
@@ -44,22 +47,22 @@ public record Expectation(
   }
 
   /**
-   * Returns whether a finding matches this expectation and has at least the expected severity. Ignores time.
+   * Returns whether a finding matches this expectation and has at least the expected severity.
+   * Ignores time.
    */
   boolean foundBy(WatchdogReport.Finding finding) {
     return finding.severity().compareTo(severity) >= 0 && matches(finding);
   }
 
   /**
-   * Returns whether the expected severity is warning or higher. Only such an expectation can justify a warning.
+   * Returns whether the expected severity is warning or higher. Only such an expectation can
+   * justify a warning.
    */
-  boolean worthAWarning() {
+  boolean justifiesWarning() {
     return severity.compareTo(Severity.INFO) > 0;
   }
 
-  /**
-   * Returns whether a finding matches this expectation and names the exact cause.
-   */
+  /** Returns whether a finding matches this expectation and names the exact cause. */
   boolean exact(WatchdogReport.Finding finding) {
     return matches(finding) && causes.getFirst().key().equals(finding.cause());
   }

@@ -11,29 +11,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * Shows whether a watchdog reported a critical finding before the control plane was damaged.
  *
- * @param warning the first warning or critical finding after the fault started, whether correct or not, or null if there was none
- * @param critical the first critical finding after the fault started that matches a required expectation, or null if there was none
+ * @param warning the first warning or critical finding after the fault started, whether correct or
+ *     not, or null if there was none
+ * @param critical the first critical finding after the fault started that matches a required
+ *     expectation, or null if there was none
  */
 public record ImpactVerdict(ClientImpact impact, @Nullable Said warning, @Nullable Said critical) {
 
   /**
-   * Failed writes count as damage when they exceed this percentage of the writes sent during the fault.
+   * Failed writes count as damage when they exceed this percentage of the writes sent during the
+   * fault.
    */
   private static final int DAMAGE_PERCENT = 5;
 
-  /**
-   * The minimum time that a watchdog gets to report a fault, even if the damage occurs sooner.
-   */
-  private static final long IMMEDIATE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  /** The minimum time that a watchdog gets to report a fault, even if the damage occurs sooner. */
+  private static final long MIN_DEADLINE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /**
-   * A finding and the time when it was first reported.
-   */
+  /** A finding and the time when it was first reported. */
   public record Said(long atNanos, WatchdogReport.Finding finding) {}
 
-  /**
-   * Computes the verdict from a watchdog's reports, which must be in chronological order.
-   */
+  /** Computes the verdict from a watchdog's reports, which must be in chronological order. */
   public static ImpactVerdict of(
       ClientImpact impact, List<Expectation> expectations, List<WatchdogLine> reports) {
     List<WatchdogLine> since =
@@ -62,7 +59,8 @@ public record ImpactVerdict(ClientImpact impact, @Nullable Said warning, @Nullab
   }
 
   /**
-   * Returns the deadline for the critical finding, in nanoseconds after the fault started, or empty if there was no damage. The deadline is the first lost lease or failed write, but at least 3s.
+   * Returns the deadline for the critical finding, in nanoseconds after the fault started, or empty
+   * if there was no damage. The deadline is the first lost lease or failed write, but at least 3s.
    */
   public OptionalLong dueAfterNanos() {
     ClientImpact.Requests writes = impact.writesInFault();
@@ -71,12 +69,13 @@ public record ImpactVerdict(ClientImpact impact, @Nullable Said warning, @Nullab
     if (writes.firstFailure() != null && writes.failed() * 100 > writes.sent() * DAMAGE_PERCENT) {
       damage.add(writes.firstFailure().failedNanos());
     }
-    return damage.build().map(at -> Math.max(at - impact.faultFromNanos(), IMMEDIATE_NANOS)).min();
+    return damage
+        .build()
+        .map(at -> Math.max(at - impact.faultFromNanos(), MIN_DEADLINE_NANOS))
+        .min();
   }
 
-  /**
-   * Returns whether there was damage and the critical finding was late or missing.
-   */
+  /** Returns whether there was damage and the critical finding was late or missing. */
   public boolean missed() {
     OptionalLong due = dueAfterNanos();
     return due.isPresent()

@@ -11,22 +11,18 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 
-/**
- * Aggregates the results of scenario runs.
- */
+/** Aggregates the results of scenario runs. */
 public final class Scoreboard {
 
   private static final double SECONDS_PER_HOUR = 3600;
 
-  private final Map<String, List<PlayResult>> plays = new LinkedHashMap<>();
+  private final Map<String, List<PlayResult>> runs = new LinkedHashMap<>();
 
-  public void add(PlayResult play) {
-    plays.computeIfAbsent(play.scenario(), first -> new ArrayList<>()).add(play);
+  public void add(PlayResult run) {
+    runs.computeIfAbsent(run.scenario(), first -> new ArrayList<>()).add(run);
   }
 
-  /**
-   * Returns a table with one row per scenario and a total row.
-   */
+  /** Returns a table with one row per scenario and a total row. */
   public Table table() {
     Table table =
         new Table(
@@ -46,7 +42,7 @@ public final class Scoreboard {
             "lead p50 s",
             "lead min s");
     List<PlayResult> all = new ArrayList<>();
-    plays.forEach((scenario, results) -> {
+    runs.forEach((scenario, results) -> {
       row(table, scenario, results);
       all.addAll(results);
     });
@@ -60,13 +56,13 @@ public final class Scoreboard {
     int found = 0;
     int exact = 0;
     int wrong = 0;
-    int falsely = 0;
+    int falseAlarms = 0;
     int changes = 0;
     double quiet = 0;
     List<Double> detect = new ArrayList<>();
     List<Double> lead = new ArrayList<>();
-    for (PlayResult play : results) {
-      Scoring.Score score = play.score();
+    for (PlayResult run : results) {
+      Scoring.Score score = run.score();
       if (score == null) {
         failed++;
         continue;
@@ -79,7 +75,7 @@ public final class Scoreboard {
       }
       score.leadSeconds().ifPresent(lead::add);
       wrong += score.wrong().size();
-      falsely += score.falsely().size();
+      falseAlarms += score.falsely().size();
       quiet += score.quietSeconds();
       changes += score.leaderChanges();
     }
@@ -91,8 +87,8 @@ public final class Scoreboard {
         found,
         exact,
         wrong,
-        falsely,
-        quiet == 0 ? Double.NaN : falsely * SECONDS_PER_HOUR / quiet,
+        falseAlarms,
+        quiet == 0 ? Double.NaN : falseAlarms * SECONDS_PER_HOUR / quiet,
         quantile(detect, 0.5),
         quantile(detect, 1),
         changes,
@@ -101,41 +97,40 @@ public final class Scoreboard {
   }
 
   /**
-   * Returns a quantile of the values, or NaN if there are none. If the quantile falls between two values, returns the lower value.
+   * Returns a quantile of the values, or NaN if there are none. If the quantile falls between two
+   * values, returns the lower value.
    */
-  static double quantile(List<Double> values, double part) {
+  static double quantile(List<Double> values, double fraction) {
     if (values.isEmpty()) {
       return Double.NaN;
     }
     List<Double> sorted = values.stream().sorted().toList();
-    return sorted.get((int) (part * (sorted.size() - 1)));
+    return sorted.get((int) (fraction * (sorted.size() - 1)));
   }
 
-  /**
-   * Returns the full details of every scenario run, for JSON output.
-   */
+  /** Returns the full details of every scenario run, for JSON output. */
   public List<Map<String, Object>> json() {
-    return plays.values().stream().flatMap(List::stream).map(Scoreboard::json).toList();
+    return runs.values().stream().flatMap(List::stream).map(Scoreboard::json).toList();
   }
 
-  private static Map<String, Object> json(PlayResult play) {
+  private static Map<String, Object> json(PlayResult run) {
     Map<String, Object> json = new LinkedHashMap<>();
-    json.put("scenario", play.scenario());
-    json.put("play", play.number());
-    json.put("roles", new TreeMap<>(play.roles()));
-    json.put("faults", play.faults().stream().map(fault -> json(fault, play)).toList());
+    json.put("scenario", run.scenario());
+    json.put("play", run.number());
+    json.put("roles", new TreeMap<>(run.roles()));
+    json.put("faults", run.faults().stream().map(fault -> json(fault, run)).toList());
     json.put(
         "leaderChanges",
-        play.changes().stream()
+        run.changes().stream()
             .map(change ->
                 Map.of(
-                    "second", second(change.atNanos(), play),
-                    "ledSecond", second(change.ledNanos(), play),
+                    "second", second(change.atNanos(), run),
+                    "ledSecond", second(change.ledNanos(), run),
                     "from", String.valueOf(change.from()),
                     "to", change.to(),
                     "term", change.term()))
             .toList());
-    Scoring.Score score = play.score();
+    Scoring.Score score = run.score();
     if (score != null) {
       json.put("judgements", score.judgements());
       json.put("quietSeconds", score.quietSeconds());
@@ -144,21 +139,21 @@ public final class Scoreboard {
       json.put("false", score.falsely());
       score.leadSeconds().ifPresent(lead -> json.put("leadSeconds", lead));
     }
-    json.put("malformedLines", play.malformed());
-    json.put("notes", play.notes());
+    json.put("malformedLines", run.malformed());
+    json.put("notes", run.notes());
     return json;
   }
 
-  private static double second(long nanos, PlayResult play) {
-    return (nanos - play.begunNanos()) / 1e9;
+  private static double second(long nanos, PlayResult run) {
+    return (nanos - run.begunNanos()) / 1e9;
   }
 
-  private static Map<String, Object> json(FaultRecord fault, PlayResult play) {
+  private static Map<String, Object> json(FaultRecord fault, PlayResult run) {
     return Map.of(
         "fault", fault.step().fault().toString(),
         "member", fault.member(),
-        "fromSecond", second(fault.fromNanos(), play),
-        "toSecond", second(fault.toNanos(), play),
+        "fromSecond", second(fault.fromNanos(), run),
+        "toSecond", second(fault.toNanos(), run),
         "began", fault.began().toString(),
         "ended", fault.ended().toString(),
         "note", fault.note());
@@ -176,34 +171,32 @@ public final class Scoreboard {
     return json;
   }
 
-  /**
-   * Formats the result of one scenario run as progress output for the user.
-   */
-  public static String line(PlayResult play) {
-    Scoring.Score score = play.score();
+  /** Formats the result of one scenario run as progress output for the user. */
+  public static String line(PlayResult run) {
+    Scoring.Score score = run.score();
     if (score == null) {
-      return "failed: " + String.join("; ", play.notes());
+      return "failed: " + String.join("; ", run.notes());
     }
     StringBuilder line = new StringBuilder();
-    for (FaultRecord fault : play.faults()) {
+    for (FaultRecord fault : run.faults()) {
       line.append(
           "  %s on %s %.1f..%.1f s%s\n"
               .formatted(
                   fault.step().fault(),
                   fault.member(),
-                  second(fault.fromNanos(), play),
-                  second(fault.toNanos(), play),
+                  second(fault.fromNanos(), run),
+                  second(fault.toNanos(), run),
                   fault.note().isEmpty() ? "" : " (" + fault.note() + ")"));
     }
-    for (LeaderChange change : play.changes()) {
+    for (LeaderChange change : run.changes()) {
       line.append(
           "  leader %s -> %s, term %d, lost at %.2f s, led at %.2f s\n"
               .formatted(
                   change.from() == null ? "none" : change.from(),
                   change.to(),
                   change.term(),
-                  second(change.atNanos(), play),
-                  second(change.ledNanos(), play)));
+                  second(change.atNanos(), run),
+                  second(change.ledNanos(), run)));
     }
     for (Scoring.Detection detection : score.detections()) {
       Expectation expected = detection.expected();
@@ -222,9 +215,9 @@ public final class Scoreboard {
     score.wrong().forEach(blame -> line.append("  WRONG ").append(blame).append('\n'));
     score.falsely().forEach(blame -> line.append("  FALSE ").append(blame).append('\n'));
     score.leadSeconds().ifPresent(lead -> line.append("  lead %.1f s\n".formatted(lead)));
-    play.notes().forEach(note -> line.append("  ").append(note).append('\n'));
+    run.notes().forEach(note -> line.append("  ").append(note).append('\n'));
     line.append(
-        "  %d judgements, %d other lines".formatted(score.judgements(), play.malformed().size()));
+        "  %d judgements, %d other lines".formatted(score.judgements(), run.malformed().size()));
     return line.toString();
   }
 }

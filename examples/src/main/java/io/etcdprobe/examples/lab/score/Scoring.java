@@ -12,20 +12,20 @@ import java.util.OptionalDouble;
 /**
  * Compares a watchdog's findings in a scenario run with the expected findings.
  *
- * <p>A finding is correct if it matches an expectation that is active, including the grace period after its end. An incorrect finding counts as <em>wrong</em> while any expectation is active, and as <em>false</em> otherwise. A finding with the same member and cause that repeats within {@link #SAME_EPISODE_NANOS} counts only once.
+ * <p>A finding is correct if it matches an expectation that is active, including the grace period
+ * after its end. An incorrect finding counts as <em>wrong</em> while any expectation is active, and
+ * as <em>false</em> otherwise. A finding with the same member and cause that repeats within {@link
+ * #SAME_EPISODE_NANOS} counts only once.
  *
- * <p>Findings with severity {@link Severity#INFO} never count as false, and they satisfy only expectations of that severity. An expectation of that severity does not justify any warning.
+ * <p>Findings with severity {@link Severity#INFO} never count as false, and they satisfy only
+ * expectations of that severity. An expectation of that severity does not justify any warning.
  */
 public final class Scoring {
 
-  /**
-   * The default grace period, during which a watchdog may still report a fault that has ended.
-   */
+  /** The default grace period, during which a watchdog may still report a fault that has ended. */
   public static final int GRACE_SECONDS = 30;
 
-  /**
-   * A finding that reappears within this time is not counted again.
-   */
+  /** A finding that reappears within this time is not counted again. */
   static final long SAME_EPISODE_NANOS = 10_000_000_000L;
 
   private static final double NANOS_PER_SECOND = 1e9;
@@ -35,7 +35,8 @@ public final class Scoring {
   /**
    * Creates a scorer with the given grace period.
    *
-   * @param graceNanos how long a watchdog may still report a fault after it has ended, in nanoseconds
+   * @param graceNanos how long a watchdog may still report a fault after it has ended, in
+   *     nanoseconds
    */
   public Scoring(long graceNanos) {
     this.graceNanos = graceNanos;
@@ -44,7 +45,8 @@ public final class Scoring {
   /**
    * Records whether and when the watchdog detected an expected finding.
    *
-   * @param seconds the time from the start of the fault to the first correct finding, or empty if the fault was missed
+   * @param seconds the time from the start of the fault to the first correct finding, or empty if
+   *     the fault was missed
    * @param exact whether the watchdog named the exact cause at least once
    */
   public record Detection(Expectation expected, OptionalDouble seconds, boolean exact) {}
@@ -64,7 +66,9 @@ public final class Scoring {
    * @param falsely the findings that were reported while no finding was expected
    * @param quietSeconds the time during which no finding was expected, in seconds
    * @param leaderChanges the number of leader changes after the run started
-   * @param leadSeconds the time from the first correct finding to the first leader change after the first fault started, in seconds. It is negative if the finding came later, and empty if either event did not occur.
+   * @param leadSeconds the time from the first correct finding to the first leader change after the
+   *     first fault started, in seconds. It is negative if the finding came later, and empty if
+   *     either event did not occur.
    * @param judgements the number of reports that were scored
    */
   public record Score(
@@ -94,7 +98,8 @@ public final class Scoring {
             .toList();
     List<Blame> wrong = new ArrayList<>();
     List<Blame> falsely = new ArrayList<>();
-    List<Expectation> excuses = expectations.stream().filter(Expectation::worthAWarning).toList();
+    List<Expectation> excuses =
+        expectations.stream().filter(Expectation::justifiesWarning).toList();
     blame(beginNanos, excuses, within, wrong, falsely);
     List<Detection> detections =
         expectations.stream()
@@ -117,7 +122,7 @@ public final class Scoring {
     OptionalDouble seconds = OptionalDouble.empty();
     boolean exact = false;
     for (WatchdogLine line : lines) {
-      if (!expected.standsAt(line.atNanos(), graceNanos)) {
+      if (!expected.isActiveAt(line.atNanos(), graceNanos)) {
         continue;
       }
       for (WatchdogReport.Finding finding : line.report().findings()) {
@@ -147,13 +152,13 @@ public final class Scoring {
     Map<Key, Long> lastReported = new HashMap<>();
     for (WatchdogLine line : lines) {
       long at = line.atNanos();
-      List<Expectation> standing =
-          expectations.stream().filter(expected -> expected.standsAt(at, graceNanos)).toList();
+      List<Expectation> active =
+          expectations.stream().filter(expected -> expected.isActiveAt(at, graceNanos)).toList();
       for (WatchdogReport.Finding finding : line.report().findings()) {
-        if (!counts(finding) || standing.stream().anyMatch(truth -> truth.matches(finding))) {
+        if (!counts(finding) || active.stream().anyMatch(truth -> truth.matches(finding))) {
           continue;
         }
-        Key key = new Key(finding.member(), finding.cause(), standing.isEmpty());
+        Key key = new Key(finding.member(), finding.cause(), active.isEmpty());
         Long last = lastReported.put(key, at);
         if (last == null || at - last > SAME_EPISODE_NANOS) {
           (key.falsely ? falsely : wrong)
@@ -168,9 +173,7 @@ public final class Scoring {
     }
   }
 
-  /**
-   * Returns the number of seconds outside all expectations and their grace periods.
-   */
+  /** Returns the number of seconds outside all expectations and their grace periods. */
   private double quietSeconds(long beginNanos, long endNanos, List<Expectation> expectations) {
     long quiet = 0;
     long reached = beginNanos;

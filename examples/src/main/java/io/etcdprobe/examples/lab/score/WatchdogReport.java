@@ -24,7 +24,8 @@ public record WatchdogReport(String status, List<Finding> findings) {
    * One finding in a watchdog's report.
    *
    * @param member a member's name, or {@code cluster}
-   * @param cause the cause as the watchdog reported it. A value that is not a {@link Cause} always counts as incorrect.
+   * @param cause the cause as the watchdog reported it. A value that is not a {@link Cause} always
+   *     counts as incorrect.
    */
   public record Finding(String member, String cause, Severity severity) {}
 
@@ -32,9 +33,7 @@ public record WatchdogReport(String status, List<Finding> findings) {
     findings = List.copyOf(findings);
   }
 
-  /**
-   * Extracts the fields that are needed for scoring from a full report.
-   */
+  /** Extracts the fields that are needed for scoring from a full report. */
   public static WatchdogReport of(WatchReport report) {
     return new WatchdogReport(
         report.status().key(),
@@ -46,7 +45,8 @@ public record WatchdogReport(String status, List<Finding> findings) {
   /**
    * Parses one JSON line of a watchdog's output. Ignores fields that are not needed for scoring.
    *
-   * @throws IllegalArgumentException if the line is not a valid report. The message gives the reason.
+   * @throws IllegalArgumentException if the line is not a valid report. The message gives the
+   *     reason.
    */
   public static WatchdogReport parse(String line) {
     JsonNode json;

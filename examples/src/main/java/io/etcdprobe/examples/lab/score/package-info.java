@@ -1,5 +1,6 @@
 /**
- * Scores a watchdog's findings against the injected faults. The code consists of pure functions that need no clock and no cluster.
+ * Scores a watchdog's findings against the injected faults. The code consists of pure functions
+ * that need no clock and no cluster.
  */
 @NullMarked
 package io.etcdprobe.examples.lab.score;

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates {@code control-plane.md}, which compares findings and alerts with the impact on Kubernetes clients.
+ * Generates {@code control-plane.md}, which compares findings and alerts with the impact on
+ * Kubernetes clients.
  */
 final class ControlPlanePage {
 
@@ -43,9 +44,7 @@ final class ControlPlanePage {
 
   private ControlPlanePage() {}
 
-  /**
-   * Returns the page as Markdown. Skips runs that had no Kubernetes control plane.
-   */
+  /** Returns the page as Markdown. Skips runs that had no Kubernetes control plane. */
   static String of(List<Outcome> outcomes) {
     StringBuilder rows = new StringBuilder();
     List<ImpactVerdict> verdicts = new ArrayList<>();
@@ -106,8 +105,8 @@ final class ControlPlanePage {
             impact.lostLeases().stream()
                 .map(lost -> since(impact, lost.atNanos()) + " " + lost.controller())
                 .collect(Collectors.joining("<br>")),
-            said(impact, verdict.warning()),
-            said(impact, verdict.critical()),
+            timedFinding(impact, verdict.warning()),
+            timedFinding(impact, verdict.critical()),
             criterion(verdict),
             String.join("<br>", outcome.mistakes()),
             alerts(impact))
@@ -123,11 +122,15 @@ final class ControlPlanePage {
             : ", from " + since(impact, requests.firstFailure().failedNanos()));
   }
 
-  private static String said(ClientImpact impact, ImpactVerdict.@Nullable Said said) {
-    return said == null
+  private static String timedFinding(
+      ClientImpact impact, ImpactVerdict.@Nullable Said timedFinding) {
+    return timedFinding == null
         ? "none"
         : String.join(
-            " ", since(impact, said.atNanos()), said.finding().member(), said.finding().cause());
+            " ",
+            since(impact, timedFinding.atNanos()),
+            timedFinding.finding().member(),
+            timedFinding.finding().cause());
   }
 
   private static String criterion(ImpactVerdict verdict) {

@@ -9,9 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Replays all traces in a directory and generates the scoreboard from the results.
- */
+/** Replays all traces in a directory and generates the scoreboard from the results. */
 public final class Corpus {
 
   private Corpus() {}

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes what actually happened during a trace, as written above the line of dashes in the trace's {@code .txt} file. See {@code docs/development/traces.md} for the format. Times are in nanoseconds since the first evaluation.
+ * Describes what actually happened during a trace, as written above the line of dashes in the
+ * trace's {@code .txt} file. See {@code docs/development/traces.md} for the format. Times are in
+ * nanoseconds since the first evaluation.
  *
  * @param fromNanos the start of the scored period
  * @param toNanos the end of the scored period
@@ -27,7 +29,8 @@ record GroundTruth(
   private static final String ANY_MEMBER = "*";
 
   /**
-   * Parses the text of a ground truth. An empty text means that the cluster was healthy the whole time.
+   * Parses the text of a ground truth. An empty text means that the cluster was healthy the whole
+   * time.
    *
    * @throws IllegalArgumentException if a line is malformed. The message quotes the line.
    */
@@ -82,7 +85,8 @@ record GroundTruth(
   }
 
   /**
-   * Formats this ground truth for {@link #parse}, without the lines that {@link ImpactLines} writes.
+   * Formats this ground truth for {@link #parse}, without the lines that {@link ImpactLines}
+   * writes.
    */
   String text() {
     StringBuilder text =

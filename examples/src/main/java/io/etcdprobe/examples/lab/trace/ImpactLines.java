@@ -16,13 +16,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses and formats the lines of a ground truth file that describe a {@link ClientImpact}.
- */
+/** Parses and formats the lines of a ground truth file that describe a {@link ClientImpact}. */
 final class ImpactLines {
 
   private static final Pattern FAULT = Pattern.compile("fault (\\S+) (\\S+)");
-  private static final Pattern FELT =
+  private static final Pattern REQUEST_SUMMARY =
       Pattern.compile(
           "felt (\\S+) sent=(\\d+) failed=(\\d+) longest=(\\S+)"
               + "(?: first-failure-sent=(\\S+) first-failure=(\\S+))?");
@@ -31,23 +29,21 @@ final class ImpactLines {
       Pattern.compile("alert (\\S+) (pending|firing) (\\S+) (\\S+)");
   private static final String NO_ALERT = "alert none";
 
-  private final Map<String, Requests> felt = new HashMap<>();
+  private final Map<String, Requests> requestSummaries = new HashMap<>();
   private final List<LostLease> leases = new ArrayList<>();
   private final List<Alert> alerts = new ArrayList<>();
   private boolean alertsEvaluated;
   private long from;
   private long to;
 
-  /**
-   * Parses one line. Returns false if the line does not describe client impact.
-   */
+  /** Parses one line. Returns false if the line does not describe client impact. */
   boolean read(String line) {
     Matcher match = FAULT.matcher(line);
     if (match.matches()) {
       from = nanos(match.group(1));
       to = nanos(match.group(2));
-    } else if (match.usePattern(FELT).matches()) {
-      felt.put(
+    } else if (match.usePattern(REQUEST_SUMMARY).matches()) {
+      requestSummaries.put(
           match.group(1),
           new Requests(
               Integer.parseInt(match.group(2)),
@@ -75,29 +71,27 @@ final class ImpactLines {
    * @throws IllegalArgumentException if some of the required {@code felt} lines are missing
    */
   @Nullable ClientImpact impact() {
-    return felt.isEmpty()
+    return requestSummaries.isEmpty()
         ? null
         : new ClientImpact(
             from,
             to,
-            felt("writes"),
-            felt("writes-in-fault"),
-            felt("reads"),
+            requestSummaries("writes"),
+            requestSummaries("writes-in-fault"),
+            requestSummaries("reads"),
             leases,
             alertsEvaluated ? alerts : null);
   }
 
-  private Requests felt(String kind) {
-    Requests requests = felt.get(kind);
+  private Requests requestSummaries(String kind) {
+    Requests requests = requestSummaries.get(kind);
     if (requests == null) {
       throw new IllegalArgumentException("the line 'felt " + kind + "' is missing");
     }
     return requests;
   }
 
-  /**
-   * Formats the impact as lines of text, with times in seconds since {@code startNanos}.
-   */
+  /** Formats the impact as lines of text, with times in seconds since {@code startNanos}. */
   static String text(ClientImpact impact, long startNanos) {
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -25,10 +25,13 @@ import org.jspecify.annotations.Nullable;
  * Holds the result of running the detection rules on a trace.
  *
  * @param name the name of the {@link TraceCase}
- * @param periods the periods in which findings were reported, in chronological order. A change of severity starts a new period.
+ * @param periods the periods in which findings were reported, in chronological order. A change of
+ *     severity starts a new period.
  * @param score the comparison with the ground truth
- * @param verdict the comparison with the impact on Kubernetes clients, or null if the run had no such clients
- * @param examples one example of each distinct finding message, ignoring the numbers in the messages
+ * @param verdict the comparison with the impact on Kubernetes clients, or null if the run had no
+ *     such clients
+ * @param examples one example of each distinct finding message, ignoring the numbers in the
+ *     messages
  * @param moves the leadership transfers that {@code --protect dry-run} would have made
  * @param wrongMoves the leadership transfers that the ground truth does not justify
  */
@@ -44,9 +47,7 @@ public record Outcome(
   private static final Set<Cause> DISK_OR_CPU =
       Set.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.CPU_STARVED);
 
-  /**
-   * A leadership transfer between two members, which are identified by name.
-   */
+  /** A leadership transfer between two members, which are identified by name. */
   public record Move(long atNanos, String from, String to) {}
 
   /**
@@ -101,7 +102,8 @@ public record Outcome(
   }
 
   /**
-   * Returns whether a leadership transfer was justified. It is justified if a disk or CPU fault was injected into the old leader but not into the new leader.
+   * Returns whether a leadership transfer was justified. It is justified if a disk or CPU fault was
+   * injected into the old leader but not into the new leader.
    */
   private static boolean justified(Move move, GroundTruth truth) {
     Set<String> faulty =
@@ -126,7 +128,8 @@ public record Outcome(
   }
 
   /**
-   * Returns one line for each missed fault, wrong finding, false alarm and unjustified leadership transfer.
+   * Returns one line for each missed fault, wrong finding, false alarm and unjustified leadership
+   * transfer.
    */
   public List<String> mistakes() {
     List<String> mistakes = new ArrayList<>();
@@ -146,9 +149,7 @@ public record Outcome(
     return mistakes;
   }
 
-  /**
-   * Returns the finding periods, leadership transfers and mistakes, one per line.
-   */
+  /** Returns the finding periods, leadership transfers and mistakes, one per line. */
   public String text() {
     Stream<String> findings =
         periods.stream()

@@ -22,15 +22,14 @@ import org.jspecify.annotations.Nullable;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
 
-/**
- * Saves a lab run to a directory of traces.
- */
+/** Saves a lab run to a directory of traces. */
 public final class Recording {
 
   private Recording() {}
 
   /**
-   * Saves a trace as {@code SCENARIO.VERSION.RUN.trace.xz}, together with its ground truth. The findings of the current rules become the expected findings. Earlier runs are kept.
+   * Saves a trace as {@code SCENARIO.VERSION.RUN.trace.xz}, together with its ground truth. The
+   * findings of the current rules become the expected findings. Earlier runs are kept.
    *
    * @param impact the impact on Kubernetes clients, or null if the run had no such clients
    */

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Implements the {@code examples/lab/replay} command. It must run in the root directory of the repository.
+ * Implements the {@code examples/lab/replay} command. It must run in the root directory of the
+ * repository.
  */
 @SuppressWarnings("SystemOut") // This command writes its output to the console.
 public final class ReplayCommand {
@@ -17,7 +18,8 @@ public final class ReplayCommand {
   private ReplayCommand() {}
 
   /**
-   * Runs the command. Exits with 0 if the findings match the expected ones or were rewritten, 1 if they differ, and 3 on errors.
+   * Runs the command. Exits with 0 if the findings match the expected ones or were rewritten, 1 if
+   * they differ, and 3 on errors.
    */
   public static void main(String[] arguments) {
     try {
@@ -68,9 +70,7 @@ public final class ReplayCommand {
     return changed == 0;
   }
 
-  /**
-   * Prints the lines of {@code text} that do not appear in {@code other}.
-   */
+  /** Prints the lines of {@code text} that do not appear in {@code other}. */
   private static void printMissing(String sign, String text, String other) {
     List<String> lines = other.lines().toList();
     text.lines()

@@ -21,7 +21,8 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /**
- * Halves and doubles each value in {@code Thresholds}, and reports the traces whose results change. The rules are recompiled for each variant because the compiler inlines constants.
+ * Halves and doubles each value in {@code Thresholds}, and reports the traces whose results change.
+ * The rules are recompiled for each variant because the compiler inlines constants.
  */
 public final class Sensitivity {
 
@@ -30,16 +31,15 @@ public final class Sensitivity {
   private static final Path ENGINE = SOURCES.resolve("io/etcdprobe/core/watch");
   static final Path THRESHOLDS = ENGINE.resolve("Thresholds.java");
 
-  /**
-   * Matches the declaration of a threshold and captures its type, name, value and unit.
-   */
+  /** Matches the declaration of a threshold and captures its type, name, value and unit. */
   static final Pattern THRESHOLD =
       Pattern.compile("public static final (\\w+) (\\w+) = ([\\d_.]+)L?( \\* \\w+)?;");
 
   private Sensitivity() {}
 
   /**
-   * Halves and doubles the named thresholds and updates their rows in {@code thresholds.md}. If no names are given, tests all thresholds.
+   * Halves and doubles the named thresholds and updates their rows in {@code thresholds.md}. If no
+   * names are given, tests all thresholds.
    */
   static void run(List<String> names, PrintStream progress) throws IOException {
     String source = Files.readString(THRESHOLDS);
@@ -72,9 +72,7 @@ public final class Sensitivity {
     Files.write(PAGE, updated);
   }
 
-  /**
-   * Returns the first two cells of a threshold's table row, which hold its name and value.
-   */
+  /** Returns the first two cells of a threshold's table row, which hold its name and value. */
   static String rowStart(MatchResult threshold) {
     String unit = Objects.requireNonNullElse(threshold.group(4), "");
     return "| `%s` | %s%s |"
@@ -95,7 +93,9 @@ public final class Sensitivity {
   }
 
   /**
-   * Returns three strings for each trace name: the mistakes, the findings, and the findings with their times. The result uses only JDK types because this method is called from another class loader.
+   * Returns three strings for each trace name: the mistakes, the findings, and the findings with
+   * their times. The result uses only JDK types because this method is called from another class
+   * loader.
    */
   public static Map<String, List<String>> summaries() throws IOException {
     Map<String, List<String>> summaries = new TreeMap<>();
@@ -109,7 +109,8 @@ public final class Sensitivity {
     return summaries;
   }
 
-  @SuppressWarnings("unchecked") // The reflective call invokes summaries(), which returns this type.
+  @SuppressWarnings(
+      "unchecked") // The reflective call invokes summaries(), which returns this type.
   private static Map<String, List<String>> summaries(String thresholds) throws IOException {
     Path classes = Files.createTempDirectory("thresholds");
     try {
@@ -133,7 +134,8 @@ public final class Sensitivity {
   }
 
   /**
-   * Compiles the rule engine with a modified {@code Thresholds.java}. The classes are written to the directory of that file.
+   * Compiles the rule engine with a modified {@code Thresholds.java}. The classes are written to
+   * the directory of that file.
    */
   private static void compile(Path thresholds, String classPath) throws IOException {
     List<String> arguments =
@@ -161,7 +163,8 @@ public final class Sensitivity {
   }
 
   /**
-   * Describes the most important difference from the baseline, and names the first trace that shows it.
+   * Describes the most important difference from the baseline, and names the first trace that shows
+   * it.
    */
   private static String effect(
       Map<String, List<String>> baseline, Map<String, List<String>> variant) {

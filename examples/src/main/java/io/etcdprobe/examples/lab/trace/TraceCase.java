@@ -24,9 +24,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pairs a trace with the {@code .txt} file next to it. That file contains the ground truth, a line of dashes, and the findings that the rules are expected to report.
+ * Pairs a trace with the {@code .txt} file next to it. That file contains the ground truth, a line
+ * of dashes, and the findings that the rules are expected to report.
  *
- * @param trace the trace file, named {@code NAME.trace}, with an additional {@code .xz} or {@code .gz} suffix if it is compressed
+ * @param trace the trace file, named {@code NAME.trace}, with an additional {@code .xz} or {@code
+ *     .gz} suffix if it is compressed
  */
 public record TraceCase(Path trace) {
 
@@ -34,9 +36,7 @@ public record TraceCase(Path trace) {
   private static final String DASHES = "----\n";
   private static final Pattern NUMBER = Pattern.compile("[0-9.]+");
 
-  /**
-   * Returns the trace cases in a directory, sorted by name.
-   */
+  /** Returns the trace cases in a directory, sorted by name. */
   public static List<TraceCase> in(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files
@@ -53,23 +53,20 @@ public record TraceCase(Path trace) {
   }
 
   /**
-   * Returns the path of the file with the ground truth and the expected findings. The file may not exist.
+   * Returns the path of the file with the ground truth and the expected findings. The file may not
+   * exist.
    */
   public Path textFile() {
     return trace.resolveSibling(name() + ".txt");
   }
 
-  /**
-   * Returns the expected text of the {@link Outcome}, or null if none has been saved yet.
-   */
+  /** Returns the expected text of the {@link Outcome}, or null if none has been saved yet. */
   public @Nullable String expected() throws IOException {
     String[] parts = parts();
     return parts.length > 1 ? parts[1] : null;
   }
 
-  /**
-   * Saves the outcome as the expected result. The ground truth is not changed.
-   */
+  /** Saves the outcome as the expected result. The ground truth is not changed. */
   public void expect(Outcome outcome) throws IOException {
     Files.writeString(textFile(), parts()[0].strip() + "\n" + DASHES + outcome.text());
   }

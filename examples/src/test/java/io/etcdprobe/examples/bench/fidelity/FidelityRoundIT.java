@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.examples.bench.fidelity.FidelityRound.Load;
-import io.etcdprobe.examples.bench.fidelity.FidelityRound.Seen;
+import io.etcdprobe.examples.bench.fidelity.FidelityRound.Measurement;
 import io.etcdprobe.examples.bench.fidelity.FidelityRound.Side;
 import io.etcdprobe.examples.bench.parts.TraceFs;
 import io.etcdprobe.examples.process.Cleanup;
@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the real programs for a short time. The test asserts that all calls were traced, not how long they took.
+ * Runs the real programs for a short time. The test asserts that all calls were traced, not how
+ * long they took.
  */
 class FidelityRoundIT {
 
@@ -26,7 +27,7 @@ class FidelityRoundIT {
   @TempDir Path directory;
 
   @BeforeEach
-  void needsTheKernelsAccountAndEtcd() {
+  void requireKernelTracingAndEtcd() {
     Require.programs("etcd");
     String missing = TraceFs.missing(FidelityRound.EVENTS);
     assumeTrue(missing.isEmpty(), missing);
@@ -39,8 +40,8 @@ class FidelityRoundIT {
       FidelityRound round =
           new FidelityRound(cleanup, trace, directory, LOAD, FidelityRound.Surroundings.PLAIN);
 
-      Seen etcd = round.measure(Side.ETCD);
-      Seen probe = round.measure(Side.PROBE);
+      Measurement etcd = round.measure(Side.ETCD);
+      Measurement probe = round.measure(Side.PROBE);
 
       // Puts that arrive during a sync share the next one, so there may be fewer syncs than puts.
       assertThat(etcd.proposals()).isEqualTo(100);

@@ -11,9 +11,7 @@ class SyncAccountTest {
   private static final int WAL = 7;
   private static final int DATABASE = 9;
 
-  /**
-   * The statistics under test, for the window from 1s to 2s.
-   */
+  /** The statistics under test, for the window from 1s to 2s. */
   private final SyncAccount account =
       new SyncAccount(
           1_000_000_000L,

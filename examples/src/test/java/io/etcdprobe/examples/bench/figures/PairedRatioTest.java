@@ -17,10 +17,8 @@ class PairedRatioTest {
   private static final int SECONDS = 20;
   private static final int IN_A_SECOND = 60;
 
-  /**
-   * The latency of a sync without any noise, in nanoseconds.
-   */
-  private static final double BODY = 1e6;
+  /** The latency of a sync without any noise, in nanoseconds. */
+  private static final double BASE_LATENCY_NANOS = 1e6;
 
   @Test
   void identicalLatenciesHaveRatioOneDespiteNoise() {
@@ -34,7 +32,8 @@ class PairedRatioTest {
   }
 
   /**
-   * The test requires only 88%, because a bootstrap interval is slightly too narrow when there are few blocks (Efron and Tibshirani, 1993, chapter 14).
+   * The test requires only 88%, because a bootstrap interval is slightly too narrow when there are
+   * few blocks (Efron and Tibshirani, 1993, chapter 14).
    */
   @Test
   void intervalContainsTrueRatioInMostRuns() {
@@ -61,14 +60,14 @@ class PairedRatioTest {
         .hasMessageContaining("2 seconds beside 1");
   }
 
-  private static double held(double factor, Function<PairedRatio, Estimate> figure) {
+  private static double held(double factor, Function<PairedRatio, Estimate> statistic) {
     long held = 0;
     double sum = 0;
     for (int run = 0; run < RUNS; run++) {
       Random random = new Random(run);
       double[] disturbances = disturbances(random);
       Estimate estimate =
-          figure.apply(
+          statistic.apply(
               new PairedRatio(
                   seconds(random, disturbances, factor), seconds(random, disturbances, 1), random));
       held += estimate.atLeast() <= factor && factor <= estimate.atMost() ? 1 : 0;
@@ -78,9 +77,7 @@ class PairedRatioTest {
     return (double) held / RUNS;
   }
 
-  /**
-   * Returns a random slowdown factor for each second.
-   */
+  /** Returns a random slowdown factor for each second. */
   private static double[] disturbances(Random random) {
     return random.doubles(SECONDS).map(any -> Math.exp(2 * any)).toArray();
   }
@@ -91,7 +88,8 @@ class PairedRatioTest {
       seconds.add(
           random
               .doubles(IN_A_SECOND)
-              .mapToLong(any -> (long) (BODY * disturbance * factor * (0.7 + 0.6 * any)))
+              .mapToLong(
+                  any -> (long) (BASE_LATENCY_NANOS * disturbance * factor * (0.7 + 0.6 * any)))
               .toArray());
     }
     return seconds;

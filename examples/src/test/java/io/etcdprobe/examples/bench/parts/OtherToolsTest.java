@@ -15,14 +15,14 @@ class OtherToolsTest {
 
   @Test
   void parsesFioJsonAfterLeadingMessages() throws IOException {
-    String said =
+    String output =
         """
         fio: a remark
         {"jobs":[{"sync":{"lat_ns":{"max":554956,"mean":191015.5,"N":102,
           "percentile":{"50.000000":205824,"99.000000":309248}}}}]}
         """;
 
-    assertThat(FioRecipe.parse(said))
+    assertThat(FioRecipe.parse(output))
         .isEqualTo(new FioRecipe.Syncs(102, 191015.5, 205824, 309248, 554956));
   }
 
@@ -43,8 +43,8 @@ class OtherToolsTest {
 
   @Test
   void rejectsMalformedCLoopOutput() {
-    for (String said : List.of("", "fsync_loop: no", "elapsed x", "elapsed 1\n1 2\n")) {
-      assertThatThrownBy(() -> CFsyncLoop.parse(new BufferedReader(new StringReader(said))))
+    for (String output : List.of("", "fsync_loop: no", "elapsed x", "elapsed 1\n1 2\n")) {
+      assertThatThrownBy(() -> CFsyncLoop.parse(new BufferedReader(new StringReader(output))))
           .isInstanceOf(IOException.class);
     }
   }

@@ -17,17 +17,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the packaged sidecar against real members, with the JVM options that its launcher sets.
- */
+/** Tests the packaged sidecar against real members, with the JVM options that its launcher sets. */
 class SidecarProcessIT {
 
   private static final Duration WATCHED = Duration.ofSeconds(8);
 
   /**
-   * The allowance for file descriptors that are open only briefly, such as a scrape connection or the files read for one host sample.
+   * The allowance for file descriptors that are open only briefly, such as a scrape connection or
+   * the files read for one host sample.
    */
-  private static final int PASSING = 8;
+  private static final int TRANSIENT_DESCRIPTORS = 8;
 
   @Test
   @Timeout(value = 90, unit = TimeUnit.SECONDS)
@@ -42,16 +41,16 @@ class SidecarProcessIT {
 
       long open = descriptors(sidecar.pid());
       long until = System.nanoTime() + WATCHED.toNanos();
-      int looks = 0;
+      int checks = 0;
       int answered = 0;
       while (System.nanoTime() - until < 0) {
-        looks++;
+        checks++;
         answered += sidecar.answered(3) ? 1 : 0;
         Thread.sleep(250);
       }
       // A busy disk may delay some reads, but not half of them.
-      assertThat(answered).isGreaterThan(looks / 2);
-      assertThat(descriptors(sidecar.pid())).isLessThanOrEqualTo(open + PASSING);
+      assertThat(answered).isGreaterThan(checks / 2);
+      assertThat(descriptors(sidecar.pid())).isLessThanOrEqualTo(open + TRANSIENT_DESCRIPTORS);
     }
   }
 

@@ -10,13 +10,13 @@ class LeaderHistoryTest {
   private final LeaderHistory history = new LeaderHistory(3);
   private long now;
 
-  private void say(String member, long term, boolean leads) {
+  private void reportStatus(String member, long term, boolean leads) {
     history.accept(member, ++now, new RaftStatus(member, term, leads, "0", 1, 1));
   }
 
   @Test
   void reportsNoLeaderBeforeFirstElection() {
-    say("m1", 1, false);
+    reportStatus("m1", 1, false);
 
     assertThat(history.leader()).isEmpty();
     assertThat(history.changes()).isEmpty();
@@ -24,9 +24,9 @@ class LeaderHistoryTest {
 
   @Test
   void recordsLeaderChangeWhenNewLeaderHasHigherTerm() {
-    say("m1", 2, true);
-    say("m2", 2, false);
-    say("m3", 3, true);
+    reportStatus("m1", 2, true);
+    reportStatus("m2", 2, false);
+    reportStatus("m3", 3, true);
 
     assertThat(history.leader()).hasValue("m3");
     assertThat(history.changes())
@@ -36,33 +36,33 @@ class LeaderHistoryTest {
 
   @Test
   void recordsLeaderLossWhenMajorityMovesToHigherTerm() {
-    say("m1", 2, true);
-    say("m2", 3, false);
+    reportStatus("m1", 2, true);
+    reportStatus("m2", 3, false);
     assertThat(history.leader()).hasValue("m1");
-    say("m3", 3, false);
+    reportStatus("m3", 3, false);
     assertThat(history.leader()).isEmpty();
-    say("m3", 4, false);
-    say("m2", 4, true);
+    reportStatus("m3", 4, false);
+    reportStatus("m2", 4, true);
 
     assertThat(history.changes()).last().isEqualTo(new LeaderChange(3, 5, "m1", "m2", 4));
   }
 
   @Test
   void recordsLeaderLossWhenLeaderStepsDown() {
-    say("m1", 2, true);
-    say("m1", 2, false);
+    reportStatus("m1", 2, true);
+    reportStatus("m1", 2, false);
     assertThat(history.leader()).isEmpty();
-    say("m1", 3, true);
+    reportStatus("m1", 3, true);
 
     assertThat(history.changes()).last().isEqualTo(new LeaderChange(2, 3, "m1", "m1", 3));
   }
 
   @Test
   void ignoresHigherTermOfOnePartitionedMember() {
-    say("m1", 2, true);
+    reportStatus("m1", 2, true);
     for (int term = 3; term < 20; term++) {
-      say("m3", term, false);
-      say("m1", 2, true);
+      reportStatus("m3", term, false);
+      reportStatus("m1", 2, true);
     }
 
     assertThat(history.leader()).hasValue("m1");
@@ -71,9 +71,9 @@ class LeaderHistoryTest {
 
   @Test
   void ignoresPartitionedFormerLeader() {
-    say("m1", 2, true);
-    say("m2", 3, true);
-    say("m1", 2, true);
+    reportStatus("m1", 2, true);
+    reportStatus("m2", 3, true);
+    reportStatus("m1", 2, true);
 
     assertThat(history.leader()).hasValue("m2");
     assertThat(history.changes()).hasSize(2);
@@ -81,10 +81,10 @@ class LeaderHistoryTest {
 
   @Test
   void ignoresLastStatusOfUnresponsiveMember() {
-    say("m1", 2, true);
-    say("m2", 3, false);
+    reportStatus("m1", 2, true);
+    reportStatus("m2", 3, false);
     history.silent("m2");
-    say("m3", 3, false);
+    reportStatus("m3", 3, false);
 
     assertThat(history.leader()).hasValue("m1");
   }

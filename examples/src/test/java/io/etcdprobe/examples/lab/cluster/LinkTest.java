@@ -12,30 +12,31 @@ class LinkTest {
 
   @Test
   void addsNoDelayOnCleanLink() {
-    assertThat(Link.CLEAN.latenessNanos(() -> 0)).isZero();
+    assertThat(Link.CLEAN.sampleDelayNanos(() -> 0)).isZero();
   }
 
   @Test
   void addsFixedDelayPlusRandomJitter() {
     Link link = new Link(100 * MILLI, 20 * MILLI, 0, false);
 
-    assertThat(link.latenessNanos(() -> 0.5)).isEqualTo(110 * MILLI);
+    assertThat(link.sampleDelayNanos(() -> 0.5)).isEqualTo(110 * MILLI);
   }
 
   @Test
   void doublesRetransmissionTimeoutAfterEachLoss() {
-    double[] dice = {0.05, 0.05, 0.9};
-    int[] thrown = {0};
+    double[] randomValues = {0.05, 0.05, 0.9};
+    int[] nextIndex = {0};
     Link link = new Link(0, 0, 0.1, false);
 
-    assertThat(link.latenessNanos(() -> dice[thrown[0]++])).isEqualTo((200 + 400) * MILLI);
+    assertThat(link.sampleDelayNanos(() -> randomValues[nextIndex[0]++]))
+        .isEqualTo((200 + 400) * MILLI);
   }
 
   @Test
   void limitsRetransmissionsWhenAllChunksAreLost() {
     Link link = new Link(0, 0, 1, false);
 
-    assertThat(link.latenessNanos(() -> 0)).isEqualTo(200 * 63 * MILLI);
+    assertThat(link.sampleDelayNanos(() -> 0)).isEqualTo(200 * 63 * MILLI);
   }
 
   @Test

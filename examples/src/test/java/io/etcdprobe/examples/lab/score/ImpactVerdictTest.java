@@ -31,7 +31,7 @@ class ImpactVerdictTest {
     return new ClientImpact(10 * SECOND, 30 * SECOND, writes, writes, writes, List.of(lost), null);
   }
 
-  private static WatchdogLine said(int second, String member, String cause, Severity severity) {
+  private static WatchdogLine reportAt(int second, String member, String cause, Severity severity) {
     return new WatchdogLine(
         second * SECOND,
         new WatchdogReport(
@@ -40,7 +40,7 @@ class ImpactVerdictTest {
 
   private static boolean missed(ClientImpact impact, int criticalAt) {
     return ImpactVerdict.of(
-            impact, TRUTH, List.of(said(criticalAt, "m1", "disk-stall", Severity.CRITICAL)))
+            impact, TRUTH, List.of(reportAt(criticalAt, "m1", "disk-stall", Severity.CRITICAL)))
         .missed();
   }
 
@@ -72,10 +72,10 @@ class ImpactVerdictTest {
             impact(50, 17),
             TRUTH,
             List.of(
-                said(9, "m1", "disk-stall", Severity.CRITICAL),
-                said(11, "m1", "disk-stall", Severity.WARNING),
-                said(12, "m2", "disk-stall", Severity.CRITICAL),
-                said(13, "m1", "no-leader", Severity.CRITICAL)));
+                reportAt(9, "m1", "disk-stall", Severity.CRITICAL),
+                reportAt(11, "m1", "disk-stall", Severity.WARNING),
+                reportAt(12, "m2", "disk-stall", Severity.CRITICAL),
+                reportAt(13, "m1", "no-leader", Severity.CRITICAL)));
 
     assertThat(verdict.missed()).isTrue();
     assertThat(verdict.warning()).extracting(ImpactVerdict.Said::atNanos).isEqualTo(11 * SECOND);

@@ -16,18 +16,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests scoring with a 100s scenario run and a 10s grace period. In most tests, the disk of the leader m1 is slow from 20s to 60s.
+ * Tests scoring with a 100s scenario run and a 10s grace period. In most tests, the disk of the
+ * leader m1 is slow from 20s to 60s.
  */
 class ScoringTest {
 
   private static final long SECOND = 1_000_000_000L;
 
-  private final List<WatchdogLine> heard = new ArrayList<>();
+  private final List<WatchdogLine> reports = new ArrayList<>();
   private final List<LeaderChange> changes = new ArrayList<>();
   private final List<Expectation> expected = new ArrayList<>();
   private long origin;
 
-  private void say(double second, String... findings) {
+  private void report(double second, String... findings) {
     List<WatchdogReport.Finding> found =
         Arrays.stream(findings)
             .map(text -> text.split(" ", -1))
@@ -37,7 +38,7 @@ class ScoringTest {
                     part[1],
                     part.length > 2 ? Severity.valueOf(part[2]) : Severity.WARNING))
             .toList();
-    heard.add(new WatchdogLine(at(second), new WatchdogReport("ok", found)));
+    reports.add(new WatchdogLine(at(second), new WatchdogReport("ok", found)));
   }
 
   private long at(double second) {
@@ -54,16 +55,16 @@ class ScoringTest {
   }
 
   private Scoring.Score score() {
-    return new Scoring(10 * SECOND).score(at(0), at(100), expected, heard, changes);
+    return new Scoring(10 * SECOND).score(at(0), at(100), expected, reports, changes);
   }
 
   @Test
   void detectsFaultAtFirstWarningWithMatchingMemberAndCause() {
     expectSlowDisk();
-    say(21);
-    say(22, "m1 disk-slow INFO");
-    say(23.5, "m1 disk-slow");
-    say(24, "m1 disk-slow CRITICAL");
+    report(21);
+    report(22, "m1 disk-slow INFO");
+    report(23.5, "m1 disk-slow");
+    report(24, "m1 disk-slow CRITICAL");
 
     Scoring.Score score = score();
 
@@ -76,7 +77,7 @@ class ScoringTest {
   @Test
   void countsAlternativeCauseAsDetectedButNotExact() {
     expectSlowDisk();
-    say(25, "m1 disk-stall");
+    report(25, "m1 disk-stall");
 
     assertThat(score().detections().getFirst().seconds()).hasValue(5);
     assertThat(score().detections().getFirst().exact()).isFalse();
@@ -86,8 +87,8 @@ class ScoringTest {
   void detectsExpectedInfoFindingAndCountsConcurrentWarningAsFalse() {
     expected.add(
         new Expectation("m1", List.of(Cause.DEFRAGMENTATION), Severity.INFO, true, at(20), at(25)));
-    say(22, "m1 defragmentation INFO");
-    say(23, "m1 defragmentation INFO", "m1 disk-slow");
+    report(22, "m1 defragmentation INFO");
+    report(23, "m1 defragmentation INFO", "m1 disk-slow");
 
     assertThat(score().detections().getFirst().seconds()).hasValue(2);
     assertThat(score().wrong()).isEmpty();
@@ -98,7 +99,7 @@ class ScoringTest {
   @Test
   void countsFaultAsMissedWhenReportedOnlyAsInfo() {
     expectSlowDisk();
-    say(25, "m1 disk-slow INFO");
+    report(25, "m1 disk-slow INFO");
 
     assertThat(score().detections().getFirst().seconds()).isEmpty();
     assertThat(score().wrong()).isEmpty();
@@ -107,7 +108,7 @@ class ScoringTest {
   @Test
   void countsFaultAsMissedWhenReportedAfterGracePeriod() {
     expectSlowDisk();
-    say(70.5, "m1 disk-slow");
+    report(70.5, "m1 disk-slow");
 
     assertThat(score().detections().getFirst().seconds()).isEmpty();
     assertThat(score().falsely()).hasSize(1);
@@ -116,7 +117,7 @@ class ScoringTest {
   @Test
   void acceptsFindingAtEndOfGracePeriod() {
     expectSlowDisk();
-    say(70, "m1 disk-slow");
+    report(70, "m1 disk-slow");
 
     assertThat(score().detections().getFirst().seconds()).hasValue(50);
     assertThat(score().falsely()).isEmpty();
@@ -126,8 +127,8 @@ class ScoringTest {
   @ValueSource(strings = {"m2 disk-slow", "m1 network-slow", "cluster overload", "m1 gremlins"})
   void countsFindingWithOtherMemberOrCauseAsWrong(String finding) {
     expectSlowDisk();
-    say(30, "m1 disk-slow", finding);
-    say(31, "m1 disk-slow", finding);
+    report(30, "m1 disk-slow", finding);
+    report(31, "m1 disk-slow", finding);
 
     assertThat(score().wrong()).hasSize(1);
     assertThat(score().falsely()).isEmpty();
@@ -137,8 +138,8 @@ class ScoringTest {
   @Test
   void countsFindingBeforeFaultAsFalseAlarm() {
     expectSlowDisk();
-    say(19.9, "m1 disk-slow");
-    say(20, "m1 disk-slow");
+    report(19.9, "m1 disk-slow");
+    report(20, "m1 disk-slow");
 
     assertThat(score().falsely()).hasSize(1);
     assertThat(score().detections().getFirst().seconds()).hasValue(0);
@@ -148,7 +149,7 @@ class ScoringTest {
   void acceptsOptionalFindingWithoutRequiringIt() {
     expectSlowDisk();
     expect("cluster", 20, 60, false, Cause.LEADER_FLAPPING);
-    say(30, "cluster leader-flapping");
+    report(30, "cluster leader-flapping");
 
     assertThat(score().wrong()).isEmpty();
     assertThat(score().detections()).hasSize(1);
@@ -157,8 +158,8 @@ class ScoringTest {
   @Test
   void acceptsAnyMemberWhenExpectationNamesNone() {
     expect(null, 20, 60, true, Cause.ALARM);
-    say(30, "m3 alarm");
-    say(31, "cluster alarm");
+    report(30, "m3 alarm");
+    report(31, "cluster alarm");
 
     assertThat(score().detections().getFirst().seconds()).hasValue(10);
     assertThat(score().wrong()).isEmpty();
@@ -166,24 +167,24 @@ class ScoringTest {
 
   @Test
   void countsFindingOnceIfItReappearsWithinTenSeconds() {
-    say(10, "m1 quota");
-    say(11);
-    say(20, "m1 quota");
-    say(31, "m1 quota");
+    report(10, "m1 quota");
+    report(11);
+    report(20, "m1 quota");
+    report(31, "m1 quota");
 
     assertThat(score().falsely()).hasSize(2);
   }
 
   @Test
   void countsDuplicateFindingInOneReportOnce() {
-    say(10, "m1 quota", "m1 quota CRITICAL");
+    report(10, "m1 quota", "m1 quota CRITICAL");
 
     assertThat(score().falsely()).hasSize(1);
   }
 
   @Test
   void ignoresInfoFindingsInHealthyCluster() {
-    say(10, "m1 fragmentation INFO");
+    report(10, "m1 fragmentation INFO");
 
     assertThat(score().falsely()).isEmpty();
     assertThat(score().quietSeconds()).isEqualTo(100);
@@ -200,8 +201,8 @@ class ScoringTest {
 
   @Test
   void ignoresReportsBeforeAndAfterRun() {
-    say(-1, "m1 quota");
-    say(101, "m1 quota");
+    report(-1, "m1 quota");
+    report(101, "m1 quota");
 
     assertThat(score().falsely()).isEmpty();
     assertThat(score().judgements()).isZero();
@@ -210,7 +211,7 @@ class ScoringTest {
   @Test
   void measuresLeadTimeFromFindingToFirstLeaderChange() {
     expectSlowDisk();
-    say(25, "m1 disk-stall");
+    report(25, "m1 disk-stall");
     changes.add(new LeaderChange(at(-1), at(-1), null, "m1", 2));
     changes.add(new LeaderChange(at(48), at(49), "m1", "m2", 3));
     changes.add(new LeaderChange(at(58), at(59), "m2", "m1", 4));
@@ -223,7 +224,7 @@ class ScoringTest {
   void reportsNegativeLeadTimeWhenLeaderChangesBeforeFinding() {
     expectSlowDisk();
     changes.add(new LeaderChange(at(22), at(23), "m1", "m2", 3));
-    say(25, "m1 disk-stall");
+    report(25, "m1 disk-stall");
 
     assertThat(score().leadSeconds().orElseThrow()).isCloseTo(-3, within(1e-9));
   }
@@ -231,10 +232,10 @@ class ScoringTest {
   @Test
   void reportsNoLeadTimeWithoutLeaderChangeOrFinding() {
     expectSlowDisk();
-    say(25, "m1 disk-stall");
+    report(25, "m1 disk-stall");
     assertThat(score().leadSeconds()).isEmpty();
 
-    heard.clear();
+    reports.clear();
     changes.add(new LeaderChange(at(48), at(49), "m1", "m2", 3));
     assertThat(score().leadSeconds()).isEmpty();
   }
@@ -242,13 +243,13 @@ class ScoringTest {
   @Property(tries = 50)
   void givesSameScoreForAnyClockOrigin(@ForAll long start) {
     origin = start;
-    heard.clear();
+    reports.clear();
     changes.clear();
     expected.clear();
     expectSlowDisk();
-    say(10, "m2 quota");
-    say(25, "m1 disk-slow", "m2 overload");
-    say(99, "m1 disk-slow");
+    report(10, "m2 quota");
+    report(25, "m1 disk-slow", "m2 overload");
+    report(99, "m1 disk-slow");
     changes.add(new LeaderChange(at(48), at(49), "m1", "m2", 3));
 
     Scoring.Score score = score();

@@ -12,7 +12,7 @@ class WatchdogReportTest {
 
   @Test
   void parsesScoredFieldsAndIgnoresOthers() {
-    WatchdogReport said =
+    WatchdogReport report =
         WatchdogReport.parse(
             """
             {"schema":"1","time":"2026-01-01T00:00:00Z","status":"warning",
@@ -23,19 +23,19 @@ class WatchdogReportTest {
              "later":{}}
             """);
 
-    assertThat(said.status()).isEqualTo("warning");
-    assertThat(said.findings())
+    assertThat(report.status()).isEqualTo("warning");
+    assertThat(report.findings())
         .containsExactly(new WatchdogReport.Finding("m1", "disk-slow", Severity.WARNING));
   }
 
   @Test
   void keepsFindingWithUnknownCause() {
-    WatchdogReport said =
+    WatchdogReport report =
         WatchdogReport.parse(
             "{\"status\":\"ok\",\"findings\":[{\"member\":\"m9\",\"cause\":\"gremlins\","
                 + "\"severity\":\"info\"}]}");
 
-    assertThat(said.findings()).hasSize(1);
+    assertThat(report.findings()).hasSize(1);
   }
 
   @ParameterizedTest

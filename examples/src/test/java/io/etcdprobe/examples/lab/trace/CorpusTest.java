@@ -31,7 +31,8 @@ class CorpusTest {
   private static final String REWRITE = "if the change is right, run examples/lab/replay --rewrite";
 
   /**
-   * Most finding texts fit on two lines of 60 columns. A text with several qualifiers may need a third line.
+   * Most finding texts fit on two lines of 60 columns. A text with several qualifiers may need a
+   * third line.
    */
   private static final int LONGEST_TEXT = 170;
 
@@ -83,11 +84,13 @@ class CorpusTest {
   }
 
   /**
-   * A slow disk completes few fsyncs, so a p99 measured over several minutes would still look healthy.
+   * A slow disk completes few fsyncs, so a p99 measured over several minutes would still look
+   * healthy.
    */
   @ParameterizedTest
   @ValueSource(strings = {"slow-leader-disk-1000ms", "leader-stall-1500ms", "disk-hangs-follower"})
-  void reportsAtMostOneDiskFindingPerMemberWithConsistentFsyncLatency(String scenario) throws IOException {
+  void reportsAtMostOneDiskFindingPerMemberWithConsistentFsyncLatency(String scenario)
+      throws IOException {
     int checked = 0;
     try (Replay replay = new Replay(TRACES.resolve(scenario + ".3.5.30.1.trace.xz"))) {
       for (Replay.Step step = replay.next(); step != null; step = replay.next()) {

@@ -11,9 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TraceCaseTest {
 
-  /**
-   * A trace in which a follower is paused for five seconds.
-   */
+  /** A trace in which a follower is paused for five seconds. */
   private static final Path PAUSE = Path.of("lab/traces/pause-follower-5s.3.5.30.1.trace.xz");
 
   @TempDir Path directory;

@@ -14,9 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Formats the results of {@code can-stop}.
- */
+/** Formats the results of {@code can-stop}. */
 public final class StopText {
   private static final int GAP = 2;
   private static final int ANSWER_COLUMNS = "unknown".length() + GAP;
@@ -28,9 +26,7 @@ public final class StopText {
 
   private StopText() {}
 
-  /**
-   * Returns the verdict, its reasons and their advice on one line, for logs.
-   */
+  /** Returns the verdict, its reasons and their advice on one line, for logs. */
   public static String line(StopAnswer answer) {
     return OneLine.of(
         answer.verdict().key()
@@ -41,14 +37,12 @@ public final class StopText {
                 .replace(".. ", ". "));
   }
 
-  /**
-   * Returns the verdict and its reasons, followed by notes or the next step.
-   */
+  /** Returns the verdict and its reasons, followed by notes or the next step. */
   public static String full(StopAnswer answer, Style style) {
     StringBuilder text = new StringBuilder();
     Page page = new Page(text, style);
     String word = answer.verdict().key();
-    page.begun(painted(answer, word, style), word.length(), OneLine.of(headline(answer)));
+    page.prefixed(painted(answer, word, style), word.length(), OneLine.of(headline(answer)));
     List<StopReason> notes =
         answer.allowed() || style.verbose()
             ? answer.reasons().subList(decisive(answer).size(), answer.reasons().size())
@@ -77,7 +71,8 @@ public final class StopText {
   }
 
   /**
-   * Returns a table with one row for each member of a fleet. {@code -v} adds the reasons that did not affect the verdict.
+   * Returns a table with one row for each member of a fleet. {@code -v} adds the reasons that did
+   * not affect the verdict.
    */
   public static String table(List<StopAnswer> answers, Style style) {
     int clusters = width(answers, StopText::cluster, "cluster");
@@ -140,9 +135,7 @@ public final class StopText {
     return ": " + answer.member() + ": " + texts(decisive(answer));
   }
 
-  /**
-   * Returns the reasons that determine the verdict. They come first in the list of reasons.
-   */
+  /** Returns the reasons that determine the verdict. They come first in the list of reasons. */
   private static List<StopReason> decisive(StopAnswer answer) {
     return answer.reasons().stream()
         .filter(reason -> reason.verdict() == answer.verdict())
@@ -160,9 +153,7 @@ public final class StopText {
         .distinct();
   }
 
-  /**
-   * Turns a phrase into a sentence. A phrase that starts with a member name is not capitalized.
-   */
+  /** Turns a phrase into a sentence. A phrase that starts with a member name is not capitalized. */
   private static String sentence(String phrase) {
     boolean word = phrase.matches("(?s)(its?|the|no|only|old|writes) .*");
     return (word ? Character.toUpperCase(phrase.charAt(0)) + phrase.substring(1) : phrase) + ".";

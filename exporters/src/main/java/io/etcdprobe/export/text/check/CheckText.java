@@ -19,9 +19,7 @@ import java.util.List;
  */
 public final class CheckText {
 
-  /**
-   * The height of a 24-line screen, minus two lines for the prompt.
-   */
+  /** The height of a 24-line screen, minus two lines for the prompt. */
   private static final int SCREEN_LINES = 22;
 
   /**

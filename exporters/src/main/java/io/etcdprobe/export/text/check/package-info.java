@@ -1,6 +1,4 @@
-/**
- * The text output of {@code etcd-probe check}.
- */
+/** The text output of {@code etcd-probe check}. */
 @NullMarked
 package io.etcdprobe.export.text.check;
 

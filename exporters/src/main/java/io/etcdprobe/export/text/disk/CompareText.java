@@ -80,7 +80,9 @@ public final class CompareText {
   }
 
   /**
-   * Returns a unique name for each run that fits the given width. If any name is too wide, the common suffix is removed first. Names that are still equal are replaced by the file's position on the command line.
+   * Returns a unique name for each run that fits the given width. If any name is too wide, the
+   * common suffix is removed first. Names that are still equal are replaced by the file's position
+   * on the command line.
    */
   private List<String> names(int columns) {
     List<String> whole =
@@ -88,7 +90,9 @@ public final class CompareText {
             .map(run -> page.style().plain(Page.printable(run.name())))
             .toList();
     int ending =
-        whole.stream().allMatch(name -> TextWidth.of(name) <= columns) ? 0 : sharedEnding(whole);
+        whole.stream().allMatch(name -> TextWidth.of(name) <= columns)
+            ? 0
+            : commonSuffixLength(whole);
     List<String> names =
         whole.stream()
             .map(name -> TextWidth.shortened(name.substring(0, name.length() - ending), columns))
@@ -102,9 +106,10 @@ public final class CompareText {
   }
 
   /**
-   * Returns the length of the longest common suffix that starts with a separator, or 0 if there is none.
+   * Returns the length of the longest common suffix that starts with a separator, or 0 if there is
+   * none.
    */
-  private static int sharedEnding(List<String> names) {
+  private static int commonSuffixLength(List<String> names) {
     String first = names.getFirst();
     for (int at = 1; at < first.length(); at++) {
       String ending = first.substring(at);

@@ -21,12 +21,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Explains the impact of a disk result on a cluster and recommends the next step. The texts are full sentences with commands in backticks, as {@link io.etcdprobe.export.text.Page#footer} expects.
+ * Explains the impact of a disk result on a cluster and recommends the next step. The texts are
+ * full sentences with commands in backticks, as {@link io.etcdprobe.export.text.Page#footer}
+ * expects.
  */
 public final class DiskAdvice {
 
   /**
-   * If the median reaches etcd's p99 limit of 10ms, the disk is always slow and longer timeouts do not help.
+   * If the median reaches etcd's p99 limit of 10ms, the disk is always slow and longer timeouts do
+   * not help.
    */
   private static final long SLOW_MEDIAN_NANOS = 10_000_000;
 
@@ -40,9 +43,7 @@ public final class DiskAdvice {
     this.main = report.verdict().reasons().getFirst();
   }
 
-  /**
-   * Returns the impact on etcd clients, or an empty string if no problem was found.
-   */
+  /** Returns the impact on etcd clients, or an empty string if no problem was found. */
   public static String impact(DiskReport report) {
     return report.verdict().reasons().isEmpty() ? "" : new DiskAdvice(report).impact();
   }
@@ -76,7 +77,8 @@ public final class DiskAdvice {
   }
 
   /**
-   * Returns the next step. Advice about causes outside the disk takes precedence over replacing the disk.
+   * Returns the next step. Advice about causes outside the disk takes precedence over replacing the
+   * disk.
    */
   public static String next(DiskReport report) {
     return report.verdict().reasons().isEmpty() ? "" : new DiskAdvice(report).next();
@@ -166,7 +168,8 @@ public final class DiskAdvice {
   }
 
   /**
-   * Suggests longer timeouts as a temporary workaround, but only for a disk that is fast between stalls.
+   * Suggests longer timeouts as a temporary workaround, but only for a disk that is fast between
+   * stalls.
    */
   private String timing() {
     Forecast forecast = report.forecast();

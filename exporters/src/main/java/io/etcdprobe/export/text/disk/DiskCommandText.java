@@ -18,9 +18,10 @@ public final class DiskCommandText {
   private static final long SECOND = 1_000_000_000;
 
   /**
-   * The fraction of the planned duration that counts as a full run, because the last write may complete slightly early.
+   * The fraction of the planned duration that counts as a full run, because the last write may
+   * complete slightly early.
    */
-  private static final double NEARLY = 0.95;
+  private static final double FULL_RUN_FRACTION = 0.95;
 
   private static final double DEFAULT_RATE = 150;
   private static final int DEFAULT_SIZE = 2300;
@@ -105,18 +106,20 @@ public final class DiskCommandText {
   }
 
   /**
-   * Returns whether the run lasted its planned duration, so that a repeat needs {@code --full} to be sure to last as long. Returns false for the fio pattern, which never stops early.
+   * Returns whether the run lasted its planned duration, so that a repeat needs {@code --full} to
+   * be sure to last as long. Returns false for the fio pattern, which never stops early.
    */
   private boolean lastedToTheEnd() {
     return load.pattern() != WritePattern.FIO
         && !load.decided()
         && !load.interrupted()
         && load.plannedNanos() != null
-        && load.measuredNanos() >= NEARLY * load.plannedNanos();
+        && load.measuredNanos() >= FULL_RUN_FRACTION * load.plannedNanos();
   }
 
   /**
-   * Adds the warm-up time. It is rounded, because a warm-up lasts until its last write completes and is never exact.
+   * Adds the warm-up time. It is rounded, because a warm-up lasts until its last write completes
+   * and is never exact.
    */
   private void warmup() {
     long nanos = load.warmupNanos();

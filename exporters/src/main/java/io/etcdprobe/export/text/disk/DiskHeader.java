@@ -17,9 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Describes the plan and the target of a run. */
 public final class DiskHeader {
 
-  /**
-   * Mount options that do not affect performance or durability.
-   */
+  /** Mount options that do not affect performance or durability. */
   private static final Set<String> USUAL = Set.of("rw", "seclabel", "inode64", "attr2", "noquota");
 
   private DiskHeader() {}
@@ -64,9 +62,7 @@ public final class DiskHeader {
         + ". Ctrl-C ends it early.";
   }
 
-  /**
-   * Describes the load that was copied from a live member.
-   */
+  /** Describes the load that was copied from a live member. */
   public static String like(CopiedLoad like) {
     return like.endpoint()
         + (like.version() == null ? "" : " (etcd " + like.version() + ")")
@@ -128,30 +124,30 @@ public final class DiskHeader {
   }
 
   /**
-   * Explains why the planned run is too short for an OK verdict, or returns an empty string if it is long enough. A disk can still fail in a short run.
+   * Explains why the planned run is too short for an OK verdict, or returns an empty string if it
+   * is long enough. A disk can still fail in a short run.
    */
   private static String tooShort(DiskPlan plan) {
     boolean commits = plan.pattern() == WritePattern.ETCD;
     long least = EarlyEnd.samplesNanos(plan.ratePerSecond(), commits);
-    boolean fewMayDo = commits && !plan.full() && plan.burstNanos() >= EarlyEnd.LEAST_TO_PASS_NANOS;
-    if (plan.plannedNanos() > 0 && plan.plannedNanos() < least && !fewMayDo) {
+    boolean fewerSamplesSuffice =
+        commits && !plan.full() && plan.burstNanos() >= EarlyEnd.MIN_NANOS_TO_PASS;
+    if (plan.plannedNanos() > 0 && plan.plannedNanos() < least && !fewerSamplesSuffice) {
       return "%s is too short for an OK, which takes %s%s. Use --duration %ss or more."
           .formatted(
               LatencyText.of(plan.plannedNanos()),
-              EarlyEnd.FEWEST,
+              EarlyEnd.MIN_SAMPLES,
               commits && (plan.ratePerSecond() == 0 || plan.ratePerSecond() >= 10)
                   ? " database commits at under 10 per second"
                   : " writes",
               (least + 9_999_999_999L) / 10_000_000_000L * 10);
     }
-    return plan.count() > 0 && plan.count() < EarlyEnd.FEWEST
-        ? plan.count() + " writes are too few for an OK, which takes " + EarlyEnd.FEWEST
+    return plan.count() > 0 && plan.count() < EarlyEnd.MIN_SAMPLES
+        ? plan.count() + " writes are too few for an OK, which takes " + EarlyEnd.MIN_SAMPLES
         : "";
   }
 
-  /**
-   * Describes the file system, its mount point and options, and its free space.
-   */
+  /** Describes the file system, its mount point and options, and its free space. */
   public static String fileSystem(TargetFacts target) {
     List<String> options =
         target.mountOptions().stream().filter(option -> !USUAL.contains(option)).toList();
@@ -165,9 +161,7 @@ public final class DiskHeader {
             Quantity.bytes(target.totalBytes()));
   }
 
-  /**
-   * Describes the block device that holds the file system.
-   */
+  /** Describes the block device that holds the file system. */
   public static String device(TargetFacts target) {
     List<String> facts = new ArrayList<>();
     TargetFacts.BlockDevice device = target.device();

@@ -112,7 +112,8 @@ public final class DiskText {
   }
 
   /**
-   * Prints the notes. Without {@code -v}, prints only the last ones, which come from the measurement and matter most.
+   * Prints the notes. Without {@code -v}, prints only the last ones, which come from the
+   * measurement and matter most.
    */
   private void notes() {
     List<TargetWarning> notes = report.warnings().stream().filter(each -> !each.judged()).toList();

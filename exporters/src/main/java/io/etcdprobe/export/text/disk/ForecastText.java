@@ -9,13 +9,12 @@ import io.etcdprobe.export.text.CommandText;
 import io.etcdprobe.export.text.Quantity;
 import java.util.Locale;
 
-/**
- * Formats the forecast of a disk's daily impact as sentences.
- */
+/** Formats the forecast of a disk's daily impact as sentences. */
 public final class ForecastText {
 
   /**
-   * The minimum run duration for printing a forecast. A shorter run says too little about a whole day, so its forecast appears only in JSON.
+   * The minimum run duration for printing a forecast. A shorter run says too little about a whole
+   * day, so its forecast appears only in JSON.
    */
   static final long MIN_NANOS = 300_000_000_000L;
 
@@ -114,7 +113,8 @@ public final class ForecastText {
   }
 
   /**
-   * Formats a number with two significant digits, because the samples do not support more precision.
+   * Formats a number with two significant digits, because the samples do not support more
+   * precision.
    */
   private static String number(double value) {
     if (value < 0.1) {

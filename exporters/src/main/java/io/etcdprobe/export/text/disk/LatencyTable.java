@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Prints the latency table, with a row for each measured phase and as many columns as fit on the page.
+ * Prints the latency table, with a row for each measured phase and as many columns as fit on the
+ * page.
  */
 final class LatencyTable {
 
@@ -29,9 +30,7 @@ final class LatencyTable {
           quantile("p99.9", 0.999),
           new Column("max", 9, profile -> LatencyText.of(profile.maxNanos())));
 
-  /**
-   * The columns to drop on a narrow page, in the order in which they are dropped.
-   */
+  /** The columns to drop on a narrow page, in the order in which they are dropped. */
   private static final List<String> DISPENSABLE = List.of("mean", "p90", "count", "p99.9");
 
   private LatencyTable() {}

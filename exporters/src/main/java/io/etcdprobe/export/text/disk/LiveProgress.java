@@ -10,7 +10,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Shows one terminal line that is updated about once a second. The line has the run's progress, the statistics so far, and a sparkline of recent p99 values. Closing removes the line.
+ * Shows one terminal line that is updated about once a second. The line has the run's progress, the
+ * statistics so far, and a sparkline of recent p99 values. Closing removes the line.
  */
 public final class LiveProgress implements DiskObserver, AutoCloseable {
 

@@ -10,9 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Summarizes interference from the host and other processes in a few lines.
- */
+/** Summarizes interference from the host and other processes in a few lines. */
 public final class NoiseText {
 
   private final HostNoise host;
@@ -21,9 +19,7 @@ public final class NoiseText {
     this.host = host;
   }
 
-  /**
-   * Returns the lines by label, in display order.
-   */
+  /** Returns the lines by label, in display order. */
   public static Map<String, String> of(HostNoise host) {
     return new NoiseText(host).lines();
   }

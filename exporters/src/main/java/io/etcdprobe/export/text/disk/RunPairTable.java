@@ -9,16 +9,15 @@ import io.etcdprobe.export.text.TextWidth;
 import java.util.List;
 
 /**
- * Prints a table that compares two runs metric by metric. A narrow page shows only the ratio and the outcome.
+ * Prints a table that compares two runs metric by metric. A narrow page shows only the ratio and
+ * the outcome.
  */
 final class RunPairTable {
 
   private static final int LABEL_COLUMNS = 17;
   private static final int VALUE_COLUMNS = 12;
 
-  /**
-   * The maximum width of a run's name in the heading, which leaves room for a leading space.
-   */
+  /** The maximum width of a run's name in the heading, which leaves room for a leading space. */
   static final int NAME_COLUMNS = VALUE_COLUMNS - 1;
 
   private static final int RATIO_COLUMNS = 8;
@@ -26,7 +25,8 @@ final class RunPairTable {
   private static final int OUTCOME_COLUMNS = 12;
 
   /**
-   * Two values are reported as similar only if the confidence interval excludes a ratio larger than this.
+   * Two values are reported as similar only if the confidence interval excludes a ratio larger than
+   * this.
    */
   private static final double SIMILAR = 1.5;
 
@@ -64,14 +64,14 @@ final class RunPairTable {
   private void render(List<Difference> differences) {
     page.heading(row("", names.getFirst(), names.getLast(), "ratio", "95%") + "  2nd run is");
     for (Difference difference : differences) {
-      ComparedQuantity figure = difference.figure();
+      ComparedQuantity metric = difference.figure();
       String row =
           row(
-              figure.label(),
-              value(first, figure),
-              value(second, figure),
+              metric.label(),
+              value(first, metric),
+              value(second, metric),
               difference.ratio().estimateText(),
-              figure == ComparedQuantity.UNSAFE ? "-" : difference.ratio().intervalText());
+              metric == ComparedQuantity.UNSAFE ? "-" : difference.ratio().intervalText());
       page.raw(page.style().plain(row) + "  " + outcome(difference));
     }
   }
@@ -86,9 +86,9 @@ final class RunPairTable {
         + (intervals ? TextWidth.aligned(interval, INTERVAL_COLUMNS) : "");
   }
 
-  private static String value(ComparedRun run, ComparedQuantity figure) {
-    Double value = run.figures().get(figure);
-    return value == null ? "-" : figure.text(value);
+  private static String value(ComparedRun run, ComparedQuantity metric) {
+    Double value = run.figures().get(metric);
+    return value == null ? "-" : metric.text(value);
   }
 
   private String outcome(Difference difference) {

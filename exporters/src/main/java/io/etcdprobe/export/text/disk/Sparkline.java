@@ -3,7 +3,8 @@ package io.etcdprobe.export.text.disk;
 import java.util.Collection;
 
 /**
- * Draws latencies as a row of small bars on a logarithmic scale, so that each factor of ten adds the same height.
+ * Draws latencies as a row of small bars on a logarithmic scale, so that each factor of ten adds
+ * the same height.
  */
 final class Sparkline {
 

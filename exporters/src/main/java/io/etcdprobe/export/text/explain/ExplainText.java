@@ -182,7 +182,8 @@ public final class ExplainText {
   }
 
   /**
-   * Returns the input problems that limit the result. Routine notes, such as an assumed time zone, are not included.
+   * Returns the input problems that limit the result. Routine notes, such as an assumed time zone,
+   * are not included.
    */
   private List<String> problems() {
     List<String> problems = new ArrayList<>();

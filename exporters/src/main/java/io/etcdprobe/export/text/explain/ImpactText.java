@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Describes the impact of an incident on the cluster and its clients.
- */
+/** Describes the impact of an incident on the cluster and its clients. */
 public record ImpactText(Explanation explanation, Incident incident) {
 
   /** Returns one or more sentences: first the effect on clients, then on the cluster. */
@@ -29,7 +27,7 @@ public record ImpactText(Explanation explanation, Incident incident) {
       return sentences;
     }
     boolean mayCostLeadership =
-        incident.culprit().map(culprit -> culprit.cause().feltThroughAll()).orElse(true);
+        incident.culprit().map(culprit -> culprit.cause().affectsAllMembers()).orElse(true);
     return List.of(
         mayCostLeadership && !explanation.electionsKnown()
             ? "The effect on the leader is unknown, because the logs have no info-level lines."

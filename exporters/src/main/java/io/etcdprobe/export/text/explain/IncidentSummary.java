@@ -24,16 +24,12 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/**
- * Formats short summaries of incidents and of a whole explanation.
- */
+/** Formats short summaries of incidents and of a whole explanation. */
 public final class IncidentSummary {
 
   private IncidentSummary() {}
 
-  /**
-   * Returns the status that starts the output and determines the exit code.
-   */
+  /** Returns the status that starts the output and determines the exit code. */
   public static WatchStatus status(Explanation explanation) {
     return switch (explanation.status()) {
       case UNKNOWN, OPEN -> WatchStatus.UNKNOWN;
@@ -45,9 +41,7 @@ public final class IncidentSummary {
     };
   }
 
-  /**
-   * Returns a one-line summary of all incidents, such as {@code m1 caused it: disk stalls}.
-   */
+  /** Returns a one-line summary of all incidents, such as {@code m1 caused it: disk stalls}. */
   public static String of(Explanation explanation) {
     int incidents = explanation.incidents().size();
     return switch (explanation.status()) {
@@ -62,7 +56,8 @@ public final class IncidentSummary {
   }
 
   /**
-   * Suggests a missing source that would help explain the worst incident, or returns an empty string if none is known.
+   * Suggests a missing source that would help explain the worst incident, or returns an empty
+   * string if none is known.
    */
   private static String next(List<Incident> incidents) {
     return incidents.stream().min(Incident.WORST_FIRST).stream()
@@ -96,9 +91,7 @@ public final class IncidentSummary {
     return first.member() + " caused " + caused + ": " + first.why();
   }
 
-  /**
-   * Returns a phrase such as {@code no quorum without m1 and m2}.
-   */
+  /** Returns a phrase such as {@code no quorum without m1 and m2}. */
   public static String withoutQuorum(LeaderOutage outage) {
     return "no quorum without " + WordList.of(outage.out());
   }
@@ -142,7 +135,8 @@ public final class IncidentSummary {
   }
 
   /**
-   * Returns the culprit's name. Also lists the members that were missing from the quorum, if each of them is a suspect with a confidence level.
+   * Returns the culprit's name. Also lists the members that were missing from the quorum, if each
+   * of them is a suspect with a confidence level.
    */
   private static String culprits(Incident incident, Blame blame) {
     LeaderOutage outage = incident.outage();
@@ -159,7 +153,8 @@ public final class IncidentSummary {
   }
 
   /**
-   * Returns the incident's effect on the leadership, such as {@code 2 elections}, or empty if it had none.
+   * Returns the incident's effect on the leadership, such as {@code 2 elections}, or empty if it
+   * had none.
    */
   public static Optional<String> effect(Incident incident) {
     LeaderOutage outage = incident.outage();
@@ -174,9 +169,7 @@ public final class IncidentSummary {
         : Optional.empty();
   }
 
-  /**
-   * Formats a suspect with the given name, such as {@code m1, disk stalls}.
-   */
+  /** Formats a suspect with the given name, such as {@code m1, disk stalls}. */
   public static String suspect(String name, Suspect suspect) {
     Confidence confidence = suspect.confidence();
     return name
@@ -185,23 +178,17 @@ public final class IncidentSummary {
         + (confidence == null ? "" : " " + confidence(confidence));
   }
 
-  /**
-   * Formats a culprit, such as {@code m1: disk stalls or CPU starved (low confidence)}.
-   */
+  /** Formats a culprit, such as {@code m1: disk stalls or CPU starved (low confidence)}. */
   public static String culprit(Culprit culprit) {
     return culprit.member() + ": " + culprit.why() + " " + confidence(culprit.confidence());
   }
 
-  /**
-   * Formats a confidence level, such as {@code (high confidence)}.
-   */
+  /** Formats a confidence level, such as {@code (high confidence)}. */
   public static String confidence(Confidence confidence) {
     return "(" + confidence.key() + " confidence)";
   }
 
-  /**
-   * Returns the reason for a culprit's confidence level.
-   */
+  /** Returns the reason for a culprit's confidence level. */
   static String basis(Culprit culprit) {
     return switch (culprit.confidence()) {
       case HIGH -> "the sources state the cause";
@@ -213,10 +200,11 @@ public final class IncidentSummary {
   private record Kind(EventType type, String member, String peer) {}
 
   /**
-   * Returns at most the given number of events, sorted by time. Selects the worst or first event of each kind before selecting a second one of any kind.
+   * Returns at most the given number of events, sorted by time. Selects the worst or first event of
+   * each kind before selecting a second one of any kind.
    */
-  public static List<Event> course(List<Event> course, int most) {
-    if (course.size() <= most) {
+  public static List<Event> course(List<Event> course, int maxEvents) {
+    if (course.size() <= maxEvents) {
       return inOrder(course.stream());
     }
     Map<Kind, Integer> seen = new HashMap<>();
@@ -231,15 +219,13 @@ public final class IncidentSummary {
     course.stream()
         .sorted(
             Comparator.comparingInt((Event event) -> turn.getOrDefault(event, 1))
-                .thenComparing(Event::type, EventType.MOST_TELLING))
-        .limit(most)
+                .thenComparing(Event::type, EventType.MOST_RELEVANT_FIRST))
+        .limit(maxEvents)
         .forEach(chosen::add);
     return inOrder(course.stream().filter(chosen::contains));
   }
 
-  /**
-   * Sorts the events by their displayed time.
-   */
+  /** Sorts the events by their displayed time. */
   private static List<Event> inOrder(Stream<Event> events) {
     return events.sorted(Comparator.comparingLong(TimeText::shown)).toList();
   }

@@ -32,9 +32,7 @@ record IncidentText(
   private static final int POSSIBLE = 2;
   private static final int BRIEF_EVENT = 100;
 
-  /**
-   * The maximum width of a source location, so that it fits on one line with its parentheses.
-   */
+  /** The maximum width of a source location, so that it fits on one line with its parentheses. */
   private static final int LOCATION_COLUMNS = 64;
 
   /** Matches a command with the punctuation after it, or else the period that ends a sentence. */
@@ -47,7 +45,8 @@ record IncidentText(
           + " `journalctl -u etcd`";
 
   /**
-   * Returns the verdict line with the member, the cause and the confidence. A lost quorum is mentioned first.
+   * Returns the verdict line with the member, the cause and the confidence. A lost quorum is
+   * mentioned first.
    */
   String verdict() {
     Optional<String> culprit =
@@ -158,7 +157,8 @@ record IncidentText(
   }
 
   /**
-   * Returns the advice to start the members that are down if the quorum is still lost, or else an empty string.
+   * Returns the advice to start the members that are down if the quorum is still lost, or else an
+   * empty string.
    */
   private String restoreQuorum() {
     LeaderOutage outage = incident.outage();
@@ -177,9 +177,7 @@ record IncidentText(
         : "";
   }
 
-  /**
-   * Adds advice that is shortened only by removing whole sentences and commands from its end.
-   */
+  /** Adds advice that is shortened only by removing whole sentences and commands from its end. */
   private void advice(String advice) {
     List<Consumer<Page>> forms = new ArrayList<>();
     END_OF_STEP
@@ -191,9 +189,7 @@ record IncidentText(
     layout.add(Priority.NEXT_STEP, forms);
   }
 
-  /**
-   * Returns the members whose logs are at the start of the list of missing sources.
-   */
+  /** Returns the members whose logs are at the start of the list of missing sources. */
   private List<String> missingLogs() {
     return incident.missing().stream()
         .map(MISSING_LOG::matcher)
@@ -217,7 +213,8 @@ record IncidentText(
   }
 
   /**
-   * Returns a footer writer for text that comes from the input. It replaces backticks so that they do not start a command.
+   * Returns a footer writer for text that comes from the input. It replaces backticks so that they
+   * do not start a command.
    */
   static BiConsumer<Page, String> prose(String label, String advice) {
     return (page, text) -> page.footer(label, text.replace('`', '\'') + advice);

@@ -10,13 +10,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Fits the parts of a result into an 80x24 terminal. Each part has variants of different lengths. All parts start with their shortest variant and then grow in priority order while there is room. Verbose output uses the longest variant of every part.
+ * Fits the parts of a result into an 80x24 terminal. Each part has variants of different lengths.
+ * All parts start with their shortest variant and then grow in priority order while there is room.
+ * Verbose output uses the longest variant of every part.
  */
 final class ScreenLayout {
 
-  /**
-   * The kinds of parts, from the most to the least important.
-   */
+  /** The kinds of parts, from the most to the least important. */
   enum Priority {
     VERDICT,
     FIRST_EVIDENCE,
@@ -29,9 +29,7 @@ final class ScreenLayout {
     DETAIL
   }
 
-  /**
-   * The height of a 24-line screen, minus one line for the prompt.
-   */
+  /** The height of a 24-line screen, minus one line for the prompt. */
   private static final int LINES = 23;
 
   private static final int COLUMNS = 80;
@@ -40,13 +38,13 @@ final class ScreenLayout {
 
   private static final class Part {
     private final Priority priority;
-    private final List<Consumer<Page>> forms;
+    private final List<Consumer<Page>> variants;
     private Consumer<Page> chosen;
 
-    Part(Priority priority, List<Consumer<Page>> forms) {
+    Part(Priority priority, List<Consumer<Page>> variants) {
       this.priority = priority;
-      this.forms = forms;
-      this.chosen = forms.getLast();
+      this.variants = variants;
+      this.chosen = variants.getLast();
     }
   }
 
@@ -61,22 +59,22 @@ final class ScreenLayout {
     return page.style().verbose();
   }
 
-  /**
-   * Adds a part below the previous one. Its variants must be ordered from longest to shortest.
-   */
-  void add(Priority priority, List<Consumer<Page>> forms) {
-    parts.add(new Part(priority, forms));
+  /** Adds a part below the previous one. Its variants must be ordered from longest to shortest. */
+  void add(Priority priority, List<Consumer<Page>> variants) {
+    parts.add(new Part(priority, variants));
   }
 
   /**
-   * Adds a text that is always shown. It is shortened from the maximum to the minimum number of lines as space gets tight.
+   * Adds a text that is always shown. It is shortened from the maximum to the minimum number of
+   * lines as space gets tight.
    */
-  void required(Priority priority, String text, int most, int least, BiConsumer<Page, String> to) {
-    List<Consumer<Page>> forms = new ArrayList<>();
-    for (int lines = most; lines >= least; lines--) {
-      forms.add(limited(text, lines, to));
+  void required(
+      Priority priority, String text, int maxLines, int minLines, BiConsumer<Page, String> to) {
+    List<Consumer<Page>> variants = new ArrayList<>();
+    for (int lines = maxLines; lines >= minLines; lines--) {
+      variants.add(limited(text, lines, to));
     }
-    add(priority, forms);
+    add(priority, variants);
   }
 
   /** Adds a part that is shown completely or not at all. */
@@ -94,7 +92,9 @@ final class ScreenLayout {
   }
 
   /**
-   * Returns a variant of the text that fits in the given number of lines. A longer text is shortened in the middle, because an error names its subject at the start and its reason at the end.
+   * Returns a variant of the text that fits in the given number of lines. A longer text is
+   * shortened in the middle, because an error names its subject at the start and its reason at the
+   * end.
    */
   Consumer<Page> limited(String text, int lines, BiConsumer<Page, String> writer) {
     String fitting = shortened(text, lines * COLUMNS);
@@ -115,9 +115,7 @@ final class ScreenLayout {
     return shortened(member, LONGEST_NAME);
   }
 
-  /**
-   * Shortens the text in the middle if it is too wide. Verbose output is not shortened.
-   */
+  /** Shortens the text in the middle if it is too wide. Verbose output is not shortened. */
   String shortened(String text, int columns) {
     if (verbose()) {
       return text;
@@ -133,14 +131,17 @@ final class ScreenLayout {
 
   void write() {
     if (verbose()) {
-      parts.forEach(part -> part.forms.getFirst().accept(page));
+      parts.forEach(part -> part.variants.getFirst().accept(page));
       return;
     }
     int free = LINES - parts.stream().mapToInt(part -> lines(part.chosen)).sum();
     for (Part part : parts.stream().sorted(Comparator.comparing(each -> each.priority)).toList()) {
       int room = free + lines(part.chosen);
       part.chosen =
-          part.forms.stream().filter(form -> lines(form) <= room).findFirst().orElse(part.chosen);
+          part.variants.stream()
+              .filter(form -> lines(form) <= room)
+              .findFirst()
+              .orElse(part.chosen);
       free = room - lines(part.chosen);
     }
     parts.forEach(part -> part.chosen.accept(page));

@@ -10,9 +10,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/**
- * Formats nanoseconds since the epoch in a given time zone.
- */
+/** Formats nanoseconds since the epoch in a given time zone. */
 public record TimeText(ZoneId zone) {
 
   private static final long SECOND = 1_000_000_000L;
@@ -24,29 +22,24 @@ public record TimeText(ZoneId zone) {
   private static final DateTimeFormatter MOMENT =
       DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
 
-  /**
-   * Formats a time as {@code 2026-12-01 03:17:00}, or returns {@code time unknown}.
-   */
+  /** Formats a time as {@code 2026-12-01 03:17:00}, or returns {@code time unknown}. */
   public String day(long nanos) {
     return LineOrder.is(nanos) ? "time unknown" : DAY.format(time(nanos));
   }
 
-  /**
-   * Formats a time as {@code 03:17:00}.
-   */
+  /** Formats a time as {@code 03:17:00}. */
   String second(long nanos) {
     return TIME.format(time(nanos));
   }
 
-  /**
-   * Formats a time as {@code 03:17:00.123}, or returns a dash if the time is unknown.
-   */
+  /** Formats a time as {@code 03:17:00.123}, or returns a dash if the time is unknown. */
   String moment(long nanos) {
     return LineOrder.is(nanos) ? "-" : MOMENT.format(time(nanos));
   }
 
   /**
-   * Formats a range as {@code 2026-12-01 03:17:00 to 03:17:02}, without repeating an equal date or time.
+   * Formats a range as {@code 2026-12-01 03:17:00 to 03:17:02}, without repeating an equal date or
+   * time.
    */
   String span(TimeRange range) {
     long from = range.fromNanos();
@@ -61,22 +54,22 @@ public record TimeText(ZoneId zone) {
     return day(from) + " to " + (oneDay ? second(to) : day(to));
   }
 
-  /**
-   * Formats a range followed by the time zone.
-   */
+  /** Formats a range followed by the time zone. */
   String zoned(TimeRange range) {
     return LineOrder.is(range.fromNanos()) ? "unknown" : span(range) + " " + zone;
   }
 
   /**
-   * Formats the time of an event. For an event from metrics, only the time of the first scrape that showed it is known.
+   * Formats the time of an event. For an event from metrics, only the time of the first scrape that
+   * showed it is known.
    */
   public String of(Event event) {
     return event.origin().metrics() ? "by " + second(event.toNanos()) : moment(shown(event));
   }
 
   /**
-   * Returns the time to display. A start event uses the end of its range, because the range starts at the previous process's last log line.
+   * Returns the time to display. A start event uses the end of its range, because the range starts
+   * at the previous process's last log line.
    */
   static long shown(Event event) {
     return event.origin().metrics() || event.is(EventType.STARTED)

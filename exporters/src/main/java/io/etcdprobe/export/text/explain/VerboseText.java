@@ -14,16 +14,15 @@ import io.etcdprobe.export.text.TextWidth;
 import java.util.List;
 
 /**
- * Prints the sections that {@code -v} adds, which show timelines, the other incidents and the sources.
+ * Prints the sections that {@code -v} adds, which show timelines, the other incidents and the
+ * sources.
  */
 record VerboseText(Explanation explanation, Page page, TimeText times) {
 
   private static final int DETAILED_INCIDENTS = 3;
   private static final int SOURCES = 20;
 
-  /**
-   * The same label width that {@code Page} uses.
-   */
+  /** The same label width that {@code Page} uses. */
   private static final int LABEL_COLUMNS = 15;
 
   void write() {

@@ -4,7 +4,9 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 
 /**
- * Formats numbers as ioping does, in the largest unit that fits. An exact multiple of the unit has no decimals, a value of ten units or more has one, and a smaller value has two. Count units go up to trillions, and sizes use powers of 1024.
+ * Formats numbers as ioping does, in the largest unit that fits. An exact multiple of the unit has
+ * no decimals, a value of ten units or more has one, and a smaller value has two. Count units go up
+ * to trillions, and sizes use powers of 1024.
  */
 public final class IopingQuantity {
 
@@ -38,34 +40,30 @@ public final class IopingQuantity {
 
   private static final double[] POWERS = {1, 10, 100};
 
-  /**
-   * Below this limit, a scaled value keeps at least three bits after the binary point.
-   */
+  /** Below this limit, a scaled value keeps at least three bits after the binary point. */
   private static final double LARGEST_SCALED = 1e9;
 
-  /**
-   * Below this limit, a whole number fits into a long.
-   */
+  /** Below this limit, a whole number fits into a long. */
   private static final double LARGEST_WHOLE = 9e18;
 
   private IopingQuantity() {}
 
   /**
-   * Formats a count, such as {@code 9} or {@code 1.23 k}. The count is first truncated to an integer.
+   * Formats a count, such as {@code 9} or {@code 1.23 k}. The count is first truncated to an
+   * integer.
    */
   public static String count(double count) {
     return render((long) count, COUNT);
   }
 
-  /**
-   * Formats a size, such as {@code 4 KiB} or {@code 19.2 MiB}. Fractions of a byte are dropped.
-   */
+  /** Formats a size, such as {@code 4 KiB} or {@code 19.2 MiB}. Fractions of a byte are dropped. */
   public static String size(double bytes) {
     return render((long) bytes, SIZE);
   }
 
   /**
-   * Formats a duration, such as {@code 201.7 us} or {@code 1.90 ms}. Fractions of a nanosecond are dropped.
+   * Formats a duration, such as {@code 201.7 us} or {@code 1.90 ms}. Fractions of a nanosecond are
+   * dropped.
    */
   public static String time(double nanos) {
     return render((long) nanos, TIME);
@@ -102,18 +100,14 @@ public final class IopingQuantity {
     }
   }
 
-  /**
-   * Formats like C's {@code %.Nf}, which rounds the double's exact value half to even.
-   */
+  /** Formats like C's {@code %.Nf}, which rounds the double's exact value half to even. */
   public static String fixed(double value, int decimals) {
     StringBuilder text = new StringBuilder(24);
     appendFixed(text, value, decimals);
     return text.toString();
   }
 
-  /**
-   * Appends the result of {@link #fixed}. Does not allocate for up to two decimals.
-   */
+  /** Appends the result of {@link #fixed}. Does not allocate for up to two decimals. */
   static void appendFixed(StringBuilder text, double value, int decimals) {
     if (!Double.isFinite(value)) {
       text.append('0');
@@ -131,9 +125,7 @@ public final class IopingQuantity {
     text.append(new BigDecimal(value).setScale(decimals, RoundingMode.HALF_EVEN).toPlainString());
   }
 
-  /**
-   * Rounds the exact product {@code value * power} to an integer, half to even.
-   */
+  /** Rounds the exact product {@code value * power} to an integer, half to even. */
   private static long rounded(double value, double power) {
     double scaled = value * power;
     long below = (long) Math.floor(scaled);

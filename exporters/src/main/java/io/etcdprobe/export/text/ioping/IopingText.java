@@ -18,7 +18,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints requests in ioping's human-readable format, with one line per request, one raw line per period, and the final statistics. Extra output follows ioping's own lines and is printed only on request.
+ * Prints requests in ioping's human-readable format, with one line per request, one raw line per
+ * period, and the final statistics. Extra output follows ioping's own lines and is printed only on
+ * request.
  *
  * @param <T> the flushable destination of the text
  */
@@ -74,7 +76,8 @@ public final class IopingText<T extends Appendable & Flushable> implements Reque
   }
 
   /**
-   * Prints one request. Allocates only to format the local time, because the next request follows immediately.
+   * Prints one request. Allocates only to format the local time, because the next request follows
+   * immediately.
    */
   @Override
   public void request(Request request) {
@@ -96,7 +99,8 @@ public final class IopingText<T extends Appendable & Flushable> implements Reque
   }
 
   /**
-   * Prints the raw statistics of one period. Like {@link #request}, avoids allocation, unless there are quantiles.
+   * Prints the raw statistics of one period. Like {@link #request}, avoids allocation, unless there
+   * are quantiles.
    */
   @Override
   public void period(RequestStatistics statistics, @Nullable LatencyProfile latencies) {
@@ -198,9 +202,7 @@ public final class IopingText<T extends Appendable & Flushable> implements Reque
     }
   }
 
-  /**
-   * Replaces each control character with "?".
-   */
+  /** Replaces each control character with "?". */
   private static String printable(String text) {
     return text.replaceAll("\\p{Cntrl}", "?");
   }

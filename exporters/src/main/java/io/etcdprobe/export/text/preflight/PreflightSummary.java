@@ -11,15 +11,14 @@ import java.util.Optional;
 /** Summarizes a preflight result: its main problem, the impact, and the next step. */
 public final class PreflightSummary {
 
-  /**
-   * A check that determined the verdict, and the link that it tested.
-   */
+  /** A check that determined the verdict, and the link that it tested. */
   public record Problem(PathResult link, PathCheck check) {}
 
   private PreflightSummary() {}
 
   /**
-   * Returns the first check whose status equals the overall status, or empty if the overall status is OK.
+   * Returns the first check whose status equals the overall status, or empty if the overall status
+   * is OK.
    */
   public static Optional<Problem> mainProblem(PreflightReport report) {
     return report.deciding().stream()
@@ -76,9 +75,7 @@ public final class PreflightSummary {
     };
   }
 
-  /**
-   * Returns the impact of the main problem on etcd, or an empty string if it is unknown.
-   */
+  /** Returns the impact of the main problem on etcd, or an empty string if it is unknown. */
   public static String impact(PreflightReport report) {
     return mainProblem(report)
         .filter(problem -> report.status() != Status.UNKNOWN)

@@ -28,7 +28,8 @@ public final class PreflightText {
   private static final int STATUS_COLUMNS = 10;
 
   /**
-   * The maximum number of members for which the matrix is shown without {@code -v}. A larger matrix does not fit on a screen.
+   * The maximum number of members for which the matrix is shown without {@code -v}. A larger matrix
+   * does not fit on a screen.
    */
   private static final int MATRIX_MEMBERS = 5;
 
@@ -75,23 +76,21 @@ public final class PreflightText {
     page.footer("Next", next);
   }
 
-  /**
-   * Prints a matrix with the worst status and the p99 round-trip time of each pair of members.
-   */
+  /** Prints a matrix with the worst status and the p99 round-trip time of each pair of members. */
   private void matrix(List<String> members) {
     List<String> columns = columns(members);
     List<List<String>> cells = new ArrayList<>();
     List<List<Status>> statuses = new ArrayList<>();
     for (String from : members) {
       List<String> row = new ArrayList<>();
-      List<Status> colours = new ArrayList<>();
+      List<Status> rowStatuses = new ArrayList<>();
       for (String column : columns) {
         PathResult pair = pair(from, column);
         row.add(pair == null ? "-" : cell(pair));
-        colours.add(pair == null ? Status.OK : pair.status());
+        rowStatuses.add(pair == null ? Status.OK : pair.status());
       }
       cells.add(row);
-      statuses.add(colours);
+      statuses.add(rowStatuses);
     }
     List<String> names = members.stream().map(this::shown).toList();
     int first = names.stream().mapToInt(TextWidth::of).max().orElse(0);
@@ -124,9 +123,7 @@ public final class PreflightText {
     }
   }
 
-  /**
-   * Returns an externally supplied name with its control characters replaced.
-   */
+  /** Returns an externally supplied name with its control characters replaced. */
   private String shown(String name) {
     return page.style().plain(Page.printable(name));
   }
@@ -135,9 +132,7 @@ public final class PreflightText {
     return " ".repeat(GAP) + text + " ".repeat(width - TextWidth.of(text));
   }
 
-  /**
-   * Returns the column names, one for each member and one for each of its additional addresses.
-   */
+  /** Returns the column names, one for each member and one for each of its additional addresses. */
   private List<String> columns(List<String> members) {
     List<String> columns = new ArrayList<>();
     for (String member : members) {

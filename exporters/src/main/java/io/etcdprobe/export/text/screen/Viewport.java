@@ -16,7 +16,8 @@ public final class Viewport {
       DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
   /**
-   * The minimum number of lines for the body. If the head leaves fewer, only its first line (the verdict) stays pinned.
+   * The minimum number of lines for the body. If the head leaves fewer, only its first line (the
+   * verdict) stays pinned.
    */
   private static final int SMALLEST_BODY = 5;
 
@@ -34,9 +35,7 @@ public final class Viewport {
     offset += lines;
   }
 
-  /**
-   * Scrolls by whole pages. A page is the visible height minus one line of overlap.
-   */
+  /** Scrolls by whole pages. A page is the visible height minus one line of overlap. */
   public void scrollPages(int pages) {
     offset += (long) pages * page;
   }

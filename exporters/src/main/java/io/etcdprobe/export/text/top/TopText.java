@@ -25,28 +25,21 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Formats the result of {@code top}, with the most written keys followed by the load of each member.
+ * Formats the result of {@code top}, with the most written keys followed by the load of each
+ * member.
  */
 public record TopText(TopReport report) implements View {
 
-  /**
-   * The number of gRPC methods shown per member without {@code -v}.
-   */
+  /** The number of gRPC methods shown per member without {@code -v}. */
   private static final int METHODS = 3;
 
-  /**
-   * The number of keys shown in the summary without {@code -v}.
-   */
+  /** The number of keys shown in the summary without {@code -v}. */
   private static final int KEYS = 6;
 
-  /**
-   * On a page narrower than this, the key table has only its first two numeric columns.
-   */
+  /** On a page narrower than this, the key table has only its first two numeric columns. */
   private static final int NARROW = 64;
 
-  /**
-   * Returns a screen that explains why the latest measurement failed.
-   */
+  /** Returns a screen that explains why the latest measurement failed. */
   public static View failure(String reason, Instant time) {
     return new View() {
       @Override
@@ -107,7 +100,7 @@ public record TopText(TopReport report) implements View {
               ? " (" + percent(largest.bytesShare()) + " of bytes)"
               : " (" + percent(largest.changesShare()) + " of deletes)";
       boolean fits = TextWidth.of(label + name + share) <= page.style().width();
-      page.begun(page.style().heading(label), label.length(), fits ? name + share : name);
+      page.prefixed(page.style().heading(label), label.length(), fits ? name + share : name);
     } else if (keys.droppedMessage()) {
       page.heading("The count is incomplete");
     } else if (keys.putsPerSecond() + keys.deletesPerSecond() == 0) {
@@ -186,7 +179,7 @@ public record TopText(TopReport report) implements View {
     String name =
         page.style()
             .plain(TextWidth.shortened(Page.printable(host(endpoint)), page.style().width() - 1));
-    page.begun(page.style().heading(name), TextWidth.of(name), "  " + String.join(", ", facts));
+    page.prefixed(page.style().heading(name), TextWidth.of(name), "  " + String.join(", ", facts));
     if (!traffic.isEmpty()) {
       page.indented(2, String.join(", ", traffic));
     }
@@ -232,9 +225,7 @@ public record TopText(TopReport report) implements View {
     return parts;
   }
 
-  /**
-   * Writes the quota forecast and notes about traffic that the rates do not include.
-   */
+  /** Writes the quota forecast and notes about traffic that the rates do not include. */
   private void notes(Page page) {
     report.databases().stream()
         .flatMap(database -> Stream.ofNullable(database.untilQuotaNanos()))
@@ -270,9 +261,7 @@ public record TopText(TopReport report) implements View {
     return endpoint.replaceFirst("^https?://", "");
   }
 
-  /**
-   * Formats a rate with one decimal below 10, and without decimals otherwise.
-   */
+  /** Formats a rate with one decimal below 10, and without decimals otherwise. */
   private static String rate(double perSecond) {
     if (perSecond > 0 && perSecond < 0.05) {
       return "<0.1";

@@ -26,9 +26,7 @@ public record FleetText(FleetReport report) implements View {
   private static final int STATUS_WIDTH = "CRITICAL".length();
   private static final int UP_WIDTH = "10/10".length();
 
-  /**
-   * The summary lists healthy clusters only until it has this many rows.
-   */
+  /** The summary lists healthy clusters only until it has this many rows. */
   private static final int SUMMARY_ROWS = 8;
 
   @Override
@@ -115,7 +113,7 @@ public record FleetText(FleetReport report) implements View {
             TextWidth.padded(name(cluster, style), nameWidth),
             style.status(cluster.status(), status) + " ".repeat(STATUS_WIDTH - status.length()),
             TextWidth.padded(
-                latest == null ? "-" : latest.answering() + "/" + latest.known(), UP_WIDTH));
+                latest == null ? "-" : latest.respondingCount() + "/" + latest.known(), UP_WIDTH));
     int width = nameWidth + STATUS_WIDTH + UP_WIDTH + 2 * GAP.length();
     String problem = problem(cluster);
     // Never truncate a configuration error, because the user needs it to fix the problem.

@@ -11,21 +11,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a cluster's recent latencies and events for the live screen. Instances are immutable and limited in size.
+ * Holds a cluster's recent latencies and events for the live screen. Instances are immutable and
+ * limited in size.
  */
 public final class WatchHistory {
 
   /** A history without reports. */
   public static final WatchHistory EMPTY = new WatchHistory(null, Map.of(), List.of());
 
-  /**
-   * Marks a sample in which a request failed or the member was unreachable.
-   */
+  /** Marks a sample in which a request failed or the member was unreachable. */
   static final long FAILED = -1;
 
-  /**
-   * Marks a sample in which no request had finished yet.
-   */
+  /** Marks a sample in which no request had finished yet. */
   static final long NONE = 0;
 
   /** The test requests that need the quorum, as keys of {@link MemberReport#latency}. */

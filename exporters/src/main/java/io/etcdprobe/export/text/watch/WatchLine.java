@@ -22,7 +22,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats the changes between watch reports as log lines. Each line has the time in UTC, a label and plain sentences. A line about a finding ends with its cause key in brackets, as used in JSON and metrics.
+ * Formats the changes between watch reports as log lines. Each line has the time in UTC, a label
+ * and plain sentences. A line about a finding ends with its cause key in brackets, as used in JSON
+ * and metrics.
  */
 public final class WatchLine {
 
@@ -54,7 +56,8 @@ public final class WatchLine {
   private WatchLine() {}
 
   /**
-   * Inserts the cluster's name after the timestamp of a log line, for output that covers several clusters.
+   * Inserts the cluster's name after the timestamp of a log line, for output that covers several
+   * clusters.
    */
   public static String of(String cluster, String line) {
     int blank = line.indexOf(' ');
@@ -111,7 +114,8 @@ public final class WatchLine {
   }
 
   /**
-   * Returns whether only the leader's display name changed. A leader is shown by its ID until the member list has been read.
+   * Returns whether only the leader's display name changed. A leader is shown by its ID until the
+   * member list has been read.
    */
   private static boolean renamedLeader(WatchReport before, WatchReport after) {
     return after.members().stream()
@@ -183,7 +187,8 @@ public final class WatchLine {
   }
 
   /**
-   * Returns whether two reports describe the same member. Compares IDs, or endpoints and names if a member has not responded yet.
+   * Returns whether two reports describe the same member. Compares IDs, or endpoints and names if a
+   * member has not responded yet.
    */
   private static boolean same(MemberReport one, MemberReport other) {
     if (one.id().isEmpty() || other.id().isEmpty()) {
@@ -226,7 +231,8 @@ public final class WatchLine {
   }
 
   /**
-   * Converts a protection event to a change. The live screen does not list it, because it has a separate line for the latest protection event.
+   * Converts a protection event to a change. The live screen does not list it, because it has a
+   * separate line for the latest protection event.
    */
   private static Change protection(ProtectionEvent event) {
     boolean bad =

@@ -21,13 +21,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints the members, one per row and sorted by name. The columns depend only on the page width, so the layout is stable while the values change.
+ * Prints the members, one per row and sorted by name. The columns depend only on the page width, so
+ * the layout is stable while the values change.
  */
 final class WatchTable {
 
-  /**
-   * A cell's text, with a severity if the value indicates a problem.
-   */
+  /** A cell's text, with a severity if the value indicates a problem. */
   private record Cell(String text, @Nullable Severity severity) {}
 
   /** A column of fixed width that appears on pages of at least {@code minimumPage} columns. */
@@ -38,9 +37,7 @@ final class WatchTable {
   private static final String GAP = "  ";
   private static final int ROLE_WIDTH = "unreachable".length();
 
-  /**
-   * The bottom of the sparkline's logarithmic scale, which runs from 2ms to 2s for all members.
-   */
+  /** The bottom of the sparkline's logarithmic scale, which runs from 2ms to 2s for all members. */
   private static final double LOWEST_NANOS = 2e6;
 
   private static final double HIGHEST_NANOS = 2e9;
@@ -156,7 +153,8 @@ final class WatchTable {
   }
 
   /**
-   * Returns the severity of a request latency, compared with the member's heartbeat interval and election timeout.
+   * Returns the severity of a request latency, compared with the member's heartbeat interval and
+   * election timeout.
    */
   private static @Nullable Severity slowness(MemberReport member, long nanos) {
     ElectionTiming timing =
@@ -168,7 +166,8 @@ final class WatchTable {
   }
 
   /**
-   * Returns the fsync cell. A disk finding takes precedence over the p99, because the p99 covers a longer time and misses single stalls.
+   * Returns the fsync cell. A disk finding takes precedence over the p99, because the p99 covers a
+   * longer time and misses single stalls.
    */
   private Cell fsync(MemberReport member) {
     Optional<Finding> found = worst(member, DISK::contains);

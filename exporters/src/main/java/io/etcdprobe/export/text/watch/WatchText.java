@@ -28,9 +28,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Formats a watch report with the verdict, the members, and the findings with their next steps.
- */
+/** Formats a watch report with the verdict, the members, and the findings with their next steps. */
 public final class WatchText {
 
   private static final DateTimeFormatter MOMENT =
@@ -45,9 +43,7 @@ public final class WatchText {
   private final Style style;
   private final ZoneId zone;
 
-  /**
-   * The warnings and critical findings, starting with the finding in the headline.
-   */
+  /** The warnings and critical findings, starting with the finding in the headline. */
   private final List<Finding> problems;
 
   private WatchText(WatchReport report, Page page, ZoneId zone) {
@@ -165,13 +161,14 @@ public final class WatchText {
   }
 
   /**
-   * Returns a summary such as {@code Leader m1, 2 of 3 members responding (quorum 2), 1 leader change}.
+   * Returns a summary such as {@code Leader m1, 2 of 3 members responding (quorum 2), 1 leader
+   * change}.
    */
   static String overview(WatchReport report) {
     WatchReport.Cluster cluster = report.cluster();
     return (cluster.leader().isEmpty() ? "No known leader" : "Leader " + cluster.leader())
         + ", "
-        + report.answering()
+        + report.respondingCount()
         + " of "
         + Quantity.count(report.known(), "member", "members")
         + " responding"
@@ -250,9 +247,7 @@ public final class WatchText {
     page.beside(style.heading(TextWidth.padded(label, LABEL_WIDTH)), LABEL_WIDTH, 2, text);
   }
 
-  /**
-   * Returns notes about gaps in the verdict, and the titles of minor findings.
-   */
+  /** Returns notes about gaps in the verdict, and the titles of minor findings. */
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
     for (MemberReport member : WatchTable.sorted(report)) {
@@ -289,9 +284,7 @@ public final class WatchText {
     return "";
   }
 
-  /**
-   * Returns a sentence for each missing data source and each assumption of the watch.
-   */
+  /** Returns a sentence for each missing data source and each assumption of the watch. */
   static List<String> gaps(WatchReport report) {
     List<String> gaps = new ArrayList<>();
     report

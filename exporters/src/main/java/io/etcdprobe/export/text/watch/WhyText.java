@@ -22,13 +22,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Explains an evaluation for {@code watch --why} by listing the facts, the rules that fired, and the outcome of each rule.
+ * Explains an evaluation for {@code watch --why} by listing the facts, the rules that fired, and
+ * the outcome of each rule.
  */
 public final class WhyText {
 
-  /**
-   * The content of the last explanation, without its constantly changing numbers.
-   */
+  /** The content of the last explanation, without its constantly changing numbers. */
   private List<String> shown = List.of();
 
   /**
@@ -38,7 +37,7 @@ public final class WhyText {
   public List<String> ifChanged(Evaluation evaluation) {
     List<String> outline = new ArrayList<>();
     for (Evaluation.Fired fired : evaluation.fired()) {
-      outline.add(heading(fired) + fate(fired, evaluation));
+      outline.add(heading(fired) + outcome(fired, evaluation));
     }
     facts(evaluation.facts()).forEach(line -> outline.add(line.replaceAll("\\(.*?\\)", "")));
     boolean same = outline.equals(shown);
@@ -61,7 +60,7 @@ public final class WhyText {
                     .map(WhyText::evidence)
                     .collect(Collectors.joining(" ")));
       }
-      lines.add("        -> " + fate(fired, evaluation));
+      lines.add("        -> " + outcome(fired, evaluation));
     }
     if (evaluation.fired().isEmpty()) {
       lines.add("  no rule fired");
@@ -86,7 +85,7 @@ public final class WhyText {
             : String.format(Locale.ROOT, "%.3g", value));
   }
 
-  private static String fate(Evaluation.Fired fired, Evaluation evaluation) {
+  private static String outcome(Evaluation.Fired fired, Evaluation evaluation) {
     Evaluation.Suppressed suppressed = fired.suppressed();
     if (suppressed != null) {
       return "suppressed by %s%s (row %d: %s)"
@@ -106,7 +105,8 @@ public final class WhyText {
   }
 
   /**
-   * Returns a line for the quorum, followed by a line for the probe and for each member if they show anything unusual.
+   * Returns a line for the quorum, followed by a line for the probe and for each member if they
+   * show anything unusual.
    */
   private static List<String> facts(Facts facts) {
     List<String> lines = new ArrayList<>();

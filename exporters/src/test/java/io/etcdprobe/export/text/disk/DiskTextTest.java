@@ -59,10 +59,12 @@ class DiskTextTest {
     OtherWriter before = new OtherWriter(27, "before", 400_000_000, 0);
     OtherWriter little = new OtherWriter(28, "little", 1000, 2);
 
-    assertThat(DiskAdvice.next(Reports.beside(Reports.stalling(), before, backup, little)))
+    assertThat(
+            DiskAdvice.next(Reports.withOtherWriters(Reports.stalling(), before, backup, little)))
         .startsWith("Stop backup (pid 26)")
         .doesNotContain("Replace", "before", "little");
-    assertThat(DiskAdvice.next(Reports.beside(Reports.healthy(), backup))).doesNotContain("backup");
+    assertThat(DiskAdvice.next(Reports.withOtherWriters(Reports.healthy(), backup)))
+        .doesNotContain("backup");
   }
 
   @Test

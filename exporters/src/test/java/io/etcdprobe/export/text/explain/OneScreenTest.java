@@ -37,17 +37,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Tests that the default output fits an 80x24 terminal, however long the names and errors are.
- */
+/** Tests that the default output fits an 80x24 terminal, however long the names and errors are. */
 class OneScreenTest {
 
   private static final long START = 1_796_000_000_000_000_000L;
   private static final TimeRange TIME = new TimeRange(START, START + 100_000_000_000_000L);
 
-  /**
-   * An error message of about 300 characters.
-   */
+  /** An error message of about 300 characters. */
   private static final String ERROR =
       "open /var/lib/etcd/member/wal: "
           + "failed to read the next record: ".repeat(8)

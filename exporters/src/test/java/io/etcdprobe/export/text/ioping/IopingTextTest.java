@@ -21,9 +21,7 @@ class IopingTextTest {
 
   private static final int LINES = 2000;
 
-  /**
-   * A writer that discards its input without converting it to a string.
-   */
+  /** A writer that discards its input without converting it to a string. */
   private static final class Nowhere extends Writer {
     @Override
     public Writer append(CharSequence text) {
@@ -47,7 +45,7 @@ class IopingTextTest {
         new IopingText<>(new Nowhere(), new Style(false, true, 80), content, null);
     text.begin(new RequestTarget("/data", "ext4", "/dev/sda", 1L << 40));
     List<Request> requests = new ArrayList<>();
-    List<RequestStatistics> figures = new ArrayList<>();
+    List<RequestStatistics> statistics = new ArrayList<>();
     for (int i = 1; i <= LINES; i++) {
       // In microseconds, every tenth value is exactly halfway between two numbers with two
       // decimals.
@@ -55,24 +53,24 @@ class IopingTextTest {
       requests.add(new Request(i, Operation.READ, 4096, nanos, true, Notice.SLOW, false));
       RequestTally tally = new RequestTally(RequestFilter.DEFAULT, 0);
       tally.add(2, nanos);
-      figures.add(tally.finish(nanos, 4096));
+      statistics.add(tally.finish(nanos, 4096));
     }
-    print(text, requests, figures);
+    print(text, requests, statistics);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     threads.getCurrentThreadAllocatedBytes();
 
     long before = threads.getCurrentThreadAllocatedBytes();
-    print(text, requests, figures);
+    print(text, requests, statistics);
     long allocated = threads.getCurrentThreadAllocatedBytes() - before;
 
     assertThat(allocated).isLessThan(LINES);
   }
 
   private static void print(
-      IopingText<Nowhere> text, List<Request> requests, List<RequestStatistics> figures) {
+      IopingText<Nowhere> text, List<Request> requests, List<RequestStatistics> statistics) {
     for (int i = 0; i < LINES; i++) {
       text.request(requests.get(i));
-      text.period(figures.get(i), null);
+      text.period(statistics.get(i), null);
     }
   }
 }

@@ -21,7 +21,7 @@ class PreflightTextTest {
   static Stream<Arguments> results() {
     return Stream.of(
         Arguments.of("healthy", Preflights.healthy()),
-        Arguments.of("mtu", Preflights.holed()),
+        Arguments.of("mtu", Preflights.blackHole()),
         Arguments.of("stopped", Preflights.stopped()));
   }
 
@@ -37,7 +37,7 @@ class PreflightTextTest {
 
   @Test
   void printsEveryProblemWithVerbose() {
-    Golden.assertMatches("preflight-mtu-verbose.txt", text(Preflights.holed(), VERBOSE));
+    Golden.assertMatches("preflight-mtu-verbose.txt", text(Preflights.blackHole(), VERBOSE));
   }
 
   @Test

@@ -288,9 +288,7 @@ class WatchTextTest {
     return out.toString();
   }
 
-  /**
-   * Returns the live screen after ten healthy reports and five copies of the given report.
-   */
+  /** Returns the live screen after ten healthy reports and five copies of the given report. */
   private static String screen(WatchReport report, Style style) {
     WatchHistory history = WatchHistory.EMPTY;
     for (int i = 0; i < 15; i++) {

@@ -5,20 +5,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Translates a path in a container to the host paths of the same file.
- */
+/** Translates a path in a container to the host paths of the same file. */
 public final class BindMounts {
 
   /**
-   * One line of mountinfo. The file system's directory {@code root} is mounted at {@code mountPoint}.
+   * One line of mountinfo. The file system's directory {@code root} is mounted at {@code
+   * mountPoint}.
    */
   private record Bind(String device, Path root, Path mountPoint) {}
 
   private BindMounts() {}
 
   /**
-   * Returns the paths at which a file from another mount namespace may be visible to us. Another mount can hide any of them, so the caller must check that it is the same file.
+   * Returns the paths at which a file from another mount namespace may be visible to us. Another
+   * mount can hide any of them, so the caller must check that it is the same file.
    *
    * @param path an absolute path in the other namespace
    * @param theirs the other namespace's mountinfo (proc(5))

@@ -25,9 +25,7 @@ final class DeviceFacts {
     this.sys = sys;
   }
 
-  /**
-   * Returns the block device of a mount, or null if it has none.
-   */
+  /** Returns the block device of a mount, or null if it has none. */
   @Nullable BlockDevice of(Mount mount) {
     Path mounted = directory(mount);
     if (mounted == null) {
@@ -54,9 +52,7 @@ final class DeviceFacts {
         backing(directory));
   }
 
-  /**
-   * Returns the /sys directory of the mounted device or partition, or null if there is none.
-   */
+  /** Returns the /sys directory of the mounted device or partition, or null if there is none. */
   @Nullable Path directory(Mount mount) {
     Path byNumber = sys.resolve("dev/block").resolve(mount.deviceNumber());
     if (Files.exists(byNumber)) {
@@ -74,7 +70,8 @@ final class DeviceFacts {
   }
 
   /**
-   * Returns the /sys directory of a device, or null. In /sys, a slash in the device name becomes an exclamation mark.
+   * Returns the /sys directory of a device, or null. In /sys, a slash in the device name becomes an
+   * exclamation mark.
    */
   private @Nullable Path named(String device) {
     try {
@@ -87,7 +84,8 @@ final class DeviceFacts {
   }
 
   /**
-   * Resolves a link such as /dev/disk/by-label/data to the device's /sys directory, or returns null.
+   * Resolves a link such as /dev/disk/by-label/data to the device's /sys directory, or returns
+   * null.
    */
   private @Nullable Path linked(String source) {
     try {
@@ -128,9 +126,7 @@ final class DeviceFacts {
     return SmallFile.text(directory.resolve("dm/name"));
   }
 
-  /**
-   * Returns the active I/O scheduler. /sys puts it in brackets if several are available.
-   */
+  /** Returns the active I/O scheduler. /sys puts it in brackets if several are available. */
   static @Nullable String scheduler(@Nullable String schedulers) {
     if (schedulers == null) {
       return null;

@@ -12,23 +12,20 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the physical disks under a device or a mount, so that partitions and logical volumes on the same disk resolve to that disk. Reads only /proc and /sys. Not thread-safe.
+ * Finds the physical disks under a device or a mount, so that partitions and logical volumes on the
+ * same disk resolve to that disk. Reads only /proc and /sys. Not thread-safe.
  */
 public final class Disks {
 
   private static final String UPPER = "upperdir=";
 
-  /**
-   * Maximum nesting depth for loop devices whose backing files are on other loop devices.
-   */
-  private static final int DEEPEST = 3;
+  /** Maximum nesting depth for loop devices whose backing files are on other loop devices. */
+  private static final int MAX_LOOP_DEPTH = 3;
 
   private final Path proc;
   private final Path sys;
 
-  /**
-   * Cached mounts of this process, or null if they must be read first.
-   */
+  /** Cached mounts of this process, or null if they must be read first. */
   private @Nullable List<Mount> own;
 
   /**
@@ -59,7 +56,8 @@ public final class Disks {
   }
 
   /**
-   * Returns how many copies of each write go to the disks under a device. RAID 1 and RAID 10 (md(4)) write more than one.
+   * Returns how many copies of each write go to the disks under a device. RAID 1 and RAID 10
+   * (md(4)) write more than one.
    *
    * @param device the device's kernel name
    * @return 1 if the device is not mirrored or the number is unknown
@@ -103,13 +101,15 @@ public final class Disks {
   }
 
   /**
-   * Returns the disks that receive a mount's writes, or an empty set if there are none or they are unknown. For a loop device, the result includes the loop device and the disks under its backing file.
+   * Returns the disks that receive a mount's writes, or an empty set if there are none or they are
+   * unknown. For a loop device, the result includes the loop device and the disks under its backing
+   * file.
    */
   public Set<String> under(Mount mount) {
-    return under(mount, DEEPEST);
+    return under(mount, MAX_LOOP_DEPTH);
   }
 
-  private Set<String> under(Mount mount, int deepest) {
+  private Set<String> under(Mount mount, int remainingDepth) {
     Mount stored = mount.type().equals("overlay") ? upper(mount) : mount;
     Path device = stored == null ? null : new DeviceFacts(sys).directory(stored);
     Set<String> disks = new TreeSet<>();
@@ -118,16 +118,14 @@ public final class Disks {
       disks.add(disk);
       Mount file =
           mountOf(SmallFile.text(sys.resolve("class/block/" + disk + "/loop/backing_file")));
-      if (file != null && deepest > 0) {
-        disks.addAll(under(file, deepest - 1));
+      if (file != null && remainingDepth > 0) {
+        disks.addAll(under(file, remainingDepth - 1));
       }
     }
     return disks;
   }
 
-  /**
-   * Clears the cached mounts. Without this call, the mounts are read only once.
-   */
+  /** Clears the cached mounts. Without this call, the mounts are read only once. */
   public void refresh() {
     own = null;
   }
@@ -150,7 +148,8 @@ public final class Disks {
   }
 
   /**
-   * Returns the mount that holds an overlay's upper directory, which receives the writes, or null if unknown.
+   * Returns the mount that holds an overlay's upper directory, which receives the writes, or null
+   * if unknown.
    */
   private @Nullable Mount upper(Mount overlay) {
     for (String option : overlay.options()) {

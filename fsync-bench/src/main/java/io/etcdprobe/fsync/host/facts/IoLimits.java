@@ -10,14 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds cgroup limits on writes to a device, in cgroup v1 and v2.
- */
+/** Finds cgroup limits on writes to a device, in cgroup v1 and v2. */
 final class IoLimits {
 
-  /**
-   * Maximum search depth. Container cgroups are about five levels deep.
-   */
+  /** Maximum search depth. Container cgroups are about five levels deep. */
   private static final int DEPTH = 12;
 
   private IoLimits() {}
@@ -27,7 +23,8 @@ final class IoLimits {
    *
    * @param groups the cgroup mount point
    * @param device the device's major and minor number, such as {@code 8:0}
-   * @return the cgroup names as they appear in /proc/PID/cgroup, or an empty list if none is visible
+   * @return the cgroup names as they appear in /proc/PID/cgroup, or an empty list if none is
+   *     visible
    */
   static List<String> of(Path groups, String device) {
     Path first = groups.resolve("blkio");
@@ -50,7 +47,8 @@ final class IoLimits {
    * @param proc the proc file system
    * @param groups the cgroup mount point
    * @param device the device's major and minor number, such as {@code 8:0}
-   * @return the limit per second, such as {@code 120 writes} or {@code 1048576 bytes}, or null if there is none
+   * @return the limit per second, such as {@code 120 writes} or {@code 1048576 bytes}, or null if
+   *     there is none
    */
   static @Nullable String own(Path proc, Path groups, String device) {
     String membership = SmallFile.text(proc.resolve("self/cgroup"));
@@ -75,20 +73,22 @@ final class IoLimits {
   }
 
   private static @Nullable String limit(Path group, String device) {
-    String writes = figure(group, "blkio.throttle.write_iops_device", device, " ([1-9]\\d*)");
-    writes = writes == null ? figure(group, "io.max", device, " .*wiops=(\\d+).*") : writes;
+    String writes = readValue(group, "blkio.throttle.write_iops_device", device, " ([1-9]\\d*)");
+    writes = writes == null ? readValue(group, "io.max", device, " .*wiops=(\\d+).*") : writes;
     if (writes != null) {
       return writes + " writes";
     }
-    String bytes = figure(group, "blkio.throttle.write_bps_device", device, " ([1-9]\\d*)");
-    bytes = bytes == null ? figure(group, "io.max", device, " .*wbps=(\\d+).*") : bytes;
+    String bytes = readValue(group, "blkio.throttle.write_bps_device", device, " ([1-9]\\d*)");
+    bytes = bytes == null ? readValue(group, "io.max", device, " .*wbps=(\\d+).*") : bytes;
     return bytes == null ? null : bytes + " bytes";
   }
 
   /**
-   * Matches a pattern against a device's line in a cgroup file. Returns the first capture group, or null if there is no match.
+   * Matches a pattern against a device's line in a cgroup file. Returns the first capture group, or
+   * null if there is no match.
    */
-  private static @Nullable String figure(Path group, String file, String device, String pattern) {
+  private static @Nullable String readValue(
+      Path group, String file, String device, String pattern) {
     String text = SmallFile.text(group.resolve(file));
     return text == null
         ? null
@@ -110,7 +110,8 @@ final class IoLimits {
   }
 
   /**
-   * Returns whether io.max limits writes to a device. A line looks like {@code 8:16 rbps=max wbps=1048576 riops=max wiops=120}.
+   * Returns whether io.max limits writes to a device. A line looks like {@code 8:16 rbps=max
+   * wbps=1048576 riops=max wiops=120}.
    */
   private static boolean limitsWrites(@Nullable String text, String device) {
     return text != null

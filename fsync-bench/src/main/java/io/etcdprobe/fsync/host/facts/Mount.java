@@ -23,9 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record Mount(
     String deviceNumber, Path mountPoint, String type, String source, List<String> options) {
 
-  /**
-   * Parses a mountinfo line, or returns empty if the line is malformed.
-   */
+  /** Parses a mountinfo line, or returns empty if the line is malformed. */
   public static Optional<Mount> parse(String line) {
     String[] halves = line.split(" - ", 2);
     if (halves.length != 2) {
@@ -55,7 +53,8 @@ public record Mount(
   }
 
   /**
-   * Returns whether the kernel made the file system read-only, as it does after an error. In that case the mount's own options, which come first, still allow writes.
+   * Returns whether the kernel made the file system read-only, as it does after an error. In that
+   * case the mount's own options, which come first, still allow writes.
    */
   boolean isReadOnlyAfterError() {
     int writable = options.indexOf("rw");
@@ -63,15 +62,14 @@ public record Mount(
   }
 
   /**
-   * Returns the mount that contains a path. The deepest mount point wins, and the last mount wins if several share that point.
+   * Returns the mount that contains a path. The deepest mount point wins, and the last mount wins
+   * if several share that point.
    */
   static @Nullable Mount of(Path path, String mountinfo) {
     return of(path, all(mountinfo));
   }
 
-  /**
-   * Returns the mount that contains a path, from a list of parsed mounts.
-   */
+  /** Returns the mount that contains a path, from a list of parsed mounts. */
   static @Nullable Mount of(Path path, List<Mount> mounts) {
     Mount best = null;
     for (Mount mount : mounts) {
@@ -83,15 +81,14 @@ public record Mount(
     return best;
   }
 
-  /**
-   * Parses all mounts in a mountinfo text, skipping malformed lines.
-   */
+  /** Parses all mounts in a mountinfo text, skipping malformed lines. */
   static List<Mount> all(String mountinfo) {
     return Stream.of(mountinfo.split("\n", -1)).flatMap(line -> parse(line).stream()).toList();
   }
 
   /**
-   * Decodes the octal escapes, such as {@code \040}, that mountinfo uses for whitespace and backslashes.
+   * Decodes the octal escapes, such as {@code \040}, that mountinfo uses for whitespace and
+   * backslashes.
    */
   static String unescape(String text) {
     if (text.indexOf('\\') < 0) {

@@ -11,13 +11,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds md(4) RAID arrays under a device that are degraded, or temporarily slow because they are being checked or rebuilt.
+ * Finds md(4) RAID arrays under a device that are degraded, or temporarily slow because they are
+ * being checked or rebuilt.
  */
 final class RaidState {
 
-  /**
-   * Values of md/sync_action while an array is reading or writing all of its disks.
-   */
+  /** Values of md/sync_action while an array is reading or writing all of its disks. */
   private static final Set<String> BUSY = Set.of("resync", "recover", "reshape", "repair", "check");
 
   private RaidState() {}

@@ -7,15 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads small files in /proc and /sys, which may be missing, unreadable or not text.
- */
+/** Reads small files in /proc and /sys, which may be missing, unreadable or not text. */
 public final class SmallFile {
 
   private SmallFile() {}
 
   /**
-   * Returns a file's text without surrounding whitespace, or null if the file is unreadable or empty. Accepts any bytes.
+   * Returns a file's text without surrounding whitespace, or null if the file is unreadable or
+   * empty. Accepts any bytes.
    */
   public static @Nullable String text(Path file) {
     try {
@@ -35,17 +34,13 @@ public final class SmallFile {
     }
   }
 
-  /**
-   * Returns the number in a file, or null if the file does not contain one.
-   */
+  /** Returns the number in a file, or null if the file does not contain one. */
   static @Nullable Long number(Path file) {
     String text = text(file);
     return text == null || !text.matches("[0-9]{1,18}") ? null : Long.valueOf(text);
   }
 
-  /**
-   * Reads a file that contains 0 or 1 as a boolean. Returns null for any other content.
-   */
+  /** Reads a file that contains 0 or 1 as a boolean. Returns null for any other content. */
   static @Nullable Boolean flag(Path file) {
     Long number = number(file);
     if (number == null || number > 1) {

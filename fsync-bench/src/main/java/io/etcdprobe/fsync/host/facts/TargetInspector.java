@@ -17,28 +17,29 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes the file system and device that hold a directory. Reads only /proc and /sys, and needs no privileges.
+ * Describes the file system and device that hold a directory. Reads only /proc and /sys, and needs
+ * no privileges.
  */
 public final class TargetInspector {
 
   /**
-   * Minimum volume size for a member: five retained WAL segments (embed/config.go DefaultMaxWALs) plus the next one, at 64 MB each. The database needs additional space.
+   * Minimum volume size for a member: five retained WAL segments (embed/config.go DefaultMaxWALs)
+   * plus the next one, at 64 MB each. The database needs additional space.
    */
-  public static final long LEAST_BYTES = 6L * 64 * 1000 * 1000;
+  public static final long MIN_VOLUME_BYTES = 6L * 64 * 1000 * 1000;
 
   private static final String UNKNOWN = "unknown";
 
   /**
-   * Matches a nonzero commit count in /proc/fs/ext4/DEVICE/fc_info. The count is 0 if fast commits are disabled.
+   * Matches a nonzero commit count in /proc/fs/ext4/DEVICE/fc_info. The count is 0 if fast commits
+   * are disabled.
    */
   private static final Pattern FAST_COMMITS = Pattern.compile("(?m)^[1-9][0-9]* commits$");
 
   private final Path proc;
   private final Path sys;
 
-  /**
-   * Creates an inspector that reads this machine's /proc and /sys.
-   */
+  /** Creates an inspector that reads this machine's /proc and /sys. */
   public TargetInspector() {
     this(Path.of("/proc"), Path.of("/sys"));
   }
@@ -72,7 +73,8 @@ public final class TargetInspector {
   }
 
   /**
-   * Returns whether the kernel made a directory's file system read-only after an error, or false if unknown.
+   * Returns whether the kernel made a directory's file system read-only after an error, or false if
+   * unknown.
    */
   public boolean isReadOnlyAfterError(Path directory) {
     try {
@@ -83,9 +85,7 @@ public final class TargetInspector {
     }
   }
 
-  /**
-   * Returns the mount that contains a directory, or null if unknown.
-   */
+  /** Returns the mount that contains a directory, or null if unknown. */
   @Nullable Mount mount(Path realDirectory) {
     String mounts = SmallFile.text(proc.resolve("self/mountinfo"));
     return mounts == null ? null : Mount.of(realDirectory, mounts);
@@ -105,7 +105,8 @@ public final class TargetInspector {
   }
 
   /**
-   * Returns the warnings and notes about a target that do not depend on its speed. Some appear only after a durable write.
+   * Returns the warnings and notes about a target that do not depend on its speed. Some appear only
+   * after a durable write.
    */
   public List<TargetWarning> warnings(TargetFacts target) {
     List<TargetWarning> warnings = new ArrayList<>(TargetWarnings.of(target));
@@ -139,16 +140,12 @@ public final class TargetInspector {
     return List.of();
   }
 
-  /**
-   * Returns a device's major and minor number, such as {@code 8:0}, or null if unknown.
-   */
+  /** Returns a device's major and minor number, such as {@code 8:0}, or null if unknown. */
   private @Nullable String number(String device) {
     return SmallFile.text(sys.resolve("class/block").resolve(device).resolve("dev"));
   }
 
-  /**
-   * Returns the current configuration of a target's file system.
-   */
+  /** Returns the current configuration of a target's file system. */
   public FileSystemState fileSystem(TargetFacts target) {
     BlockDevice device = target.device();
     String name = device == null ? "" : device.name();

@@ -8,9 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * Derives warnings and notes from the properties of a target. Reads no files.
- */
+/** Derives warnings and notes from the properties of a target. Reads no files. */
 final class TargetWarnings {
 
   private static final Set<String> MEMORY = Set.of("tmpfs", "ramfs");
@@ -36,27 +34,22 @@ final class TargetWarnings {
           "fuse.sshfs",
           "fuse.s3fs");
 
-  /**
-   * File system types that share a host directory with a virtual machine.
-   */
+  /** File system types that share a host directory with a virtual machine. */
   private static final Set<String> SHARED =
       Set.of("9p", "virtiofs", "vboxsf", "prl_fs", "vmhgfs", "fuse.vmhgfs-fuse");
 
-  /**
-   * Mount options that stop fdatasync from flushing the disk's cache.
-   */
+  /** Mount options that stop fdatasync from flushing the disk's cache. */
   private static final Set<String> WITHOUT_FLUSH =
       Set.of("nobarrier", "barrier=0", "fsync_mode=nobarrier");
 
-  /**
-   * Matches devices backed by ordinary RAM. Persistent memory (pmem) does not match.
-   */
+  /** Matches devices backed by ordinary RAM. Persistent memory (pmem) does not match. */
   private static final Pattern MEMORY_DEVICE = Pattern.compile("(ram|zram)[0-9]+");
 
   private static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs");
 
   /**
-   * Minimum plausible latency of a durable flush. No known disk without power-loss protection is faster.
+   * Minimum plausible latency of a durable flush. No known disk without power-loss protection is
+   * faster.
    */
   static final long DURABLE_NANOS = 15_000;
 
@@ -156,7 +149,8 @@ final class TargetWarnings {
   }
 
   /**
-   * Returns whether the target is in a virtual machine. A hypervisor may report any disk as rotational, even one named sda.
+   * Returns whether the target is in a virtual machine. A hypervisor may report any disk as
+   * rotational, even one named sda.
    */
   private static boolean isGuest(TargetFacts target) {
     String machine = target.virtualisation();
@@ -166,7 +160,8 @@ final class TargetWarnings {
   }
 
   /**
-   * Returns whether the device is virtual. The hypervisor may set a virtual disk's rotational flag to any value, and devices on top of the disk inherit it.
+   * Returns whether the device is virtual. The hypervisor may set a virtual disk's rotational flag
+   * to any value, and devices on top of the disk inherit it.
    */
   private static boolean isVirtual(TargetFacts.BlockDevice device) {
     String virtual = "(loop|vd|xvd|zram|nbd|ram).*";
@@ -176,7 +171,7 @@ final class TargetWarnings {
   }
 
   private static void space(TargetFacts target, List<TargetWarning> warnings) {
-    if (target.totalBytes() > 0 && target.totalBytes() < TargetInspector.LEAST_BYTES) {
+    if (target.totalBytes() > 0 && target.totalBytes() < TargetInspector.MIN_VOLUME_BYTES) {
       warnings.add(
           judged(
               "small-volume",
@@ -192,9 +187,7 @@ final class TargetWarnings {
     }
   }
 
-  /**
-   * Returns a warning if the median fdatasync latency is too low for the writes to be durable.
-   */
+  /** Returns a warning if the median fdatasync latency is too low for the writes to be durable. */
   static Optional<TargetWarning> notDurable(TargetFacts target, long p50Nanos) {
     if (p50Nanos <= 0
         || p50Nanos >= DURABLE_NANOS
@@ -213,7 +206,9 @@ final class TargetWarnings {
   }
 
   /**
-   * Returns whether the drive reports that it loses no cached data in a power cut. That applies to persistent memory and to NVMe without a volatile write cache. Returns false in a virtual machine, where the report comes from the hypervisor.
+   * Returns whether the drive reports that it loses no cached data in a power cut. That applies to
+   * persistent memory and to NVMe without a volatile write cache. Returns false in a virtual
+   * machine, where the report comes from the hypervisor.
    */
   private static boolean hasNoVolatileCache(TargetFacts target) {
     TargetFacts.BlockDevice device = target.device();

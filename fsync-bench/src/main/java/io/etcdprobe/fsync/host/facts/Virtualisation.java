@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 record Virtualisation(Path proc, Path sys, Path root) {
 
   /**
-   * Returns the kind of machine, such as {@code none}, {@code kvm} or {@code container (docker) on kvm}, or null if unknown.
+   * Returns the kind of machine, such as {@code none}, {@code kvm} or {@code container (docker) on
+   * kvm}, or null if unknown.
    */
   @Nullable String detect() {
     String machine = machine();
@@ -75,7 +76,8 @@ record Virtualisation(Path proc, Path sys, Path root) {
   }
 
   /**
-   * Detects Firecracker, which has no DMI data. Its name appears in the ACPI tables, which only root can read.
+   * Detects Firecracker, which has no DMI data. Its name appears in the ACPI tables, which only
+   * root can read.
    */
   private boolean isFirecracker() {
     try (InputStream table = Files.newInputStream(sys.resolve("firmware/acpi/tables/DSDT"))) {
@@ -87,9 +89,7 @@ record Virtualisation(Path proc, Path sys, Path root) {
     }
   }
 
-  /**
-   * Identifies the hypervisor by the clock source that it provides.
-   */
+  /** Identifies the hypervisor by the clock source that it provides. */
   private String byClock() {
     String clocks =
         SmallFile.text(

@@ -7,7 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads how long our cgroup was throttled. A container that has used up its CPU quota is paused, while other containers keep running.
+ * Reads how long our cgroup was throttled. A container that has used up its CPU quota is paused,
+ * while other containers keep running.
  */
 final class CpuThrottling {
 
@@ -30,12 +31,12 @@ final class CpuThrottling {
       if (fields.length < 3) {
         continue;
       }
-      boolean second = fields[0].equals("0") && fields[1].isEmpty();
+      boolean cgroupV2 = fields[0].equals("0") && fields[1].isEmpty();
       List<String> controllers = List.of(fields[1].split(",", -1));
-      if (!second && !controllers.contains("cpu")) {
+      if (!cgroupV2 && !controllers.contains("cpu")) {
         continue;
       }
-      Path mount = second ? groups : groups.resolve("cpu");
+      Path mount = cgroupV2 ? groups : groups.resolve("cpu");
       // In a container, the path may be the host's cgroup path, while the mount starts at the
       // container's own cgroup.
       for (String path : List.of(fields[2].replaceFirst("^/+", ""), "")) {
@@ -53,16 +54,15 @@ final class CpuThrottling {
     return null;
   }
 
-  /**
-   * Returns the cgroup's total throttled time in nanoseconds, or -1 if unknown.
-   */
+  /** Returns the cgroup's total throttled time in nanoseconds, or -1 if unknown. */
   long nanos() {
     String text = stat == null ? null : SmallFile.text(stat);
     return text == null ? -1 : parse(text);
   }
 
   /**
-   * Parses the throttled time in nanoseconds from cpu.stat (cgroup v1 or v2). Returns -1 if the value is missing.
+   * Parses the throttled time in nanoseconds from cpu.stat (cgroup v1 or v2). Returns -1 if the
+   * value is missing.
    */
   static long parse(String stat) {
     for (String line : stat.split("\n", -1)) {

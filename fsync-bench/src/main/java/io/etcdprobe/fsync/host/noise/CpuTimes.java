@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 record CpuTimes(Ticks all, List<Ticks> each) {
 
-  /**
-   * Length of a tick in /proc/stat (USER_HZ).
-   */
+  /** Length of a tick in /proc/stat (USER_HZ). */
   static final long TICK_NANOS = 10_000_000;
 
   private static final int IDLE = 4;
@@ -60,16 +58,12 @@ record CpuTimes(Ticks all, List<Ticks> each) {
     }
   }
 
-  /**
-   * Makes an immutable copy of the list.
-   */
+  /** Makes an immutable copy of the list. */
   CpuTimes {
     each = List.copyOf(each);
   }
 
-  /**
-   * Parses the text of /proc/stat, or returns null if it is malformed.
-   */
+  /** Parses the text of /proc/stat, or returns null if it is malformed. */
   static @Nullable CpuTimes parse(String stat) {
     Ticks all = null;
     List<Ticks> each = new ArrayList<>();
@@ -89,15 +83,14 @@ record CpuTimes(Ticks all, List<Ticks> each) {
     return all == null ? null : new CpuTimes(all, each);
   }
 
-  /**
-   * Returns the fraction of all CPU time that was stolen since an earlier reading, 0 to 1.
-   */
+  /** Returns the fraction of all CPU time that was stolen since an earlier reading, 0 to 1. */
   double stealRatioSince(CpuTimes earlier) {
     return all.stealRatioSince(earlier.all);
   }
 
   /**
-   * Returns the highest steal ratio of any single CPU since an earlier reading. Our thread may have been waiting for that CPU.
+   * Returns the highest steal ratio of any single CPU since an earlier reading. Our thread may have
+   * been waiting for that CPU.
    */
   double worstStealRatioSince(CpuTimes earlier) {
     double worst = 0;

@@ -5,7 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The counters from a block device's stat file (Documentation/block/stat.rst). The file has 11 fields, 15 with discards, or 17 with flushes (since kernel 5.5). Times are in milliseconds, and a sector is 512 bytes.
+ * The counters from a block device's stat file (Documentation/block/stat.rst). The file has 11
+ * fields, 15 with discards, or 17 with flushes (since kernel 5.5). Times are in milliseconds, and a
+ * sector is 512 bytes.
  */
 record DeviceStat(
     long reads,
@@ -16,9 +18,7 @@ record DeviceStat(
     @Nullable Long flushes,
     @Nullable Long flushMillis) {
 
-  /**
-   * Parses the text of a stat file, or returns null if it is malformed.
-   */
+  /** Parses the text of a stat file, or returns null if it is malformed. */
   static @Nullable DeviceStat parse(String stat) {
     List<String> fields = ProcFields.of(stat);
     if (fields.size() < 11) {
@@ -40,7 +40,8 @@ record DeviceStat(
   }
 
   /**
-   * Returns the device activity since an earlier reading taken {@code nanos} ago. This process wrote {@code ownBytes} in that time.
+   * Returns the device activity since an earlier reading taken {@code nanos} ago. This process
+   * wrote {@code ownBytes} in that time.
    */
   DeviceActivity since(DeviceStat earlier, String name, long nanos, long ownBytes) {
     long bytes = (writtenSectors - earlier.writtenSectors) * 512;

@@ -14,7 +14,10 @@ import javax.management.openmbean.CompositeData;
 /**
  * Records this process's garbage collections, with times accurate to 1ms or 2ms.
  *
- * <p>The JVM reports a collection's time only in milliseconds since an internal origin. That origin differs from the origin of the JVM's uptime by the VM's startup time, about 40ms to 300ms. The end of a collection is therefore taken from the wall-clock timestamp of its notification, and converted to nanoTime when the notification arrives shortly afterward.
+ * <p>The JVM reports a collection's time only in milliseconds since an internal origin. That origin
+ * differs from the origin of the JVM's uptime by the VM's startup time, about 40ms to 300ms. The
+ * end of a collection is therefore taken from the wall-clock timestamp of its notification, and
+ * converted to nanoTime when the notification arrives shortly afterward.
  */
 final class GcLog implements AutoCloseable {
 
@@ -50,37 +53,30 @@ final class GcLog implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the number of collections since the JVM started, regardless of {@link #begin}.
-   */
+  /** Returns the number of collections since the JVM started, regardless of {@link #begin}. */
   long totalCount() {
     return sum(GarbageCollectorMXBean::getCollectionCount);
   }
 
-  /**
-   * Returns the total collection time since the JVM started, in nanoseconds.
-   */
+  /** Returns the total collection time since the JVM started, in nanoseconds. */
   long totalNanos() {
     return sum(GarbageCollectorMXBean::getCollectionTime) * 1_000_000;
   }
 
-  /**
-   * Returns the number of collections in the log. A collection is logged shortly after it ends.
-   */
+  /** Returns the number of collections in the log. A collection is logged shortly after it ends. */
   long noted() {
     return noted;
   }
 
   /**
-   * Returns whether a collector reports pauses. ZGC and Shenandoah also report concurrent cycles, which are not pauses.
+   * Returns whether a collector reports pauses. ZGC and Shenandoah also report concurrent cycles,
+   * which are not pauses.
    */
   static boolean isPause(String collector) {
     return !collector.endsWith(" Cycles");
   }
 
-  /**
-   * Records a collection. Adds 1ms because the JVM truncates durations to whole milliseconds.
-   */
+  /** Records a collection. Adds 1ms because the JVM truncates durations to whole milliseconds. */
   @SuppressWarnings("NonAtomicVolatileUpdate") // Notifications arrive one at a time.
   private void note(long now, long ageMillis, long millis) {
     long end = now - Math.max(0, ageMillis) * 1_000_000;
@@ -89,35 +85,33 @@ final class GcLog implements AutoCloseable {
   }
 
   /**
-   * Restarts the count. Earlier collections stay in the log, which is harmless because no measured operation overlaps them.
+   * Restarts the count. Earlier collections stay in the log, which is harmless because no measured
+   * operation overlaps them.
    */
   void begin() {
     countBefore = sum(GarbageCollectorMXBean::getCollectionCount);
     millisBefore = sum(GarbageCollectorMXBean::getCollectionTime);
   }
 
-  /**
-   * Returns the number of collections since {@link #begin}.
-   */
+  /** Returns the number of collections since {@link #begin}. */
   long count() {
     return sum(GarbageCollectorMXBean::getCollectionCount) - countBefore;
   }
 
-  /**
-   * Returns the collection time since {@link #begin}, in nanoseconds.
-   */
+  /** Returns the collection time since {@link #begin}, in nanoseconds. */
   long nanos() {
     return (sum(GarbageCollectorMXBean::getCollectionTime) - millisBefore) * 1_000_000;
   }
 
   /**
-   * Sums a metric over the collectors that pause the program. Ignores -1, which means that a collector does not provide the metric.
+   * Sums a metric over the collectors that pause the program. Ignores -1, which means that a
+   * collector does not provide the metric.
    */
-  private long sum(ToLongFunction<GarbageCollectorMXBean> figure) {
+  private long sum(ToLongFunction<GarbageCollectorMXBean> metric) {
     long sum = 0;
     for (GarbageCollectorMXBean collector : collectors) {
       if (isPause(collector.getName())) {
-        sum += Math.max(0, figure.applyAsLong(collector));
+        sum += Math.max(0, metric.applyAsLong(collector));
       }
     }
     return sum;

@@ -7,12 +7,17 @@ import io.etcdprobe.fsync.posix.Posix;
 /**
  * Measures the wake-up delay of a thread that repeatedly sleeps for 5ms (jHiccup's method).
  *
- * <p>A delay can come from a garbage collection, a safepoint, a busy CPU, or a hypervisor that ran another guest. The meter does not distinguish these causes. They can delay any thread of this process, although the measuring thread may be unaffected if it runs on another CPU. A stalled disk does not delay the meter. The requested sleep time is subtracted, but the kernel's timer inaccuracy (about 10µs to 100µs) is not. The loop does not allocate.
+ * <p>A delay can come from a garbage collection, a safepoint, a busy CPU, or a hypervisor that ran
+ * another guest. The meter does not distinguish these causes. They can delay any thread of this
+ * process, although the measuring thread may be unaffected if it runs on another CPU. A stalled
+ * disk does not delay the meter. The requested sleep time is subtracted, but the kernel's timer
+ * inaccuracy (about 10µs to 100µs) is not. The loop does not allocate.
  */
 final class HiccupMeter implements AutoCloseable {
 
   /**
-   * Length of one sleep. A pause that fits within a sleep is missed, but more frequent wake-ups would disturb a small machine. The stalls that matter are 20 times longer.
+   * Length of one sleep. A pause that fits within a sleep is missed, but more frequent wake-ups
+   * would disturb a small machine. The stalls that matter are 20 times longer.
    */
   private static final long SLEEP_NANOS = 5_000_000;
 
@@ -21,7 +26,7 @@ final class HiccupMeter implements AutoCloseable {
   private volatile boolean reset;
 
   HiccupMeter(PauseLog hiccups) {
-    sleeper = new Sleeper(now -> SLEEP_NANOS, hiccups, Posix::sharpenTimers, this::note);
+    sleeper = new Sleeper(now -> SLEEP_NANOS, hiccups, Posix::minimizeTimerSlack, this::note);
   }
 
   void start() {
@@ -29,7 +34,8 @@ final class HiccupMeter implements AutoCloseable {
   }
 
   /**
-   * Discards the recorded delays at the next wake-up. Keeps the pause times, because a pause may overlap the first operation.
+   * Discards the recorded delays at the next wake-up. Keeps the pause times, because a pause may
+   * overlap the first operation.
    */
   void reset() {
     reset = true;
@@ -43,9 +49,7 @@ final class HiccupMeter implements AutoCloseable {
     recorder.record(Math.max(1, late));
   }
 
-  /**
-   * Stops the meter and returns the distribution of delays.
-   */
+  /** Stops the meter and returns the distribution of delays. */
   LatencyProfile finish() {
     close();
     if (reset) {

@@ -12,33 +12,30 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the host's metrics at the start and end of the measured period, and steal time every 200ms in between. A metric that the kernel does not provide stays null. Only the sampler thread and the thread that finishes the sampler do the reading, never the measuring thread.
+ * Reads the host's metrics at the start and end of the measured period, and steal time every 200ms
+ * in between. A metric that the kernel does not provide stays null. Only the sampler thread and the
+ * thread that finishes the sampler do the reading, never the measuring thread.
  */
 final class HostSampler implements AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
-  /**
-   * Shortest interval that has enough ticks to compute a steal ratio.
-   */
+  /** Shortest interval that has enough ticks to compute a steal ratio. */
   private static final Duration SHORTEST = Duration.ofMillis(50);
 
-  /**
-   * Steal time explains a pause if a CPU lost more than this fraction of an interval.
-   */
+  /** Steal time explains a pause if a CPU lost more than this fraction of an interval. */
   private static final double STOLEN = 0.5;
 
-  /**
-   * Minimum time between two scans of other processes. The next constant is the maximum.
-   */
+  /** Minimum time between two scans of other processes. The next constant is the maximum. */
   private static final long WRITERS_NANOS = 1_000_000_000;
 
   private static final long WRITERS_LONGEST_NANOS = 5_000_000_000L;
 
   /**
-   * Ratio of the scan interval to a scan's CPU time. With many processes, scans become less frequent so that they use at most 1/50 of a CPU.
+   * Ratio of the scan interval to a scan's CPU time. With many processes, scans become less
+   * frequent so that they use at most 1/50 of a CPU.
    */
-  private static final int WRITERS_PART = 50;
+  private static final int WRITERS_INTERVAL_FACTOR = 50;
 
   private final Path proc;
   private final @Nullable Path deviceStat;
@@ -54,9 +51,7 @@ final class HostSampler implements AutoCloseable {
   private @Nullable CpuTimes taken;
   private long sampledAt;
 
-  /**
-   * A snapshot of all host metrics at one moment.
-   */
+  /** A snapshot of all host metrics at one moment. */
   private record Reading(
       long nanoTime,
       @Nullable CpuTimes cpu,
@@ -65,9 +60,7 @@ final class HostSampler implements AutoCloseable {
       @Nullable PressureTotals memoryPressure,
       @Nullable DeviceStat device) {}
 
-  /**
-   * The host metrics for the whole measured period.
-   */
+  /** The host metrics for the whole measured period. */
   record Account(
       @Nullable Double stealRatio,
       @Nullable Pressure pressure,
@@ -103,7 +96,8 @@ final class HostSampler implements AutoCloseable {
   }
 
   /**
-   * Restarts the measured period. Wakes the sampler thread so that it takes the new first reading immediately.
+   * Restarts the measured period. Wakes the sampler thread so that it takes the new first reading
+   * immediately.
    */
   void begin() {
     takeStealRatio();
@@ -123,23 +117,24 @@ final class HostSampler implements AutoCloseable {
       sample();
       long now = System.nanoTime();
       if (now - due >= 0) {
-        long before = processorNanos();
+        long before = threadCpuNanos();
         writers.read(now);
-        long took = processorNanos() - before;
-        due = now + Math.clamp(WRITERS_PART * took, WRITERS_NANOS, WRITERS_LONGEST_NANOS);
+        long took = threadCpuNanos() - before;
+        due =
+            now + Math.clamp(WRITERS_INTERVAL_FACTOR * took, WRITERS_NANOS, WRITERS_LONGEST_NANOS);
       }
     }
   }
 
-  /**
-   * Returns this thread's CPU time. Wall-clock time would also include time spent waiting.
-   */
-  private static long processorNanos() {
+  /** Returns this thread's CPU time. Wall-clock time would also include time spent waiting. */
+  private static long threadCpuNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 
   /**
-   * Samples steal time and throttling. We cannot know when the steal happened within the interval, so the whole interval counts as stolen if more than half of it was stolen. Otherwise none of it counts.
+   * Samples steal time and throttling. We cannot know when the steal happened within the interval,
+   * so the whole interval counts as stolen if more than half of it was stolen. Otherwise none of it
+   * counts.
    */
   private synchronized void sample() {
     CpuTimes now = cpu();
@@ -155,9 +150,7 @@ final class HostSampler implements AutoCloseable {
     sampledAt = time;
   }
 
-  /**
-   * Takes a sample immediately if the time up to {@code nanoTime} has not been sampled yet.
-   */
+  /** Takes a sample immediately if the time up to {@code nanoTime} has not been sampled yet. */
   synchronized void catchUp(long nanoTime) {
     if (!stopped && nanoTime - sampledAt > 0) {
       sample();
@@ -165,7 +158,8 @@ final class HostSampler implements AutoCloseable {
   }
 
   /**
-   * Returns the steal ratio since the previous call, based on the latest sample before each call, or null if unknown.
+   * Returns the steal ratio since the previous call, based on the latest sample before each call,
+   * or null if unknown.
    */
   synchronized @Nullable Double takeStealRatio() {
     CpuTimes before = taken;

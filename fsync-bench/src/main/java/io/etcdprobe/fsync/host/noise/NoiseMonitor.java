@@ -59,15 +59,14 @@ public final class NoiseMonitor implements AutoCloseable {
   /**
    * Starts monitoring a disk.
    *
-   * @param stallNanos the duration from which an operation counts as a stall. Stalls are compared with other processes' writes
+   * @param stallNanos the duration from which an operation counts as a stall. Stalls are compared
+   *     with other processes' writes
    */
   public static NoiseMonitor start(TargetFacts target, long stallNanos) {
     return start(target, stallNanos, Path.of("/proc"), Path.of("/sys"));
   }
 
-  /**
-   * Starts monitoring only this process and the CPUs. Works for any kind of target.
-   */
+  /** Starts monitoring only this process and the CPUs. Works for any kind of target. */
   public static NoiseMonitor startWithoutDevice() {
     return started(new NoiseMonitor(null, Long.MAX_VALUE, Path.of("/proc"), Path.of("/sys")));
   }
@@ -84,7 +83,8 @@ public final class NoiseMonitor implements AutoCloseable {
   }
 
   /**
-   * Discards the metrics collected so far. Returns quickly because the measurement starts right afterward.
+   * Discards the metrics collected so far. Returns quickly because the measurement starts right
+   * afterward.
    */
   public void beginMeasuring() {
     meter.reset();
@@ -94,15 +94,14 @@ public final class NoiseMonitor implements AutoCloseable {
   }
 
   /**
-   * Returns an upper estimate of the fraction of the measurement in which this process was throttled by its cgroup's CPU limit, 0 to 1.
+   * Returns an upper estimate of the fraction of the measurement in which this process was
+   * throttled by its cgroup's CPU limit, 0 to 1.
    */
   public double throttledRatio() {
     return throttling.ratio();
   }
 
-  /**
-   * Returns the CPU throttling ratio for the time before the measurement.
-   */
+  /** Returns the CPU throttling ratio for the time before the measurement. */
   public double throttledRatioBefore() {
     return throttling.ratioBefore();
   }
@@ -155,22 +154,22 @@ public final class NoiseMonitor implements AutoCloseable {
   }
 
   /**
-   * Returns the longest wake-up delay of a sleeping thread since a nanoTime value, in nanoseconds. Returns 0 if all delays were below 1ms.
+   * Returns the longest wake-up delay of a sleeping thread since a nanoTime value, in nanoseconds.
+   * Returns 0 if all delays were below 1ms.
    */
   public long longestHiccupSince(long nanoTime) {
     return hiccups.longestSince(nanoTime);
   }
 
   /**
-   * Returns the steal ratio (0 to 1) since the last call or the start, or null if unavailable. The value is at most 200ms old.
+   * Returns the steal ratio (0 to 1) since the last call or the start, or null if unavailable. The
+   * value is at most 200ms old.
    */
   public @Nullable Double takeStealRatio() {
     return host.takeStealRatio();
   }
 
-  /**
-   * Returns the origin of a stall between two nanoTime values.
-   */
+  /** Returns the origin of a stall between two nanoTime values. */
   public StallOrigin originOf(long startNanos, long endNanos) {
     host.catchUp(endNanos);
     return attribution.originOf(startNanos, endNanos);

@@ -19,50 +19,53 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a process's open files and whether they are on the measured disk. Reads only /proc, because the file systems themselves may hang.
+ * Finds a process's open files and whether they are on the measured disk. Reads only /proc, because
+ * the file systems themselves may hang.
  *
- * <p>Any user can open any number of files, so time and memory are limited per process and per scan. Query the most important processes first.
+ * <p>Any user can open any number of files, so time and memory are limited per process and per
+ * scan. Query the most important processes first.
  */
 public final class OpenFiles {
 
   /**
-   * Maximum number of cached mounts. A machine has fewer file systems at any one time, but containers keep adding new ones.
+   * Maximum number of cached mounts. A machine has fewer file systems at any one time, but
+   * containers keep adding new ones.
    */
-  private static final int MOST_MOUNTS = 1000;
+  private static final int MAX_MOUNTS = 1000;
 
-  /**
-   * Maximum number of files that one scan returns. Callers keep about 100 bytes per file.
-   */
+  /** Maximum number of files that one scan returns. Callers keep about 100 bytes per file. */
   public static final int FILES_PER_READING = 8192;
 
   private static final int FILES_PER_PROCESS = 2048;
 
   /**
-   * Maximum number of descriptors to examine per process. Includes sockets and pipes, which cost one system call each but no memory.
+   * Maximum number of descriptors to examine per process. Includes sockets and pipes, which cost
+   * one system call each but no memory.
    */
   private static final int DESCRIPTORS_PER_PROCESS = 16_384;
 
   private static final int DESCRIPTORS_PER_READING = 32_768;
 
   /**
-   * Maximum mountinfo size per process. It is enough for the host's mounts on a node with several hundred containers.
+   * Maximum mountinfo size per process. It is enough for the host's mounts on a node with several
+   * hundred containers.
    */
   private static final int MOUNT_BYTES_PER_PROCESS = 1 << 20;
 
   private static final int MOUNT_BYTES_PER_READING = 16 << 20;
 
   /**
-   * Bytes to read from fdinfo. The position, flags and mount ID come first, and a list of locks may follow.
+   * Bytes to read from fdinfo. The position, flags and mount ID come first, and a list of locks may
+   * follow.
    */
   private static final int INFO_BYTES = 128;
 
-  /**
-   * Maximum size of the text in the mount cache, in characters.
-   */
+  /** Maximum size of the text in the mount cache, in characters. */
   private static final int KNOWN_CHARS = 512 << 10;
 
   /**
-   * Highest descriptor of the standard streams. These streams may point to log files that receive no writes.
+   * Highest descriptor of the standard streams. These streams may point to log files that receive
+   * no writes.
    */
   private static final int STANDARD = 2;
 
@@ -70,7 +73,9 @@ public final class OpenFiles {
   private static final Path ANYWHERE = Path.of("/");
 
   /**
-   * File system types that have no storage (from /proc/filesystems, plus the FUSE types of LXCFS and desktops). Any other type may have storage. The mount source cannot decide this, because a ZFS pool is also mounted by name instead of by device.
+   * File system types that have no storage (from /proc/filesystems, plus the FUSE types of LXCFS
+   * and desktops). Any other type may have storage. The mount source cannot decide this, because a
+   * ZFS pool is also mounted by name instead of by device.
    */
   private static final Set<String> WITHOUT_STORAGE =
       Set.of(
@@ -107,23 +112,17 @@ public final class OpenFiles {
           "tmpfs",
           "tracefs");
 
-  /**
-   * Mask of the access mode in the open(2) flags. The next constant is O_APPEND, in octal.
-   */
+  /** Mask of the access mode in the open(2) flags. The next constant is O_APPEND, in octal. */
   private static final long ACCESS = 3;
 
   private static final long APPEND = 02000;
 
-  /**
-   * The kind of access that a process has to an open file.
-   */
+  /** The kind of access that a process has to an open file. */
   public enum Access {
     READ(1),
     WRITE(0);
 
-    /**
-     * The open mode that rules out this access: O_WRONLY for reading, O_RDONLY for writing.
-     */
+    /** The open mode that rules out this access: O_WRONLY for reading, O_RDONLY for writing. */
     private final long excluding;
 
     Access(long excluding) {
@@ -161,9 +160,7 @@ public final class OpenFiles {
     this.measured = measured;
   }
 
-  /**
-   * Starts a new scan of the processes. Resets the limits and clears the cached mounts.
-   */
+  /** Starts a new scan of the processes. Resets the limits and clears the cached mounts. */
   public void refresh() {
     disks.refresh();
     filesLeft = FILES_PER_READING;
@@ -172,15 +169,14 @@ public final class OpenFiles {
     skipped = false;
   }
 
-  /**
-   * Returns whether the current scan has skipped a process because of a limit.
-   */
+  /** Returns whether the current scan has skipped a process because of a limit. */
   public boolean skipped() {
     return skipped;
   }
 
   /**
-   * Returns a process's open files by descriptor, or null if a limit was reached. Omits files without storage, such as pipes.
+   * Returns a process's open files by descriptor, or null if a limit was reached. Omits files
+   * without storage, such as pipes.
    *
    * @param access only files opened for this kind of access are returned
    */
@@ -235,7 +231,8 @@ public final class OpenFiles {
   }
 
   /**
-   * Returns a process's mountinfo. The result is empty if the file is unreadable, and null if it exceeds a limit.
+   * Returns a process's mountinfo. The result is empty if the file is unreadable, and null if it
+   * exceeds a limit.
    */
   private @Nullable String mounts(Path process) {
     if (mountBytesLeft <= 0) {
@@ -257,7 +254,8 @@ public final class OpenFiles {
   }
 
   /**
-   * Returns whether all writable mounts of a process are on the measured disk. If so, its writes must have gone there, even if its files are open only briefly.
+   * Returns whether all writable mounts of a process are on the measured disk. If so, its writes
+   * must have gone there, even if its files are open only briefly.
    */
   public boolean reachesNoOther(int pid) {
     String mounts = mounts(proc.resolve(Integer.toString(pid)));
@@ -315,7 +313,8 @@ public final class OpenFiles {
   }
 
   /**
-   * Returns the disks that hold a file. The result is empty if they are unknown, and null if the file has no storage.
+   * Returns the disks that hold a file. The result is empty if they are unknown, and null if the
+   * file has no storage.
    */
   private @Nullable Set<String> disksOf(@Nullable Mount mount, String link) {
     if (link.startsWith(DEVICES)) {
@@ -339,7 +338,7 @@ public final class OpenFiles {
     List<String> options = mount.type().equals("overlay") ? mount.options() : List.of();
     Mount key = new Mount(mount.deviceNumber(), ANYWHERE, mount.type(), mount.source(), options);
     if (!known.containsKey(key)) {
-      if (known.size() >= MOST_MOUNTS || knownChars > KNOWN_CHARS) {
+      if (known.size() >= MAX_MOUNTS || knownChars > KNOWN_CHARS) {
         known.clear();
         knownChars = 0;
       }
@@ -352,9 +351,7 @@ public final class OpenFiles {
     return !WITHOUT_STORAGE.contains(mount.type());
   }
 
-  /**
-   * Returns the mount with the given ID from a mountinfo text, or null if there is none.
-   */
+  /** Returns the mount with the given ID from a mountinfo text, or null if there is none. */
   private static @Nullable Mount mount(String mounts, long id) {
     String begin = id + " ";
     int at = mounts.startsWith(begin) ? 0 : mounts.indexOf("\n" + begin) + 1;
@@ -373,9 +370,7 @@ public final class OpenFiles {
     }
   }
 
-  /**
-   * Returns a numeric field from the text of /proc/PID/fdinfo/FD, or 0 if it is missing.
-   */
+  /** Returns a numeric field from the text of /proc/PID/fdinfo/FD, or 0 if it is missing. */
   private static long field(String info, String name, int radix) {
     int at = info.startsWith(name) ? 0 : info.indexOf("\n" + name) + 1;
     if (at == 0 && !info.startsWith(name)) {

@@ -20,25 +20,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds other processes that write to the measured disk. Only root can see other users' processes.
  *
- * <p>The kernel counts a process's writes to all disks together ({@code write_bytes} in /proc/PID/io), and adds the count of an exited child to its parent. This class therefore reads the counters repeatedly. New writes count only if the process's open files show that they went to this disk.
+ * <p>The kernel counts a process's writes to all disks together ({@code write_bytes} in
+ * /proc/PID/io), and adds the count of an exited child to its parent. This class therefore reads
+ * the counters repeatedly. New writes count only if the process's open files show that they went to
+ * this disk.
  */
 final class OtherWriters {
 
-  private static final int NAMED = 5;
+  private static final int MAX_REPORTED = 5;
 
   /**
    * Maximum number of writers that a run remembers. A new writer replaces the one that wrote least.
    */
-  private static final int MOST_WRITERS = 1000;
+  private static final int MAX_WRITERS = 1000;
 
-  /**
-   * Maximum number of threads to read per process. Writes by further threads are not counted.
-   */
-  private static final int MOST_THREADS = 4096;
+  /** Maximum number of threads to read per process. Writes by further threads are not counted. */
+  private static final int MAX_THREADS = 4096;
 
-  /**
-   * A period in which a process wrote to the disk, as nanoTime values.
-   */
+  /** A period in which a process wrote to the disk, as nanoTime values. */
   record Span(long fromNanos, long toNanos) {}
 
   private static final class Writer {
@@ -48,9 +47,7 @@ final class OtherWriters {
     private long total;
     private long bytes;
 
-    /**
-     * The process's open files at the last scan that found new writes, or null if unknown.
-     */
+    /** The process's open files at the last scan that found new writes, or null if unknown. */
     private @Nullable Map<Integer, OpenFile> files;
 
     private Writer(int pid, long total, @Nullable Map<Integer, OpenFile> files) {
@@ -80,7 +77,8 @@ final class OtherWriters {
   /**
    * Creates an instance that ignores the process {@code ownPid}.
    *
-   * @param open finds files on the measured disk. If null, there is no disk and no writers are reported
+   * @param open finds files on the measured disk. If null, there is no disk and no writers are
+   *     reported
    */
   OtherWriters(Path proc, long ownPid, @Nullable OpenFiles open) {
     this.proc = proc;
@@ -88,9 +86,7 @@ final class OtherWriters {
     this.open = open;
   }
 
-  /**
-   * Scans all processes and discards their earlier writes.
-   */
+  /** Scans all processes and discards their earlier writes. */
   synchronized void begin(long nanoTime) {
     read(nanoTime);
     for (Writer writer : wrote) {
@@ -100,9 +96,7 @@ final class OtherWriters {
     wrote.clear();
   }
 
-  /**
-   * Scans all processes for new writes.
-   */
+  /** Scans all processes for new writes. */
   synchronized void read(long nanoTime) {
     if (open == null) {
       return;
@@ -127,9 +121,7 @@ final class OtherWriters {
     readAt = nanoTime;
   }
 
-  /**
-   * Drops the file lists of exited processes, and any lists that exceed the per-scan limit.
-   */
+  /** Drops the file lists of exited processes, and any lists that exceed the per-scan limit. */
   private void forgetFiles() {
     for (Writer writer : wrote) {
       writer.files = writer.equals(living.get(writer.pid)) ? writer.files : null;
@@ -169,7 +161,7 @@ final class OtherWriters {
 
   private void note(Writer writer, String command, long bytes, long nanoTime) {
     if (writer.bytes == 0) {
-      if (wrote.size() >= MOST_WRITERS) {
+      if (wrote.size() >= MAX_WRITERS) {
         Writer smallest = Collections.min(wrote, Comparator.comparingLong(each -> each.bytes));
         wrote.remove(smallest);
         smallest.bytes = 0;
@@ -186,20 +178,24 @@ final class OtherWriters {
   /**
    * Returns the processes that wrote the most to the disk since the start.
    *
-   * @param most the total bytes that the disk received from other processes, excluding data still in the page cache
+   * @param maxBytes the total bytes that the disk received from other processes, excluding data
+   *     still in the page cache
    * @param stalls the stall periods, which are compared with each process's write periods
    */
-  synchronized List<OtherWriter> since(long most, List<Span> stalls) {
+  synchronized List<OtherWriter> since(long maxBytes, List<Span> stalls) {
     return wrote.stream()
         .map(writer ->
             new OtherWriter(
-                writer.pid, writer.command, Math.min(most, writer.bytes), writer.during(stalls)))
+                writer.pid,
+                writer.command,
+                Math.min(maxBytes, writer.bytes),
+                writer.during(stalls)))
         .filter(writer -> writer.bytes() > 0)
         .sorted(
             Comparator.comparingLong(OtherWriter::bytes)
                 .reversed()
                 .thenComparingInt(OtherWriter::pid))
-        .limit(NAMED)
+        .limit(MAX_REPORTED)
         .toList();
   }
 
@@ -208,7 +204,7 @@ final class OtherWriters {
     int read = 0;
     try (DirectoryStream<Path> threads = Files.newDirectoryStream(process.resolve("task"))) {
       for (Path thread : threads) {
-        if (++read > MOST_THREADS) {
+        if (++read > MAX_THREADS) {
           break;
         }
         sum += Math.max(0, writtenBytes(thread));
@@ -224,9 +220,7 @@ final class OtherWriters {
     return io == null ? -1 : parse(io);
   }
 
-  /**
-   * Parses write_bytes from the text of /proc/PID/io, or returns -1.
-   */
+  /** Parses write_bytes from the text of /proc/PID/io, or returns -1. */
   static long parse(String io) {
     for (String line : io.split("\n", -1)) {
       if (line.startsWith("write_bytes: ")) {

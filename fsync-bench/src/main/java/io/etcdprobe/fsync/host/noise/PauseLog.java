@@ -6,7 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Stores the most recent pauses of one kind as start and end nanoTime values. One thread writes, without allocating, and any thread may read. When the log is full, the oldest pauses are dropped.
+ * Stores the most recent pauses of one kind as start and end nanoTime values. One thread writes,
+ * without allocating, and any thread may read. When the log is full, the oldest pauses are dropped.
  */
 final class PauseLog {
 
@@ -24,18 +25,17 @@ final class PauseLog {
     ends = new long[kept];
   }
 
-  /**
-   * Records a pause. Pauses may arrive in any order and may overlap.
-   */
+  /** Records a pause. Pauses may arrive in any order and may overlap. */
   synchronized void add(long start, long end) {
-    int place = (int) (count % starts.length);
-    starts[place] = start;
-    ends[place] = end;
+    int slot = (int) (count % starts.length);
+    starts[slot] = start;
+    ends[slot] = end;
     count++;
   }
 
   /**
-   * Returns the length of the longest pause that ended at or after the given time, in nanoseconds, or 0 if there is none.
+   * Returns the length of the longest pause that ended at or after the given time, in nanoseconds,
+   * or 0 if there is none.
    */
   synchronized long longestSince(long moment) {
     long longest = 0;
@@ -47,9 +47,7 @@ final class PauseLog {
     return longest;
   }
 
-  /**
-   * Returns the pauses of at least the given length that ended at or after the given time.
-   */
+  /** Returns the pauses of at least the given length that ended at or after the given time. */
   synchronized List<ProbeDelay> since(long moment, long shortestNanos) {
     List<ProbeDelay> pauses = new ArrayList<>();
     for (long n = Math.max(0, count - starts.length); n < count; n++) {
@@ -62,7 +60,8 @@ final class PauseLog {
   }
 
   /**
-   * Returns the fraction of the time from {@code start} to {@code end} that is covered by pauses, 0 to 1.
+   * Returns the fraction of the time from {@code start} to {@code end} that is covered by pauses, 0
+   * to 1.
    */
   synchronized double covered(long start, long end) {
     long length = end - start;

@@ -10,7 +10,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records pauses of this process and its machine, cheaply enough to run for the life of the process. A background thread sleeps 100ms at a time, or 25ms at a time once a measurement is expected. The JVM reports garbage collections. Each {@link #mark} reads the steal time, our cgroup's throttled time and the calling thread's CPU wait time.
+ * Records pauses of this process and its machine, cheaply enough to run for the life of the
+ * process. A background thread sleeps 100ms at a time, or 25ms at a time once a measurement is
+ * expected. The JVM reports garbage collections. Each {@link #mark} reads the steal time, our
+ * cgroup's throttled time and the calling thread's CPU wait time.
  *
  * {@snippet :
  * pauses.expect(due);
@@ -23,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * pauses.expect(nextDue);
  * }
  *
- * <p>If a pause of 100ms (the default heartbeat interval) delays a measurement, at least 75% of the pause is recorded. At other times, only the part beyond 100ms is recorded. One thread calls {@link #expect}, {@link #mark} and {@link #originOf}. Any thread may read the other values.
+ * <p>If a pause of 100ms (the default heartbeat interval) delays a measurement, at least 75% of the
+ * pause is recorded. At other times, only the part beyond 100ms is recorded. One thread calls
+ * {@link #expect}, {@link #mark} and {@link #originOf}. Any thread may read the other values.
  */
 public final class PauseWatch implements StallOrigins, AutoCloseable {
 
@@ -34,9 +39,7 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   private static final long SETTLED_WITHIN_NANOS = Duration.ofMillis(100).toNanos();
   private static final long RETRY_NANOS = Duration.ofMillis(5).toNanos();
 
-  /**
-   * Shortest interval that has enough ticks to compute a steal ratio.
-   */
+  /** Shortest interval that has enough ticks to compute a steal ratio. */
   private static final long SHORTEST_NANOS = Duration.ofMillis(50).toNanos();
 
   private final PauseLog ownPauses = new PauseLog(512);
@@ -50,9 +53,7 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   private final Path proc;
   private final Path stat;
 
-  /**
-   * The text of /proc/stat at the last mark. It is stored unparsed because it is rarely needed.
-   */
+  /** The text of /proc/stat at the last mark. It is stored unparsed because it is rarely needed. */
   private @Nullable String marked;
 
   private long markedThrottle = -1;
@@ -67,9 +68,7 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
     throttle = new CpuThrottling(proc, groups);
   }
 
-  /**
-   * Starts recording pauses.
-   */
+  /** Starts recording pauses. */
   public static PauseWatch start() {
     PauseWatch watch = new PauseWatch(Path.of("/proc"), Path.of("/sys/fs/cgroup"));
     watch.sleeper.start();
@@ -92,12 +91,13 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   }
 
   /**
-   * Returns the length of the next sleep. Unless there is a pause, the measurement finishes before the thread wakes, so one wake-up detects any pause that started earlier.
+   * Returns the length of the next sleep. Unless there is a pause, the measurement finishes before
+   * the thread wakes, so one wake-up detects any pause that started earlier.
    *
-   * @param away nanoseconds until the measurement starts, or negative if it has started
+   * @param nanosUntilStart nanoseconds until the measurement starts, or negative if it has started
    */
-  static long sleepNanos(long away) {
-    return Math.min(IDLE_NANOS, Math.max(away, 0) + MEASURING_NANOS);
+  static long sleepNanos(long nanosUntilStart) {
+    return Math.min(IDLE_NANOS, Math.max(nanosUntilStart, 0) + MEASURING_NANOS);
   }
 
   @Override
@@ -135,7 +135,9 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   }
 
   /**
-   * Returns the minimum time that the calling thread waited for a CPU during a measurement, in nanoseconds. The sleeping thread may have missed this delay if it got a CPU. All time since the mark that is outside the measurement is subtracted, because the wait may have happened then.
+   * Returns the minimum time that the calling thread waited for a CPU during a measurement, in
+   * nanoseconds. The sleeping thread may have missed this delay if it got a CPU. All time since the
+   * mark that is outside the measurement is subtracted, because the wait may have happened then.
    */
   private long runDelayWithin(long measuredNanos) {
     long total = RunDelay.ofThisThread(proc);
@@ -157,7 +159,9 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   }
 
   /**
-   * Returns the longest wake-up delay in the last 15s (the window that the rules use), in nanoseconds. Returns 0 if all delays were below 1ms. A pause that is still in progress is not included.
+   * Returns the longest wake-up delay in the last 15s (the window that the rules use), in
+   * nanoseconds. Returns 0 if all delays were below 1ms. A pause that is still in progress is not
+   * included.
    */
   public long longestDelayNanos() {
     return hiccups.longestSince(System.nanoTime() - RECENT.toNanos());
@@ -168,16 +172,12 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
     return hiccups.since(System.nanoTime() - ProbeDelay.KEPT_NANOS, ProbeDelay.SHORTEST_NANOS);
   }
 
-  /**
-   * Returns the number of garbage collections that paused the process since it started.
-   */
+  /** Returns the number of garbage collections that paused the process since it started. */
   public long collections() {
     return collections.totalCount();
   }
 
-  /**
-   * Returns the total garbage collection pause time since the process started, in nanoseconds.
-   */
+  /** Returns the total garbage collection pause time since the process started, in nanoseconds. */
   public long collectionNanos() {
     return collections.totalNanos();
   }

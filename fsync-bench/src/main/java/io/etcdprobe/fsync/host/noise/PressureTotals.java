@@ -10,9 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 record PressureTotals(long some, long full) {
 
-  /**
-   * Parses the text of a pressure file, or returns null if it is malformed.
-   */
+  /** Parses the text of a pressure file, or returns null if it is malformed. */
   static @Nullable PressureTotals parse(String pressure) {
     long some = -1;
     long full = 0;

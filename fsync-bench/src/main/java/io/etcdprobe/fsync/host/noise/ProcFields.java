@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.StringTokenizer;
 
 /**
- * Splits a line of a kernel file at whitespace. Avoids regular expressions because it runs every second.
+ * Splits a line of a kernel file at whitespace. Avoids regular expressions because it runs every
+ * second.
  */
 final class ProcFields {
 

@@ -6,14 +6,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Reads how long a thread was runnable but waiting for a CPU, from the second field of its schedstat file.
+ * Reads how long a thread was runnable but waiting for a CPU, from the second field of its
+ * schedstat file.
  */
 public final class RunDelay {
 
   private RunDelay() {}
 
   /**
-   * Returns the calling thread's total CPU wait time in nanoseconds, or -1 if the kernel does not count it.
+   * Returns the calling thread's total CPU wait time in nanoseconds, or -1 if the kernel does not
+   * count it.
    */
   public static long ofThisThread() {
     return ofThisThread(Path.of("/proc"));
@@ -28,9 +30,9 @@ public final class RunDelay {
   }
 
   private static long parse(String schedstat) {
-    List<String> figures = List.of(schedstat.strip().split(" "));
+    List<String> fields = List.of(schedstat.strip().split(" "));
     try {
-      return figures.size() < 2 ? -1 : Long.parseLong(figures.get(1));
+      return fields.size() < 2 ? -1 : Long.parseLong(fields.get(1));
     } catch (NumberFormatException malformed) {
       return -1;
     }

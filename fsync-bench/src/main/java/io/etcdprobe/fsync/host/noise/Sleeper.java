@@ -6,13 +6,12 @@ import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Runs a thread that sleeps a few milliseconds at a time and measures how late it wakes up (jHiccup's method). The loop does not allocate.
+ * Runs a thread that sleeps a few milliseconds at a time and measures how late it wakes up
+ * (jHiccup's method). The loop does not allocate.
  */
 final class Sleeper implements AutoCloseable {
 
-  /**
-   * Minimum delay that is recorded as a pause, with its start and end times.
-   */
+  /** Minimum delay that is recorded as a pause, with its start and end times. */
   private static final long PAUSE_NANOS = 1_000_000;
 
   private final LongUnaryOperator sleep;
@@ -26,7 +25,8 @@ final class Sleeper implements AutoCloseable {
   /**
    * Creates the sleeper without starting it.
    *
-   * @param sleep maps the current nanoTime to the length of the next sleep in nanoseconds. A pause that fits within one sleep is missed. Called on the sleeper thread
+   * @param sleep maps the current nanoTime to the length of the next sleep in nanoseconds. A pause
+   *     that fits within one sleep is missed. Called on the sleeper thread
    * @param pauses receives delays of 1ms or more, with their times
    * @param atStart runs on the sleeper thread before the first sleep
    * @param lateness receives the delay of each wake-up in nanoseconds, on the sleeper thread
@@ -59,9 +59,7 @@ final class Sleeper implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the nanoTime of the last wake-up whose delay has been recorded.
-   */
+  /** Returns the nanoTime of the last wake-up whose delay has been recorded. */
   long awakeAt() {
     return awakeAt;
   }

@@ -1,18 +1,16 @@
 package io.etcdprobe.fsync.host.noise;
 
 /**
- * Keeps the slowest operations and their start times. Does not allocate after construction, and a faster operation costs only one comparison. Not thread-safe, so read it only after the writer has finished.
+ * Keeps the slowest operations and their start times. Does not allocate after construction, and a
+ * faster operation costs only one comparison. Not thread-safe, so read it only after the writer has
+ * finished.
  */
 public final class SlowestOperations {
 
-  /**
-   * Maximum number of operations to keep.
-   */
+  /** Maximum number of operations to keep. */
   static final int KEPT = 256;
 
-  /**
-   * Receives each stored operation.
-   */
+  /** Receives each stored operation. */
   interface Visitor {
     void operation(long startNanos, long nanos);
   }
@@ -69,9 +67,7 @@ public final class SlowestOperations {
     starts[parent] = start;
   }
 
-  /**
-   * Visits the stored operations in no particular order.
-   */
+  /** Visits the stored operations in no particular order. */
   void visit(Visitor visitor) {
     for (int i = 0; i < size; i++) {
       visitor.operation(starts[i], lengths[i]);

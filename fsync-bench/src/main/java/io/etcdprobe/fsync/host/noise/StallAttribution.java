@@ -3,9 +3,13 @@ package io.etcdprobe.fsync.host.noise;
 import io.etcdprobe.core.common.stall.StallOrigin;
 
 /**
- * Determines the origin of a stall (disk, host or this process) from the pauses that happened at the same time.
+ * Determines the origin of a stall (disk, host or this process) from the pauses that happened at
+ * the same time.
  *
- * <p>The origin depends on how much of the stall the pauses cover. For example, if a disk stalls for 300ms and a thread wakes up 2ms late in that time, the disk is the origin. Garbage collections are pauses of this process. Late wake-ups and CPU steal time are pauses of the host, unless a collection explains the stall.
+ * <p>The origin depends on how much of the stall the pauses cover. For example, if a disk stalls
+ * for 300ms and a thread wakes up 2ms late in that time, the disk is the origin. Garbage
+ * collections are pauses of this process. Late wake-ups and CPU steal time are pauses of the host,
+ * unless a collection explains the stall.
  *
  * @param own this process's garbage collections and the periods in which its cgroup was throttled
  * @param hiccups late wake-ups of a sleeping thread
@@ -13,9 +17,7 @@ import io.etcdprobe.core.common.stall.StallOrigin;
  */
 record StallAttribution(PauseLog own, PauseLog hiccups, PauseLog steal) {
 
-  /**
-   * Pauses must cover more than this fraction of a stall to explain it.
-   */
+  /** Pauses must cover more than this fraction of a stall to explain it. */
   static final double EXPLAINED = 0.5;
 
   StallOrigin originOf(long start, long end) {

@@ -3,7 +3,9 @@ package io.etcdprobe.fsync.host.noise;
 import java.nio.file.Path;
 
 /**
- * Records when this process was throttled because its cgroup had used up its CPU quota, as in a container with a CPU limit. Other processes keep running then, so neither the disk nor the host is the cause.
+ * Records when this process was throttled because its cgroup had used up its CPU quota, as in a
+ * container with a CPU limit. Other processes keep running then, so neither the disk nor the host
+ * is the cause.
  */
 final class ThrottleLog {
 
@@ -29,9 +31,7 @@ final class ThrottleLog {
     this.begunAt = System.nanoTime();
   }
 
-  /**
-   * Starts a new period for the throttling ratio.
-   */
+  /** Starts a new period for the throttling ratio. */
   void begin() {
     ratioBefore = ratio();
     begun = group.nanos();
@@ -39,7 +39,8 @@ final class ThrottleLog {
   }
 
   /**
-   * Samples an interval that ends now. We cannot know when the throttling happened within it, so the whole interval counts as a pause if more than half of it was throttled.
+   * Samples an interval that ends now. We cannot know when the throttling happened within it, so
+   * the whole interval counts as a pause if more than half of it was throttled.
    */
   void sample(long from, long now) {
     long before = sampled;
@@ -50,7 +51,9 @@ final class ThrottleLog {
   }
 
   /**
-   * Returns an upper estimate of the throttled fraction of the time since {@link #begin}, 0 to 1. It can be too high because the kernel sums the throttled time over all CPUs that the process tried to run on.
+   * Returns an upper estimate of the throttled fraction of the time since {@link #begin}, 0 to 1.
+   * It can be too high because the kernel sums the throttled time over all CPUs that the process
+   * tried to run on.
    */
   double ratio() {
     long nanos = group.nanos() - begun;
@@ -58,9 +61,7 @@ final class ThrottleLog {
     return begun < 0 || nanos < 0 || time <= 0 ? 0 : Math.min(1, (double) nanos / time);
   }
 
-  /**
-   * Returns the throttling ratio of the period before the last call to {@link #begin}.
-   */
+  /** Returns the throttling ratio of the period before the last call to {@link #begin}. */
   double ratioBefore() {
     return ratioBefore;
   }

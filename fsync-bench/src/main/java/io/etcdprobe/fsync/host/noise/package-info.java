@@ -1,5 +1,6 @@
 /**
- * Detects what can disturb a measurement: pauses of this process, pauses of the host, and other processes that use the device.
+ * Detects what can disturb a measurement: pauses of this process, pauses of the host, and other
+ * processes that use the device.
  */
 @NullMarked
 package io.etcdprobe.fsync.host.noise;

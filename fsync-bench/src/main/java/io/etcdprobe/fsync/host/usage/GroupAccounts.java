@@ -19,21 +19,26 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the resource usage of this machine's cgroups. Uses io.stat, cpu.stat and memory.current on cgroup v2, and the blkio, cpuacct and memory files on v1. Any user can read these counters, and they include exited processes. A cgroup's counters also include its child cgroups, so those are subtracted. If the kernel has no counters for a unit, its usage is attributed to its slice.
+ * Reads the resource usage of this machine's cgroups. Uses io.stat, cpu.stat and memory.current on
+ * cgroup v2, and the blkio, cpuacct and memory files on v1. Any user can read these counters, and
+ * they include exited processes. A cgroup's counters also include its child cgroups, so those are
+ * subtracted. If the kernel has no counters for a unit, its usage is attributed to its slice.
  */
 final class GroupAccounts {
 
   /**
-   * Maximum number of cgroups per hierarchy. The usage of a skipped cgroup is attributed to its parent.
+   * Maximum number of cgroups per hierarchy. The usage of a skipped cgroup is attributed to its
+   * parent.
    */
-  static final int MOST = 2000;
+  static final int MAX_CGROUPS = 2000;
 
   /**
-   * Maximum length of a cgroup path. A container's path in nested Kubernetes has about 350 characters.
+   * Maximum length of a cgroup path. A container's path in nested Kubernetes has about 350
+   * characters.
    */
-  static final int LONGEST_PATH = 512;
+  static final int MAX_PATH_LENGTH = 512;
 
-  private static final int DEEPEST = 12;
+  private static final int MAX_DEPTH = 12;
 
   /**
    * Matches the names of a cgroup's control files, so that they can be skipped without a stat call.
@@ -44,27 +49,23 @@ final class GroupAccounts {
               + "|dmem|net_cls|net_prio|perf_event)\\.(?!.*\\.?(?:slice|scope|service)$).*"
               + "|tasks|notify_on_release|release_agent");
 
-  /**
-   * The cgroup hierarchies. Each provides some of the usage counters.
-   */
+  /** The cgroup hierarchies. Each provides some of the usage counters. */
   private enum Source {
     UNIFIED("", "cgroup.controllers"),
     BLOCK("blkio", "blkio.throttle.io_service_bytes_recursive"),
     PROCESSOR("cpuacct", "cpuacct.usage"),
     MEMORY("memory", "memory.usage_in_bytes");
 
-    private final String folder;
+    private final String dir;
     private final String file;
 
-    Source(String folder, String file) {
-      this.folder = folder;
+    Source(String dir, String file) {
+      this.dir = dir;
       this.file = file;
     }
   }
 
-  /**
-   * The child cgroups of a directory, and the directory's link count when they were listed.
-   */
+  /** The child cgroups of a directory, and the directory's link count when they were listed. */
   private record Children(int links, List<String> names) {}
 
   /** The totals of a hierarchy's cgroups by path, and whether cgroups were left out. */
@@ -87,16 +88,12 @@ final class GroupAccounts {
     this.root = root;
   }
 
-  /**
-   * Returns whether the cgroups of the whole machine are visible and have disk I/O counters.
-   */
+  /** Returns whether the cgroups of the whole machine are visible and have disk I/O counters. */
   boolean seesDisk() {
     return seesDisk;
   }
 
-  /**
-   * Returns whether the last scan skipped cgroups because of a limit.
-   */
+  /** Returns whether the last scan skipped cgroups because of a limit. */
   boolean skipped() {
     return known.values().stream().anyMatch(Tree::truncated);
   }
@@ -113,7 +110,7 @@ final class GroupAccounts {
     listed = new HashMap<>();
     seesDisk = false;
     for (Source source : Source.values()) {
-      Path top = root.resolve(source.folder);
+      Path top = root.resolve(source.dir);
       if (isOfMachine(top, source)) {
         trees.put(source, walk(top, source, disks, listedBefore));
         if (source == Source.BLOCK && file.read(top, source.file)) {
@@ -148,9 +145,7 @@ final class GroupAccounts {
     });
   }
 
-  /**
-   * Returns whether a directory is the machine's root cgroup rather than a container's.
-   */
+  /** Returns whether a directory is the machine's root cgroup rather than a container's. */
   private static boolean isOfMachine(Path top, Source source) {
     return switch (source) {
       case UNIFIED ->
@@ -163,7 +158,7 @@ final class GroupAccounts {
   private Tree walk(Path top, Source source, Set<String> disks, Map<Path, Children> listedBefore) {
     Map<String, Amounts> totals = new HashMap<>();
     boolean truncated = false;
-    int room = MOST;
+    int room = MAX_CGROUPS;
     List<String> level = List.of("");
     for (int depth = 0; !level.isEmpty(); depth++) {
       List<String> next = new ArrayList<>();
@@ -178,12 +173,12 @@ final class GroupAccounts {
         }
         // Request one more than the limit allows, to detect that some cgroups are skipped.
         for (String name : groupsIn(directory, room + 1, listedBefore)) {
-          if (room == 0 || depth > DEEPEST) {
+          if (room == 0 || depth > MAX_DEPTH) {
             truncated = true;
             break;
           }
           room--;
-          if (group.length() + name.length() < LONGEST_PATH) {
+          if (group.length() + name.length() < MAX_PATH_LENGTH) {
             next.add(group + "/" + name);
           } else {
             truncated = true;
@@ -195,9 +190,7 @@ final class GroupAccounts {
     return new Tree(totals, truncated);
   }
 
-  /**
-   * Returns the directory of a cgroup, or null if the current locale cannot encode its name.
-   */
+  /** Returns the directory of a cgroup, or null if the current locale cannot encode its name. */
   private static @Nullable Path resolve(Path top, String group) {
     try {
       return Path.of(top + group);
@@ -207,9 +200,11 @@ final class GroupAccounts {
   }
 
   /**
-   * Returns the child cgroups of a directory. The link count shows how many there are. The directory is listed again only if that count changed or a child is gone, because another cgroup may have replaced it.
+   * Returns the child cgroups of a directory. The link count shows how many there are. The
+   * directory is listed again only if that count changed or a child is gone, because another cgroup
+   * may have replaced it.
    */
-  private List<String> groupsIn(Path directory, int most, Map<Path, Children> listedBefore) {
+  private List<String> groupsIn(Path directory, int limit, Map<Path, Children> listedBefore) {
     try {
       int links = (int) Files.getAttribute(directory, "unix:nlink");
       if (links == 2) {
@@ -219,11 +214,11 @@ final class GroupAccounts {
       if (children == null
           || children.links != links
           || links < 2
-          || children.names.size() >= most
+          || children.names.size() >= limit
           || !children.names.stream().allMatch(name -> exists(directory, name))) {
-        children = new Children(links, list(directory, most));
+        children = new Children(links, list(directory, limit));
       }
-      if (children.names.size() < most) {
+      if (children.names.size() < limit) {
         listed.put(directory, children);
       }
       return children.names;
@@ -237,14 +232,14 @@ final class GroupAccounts {
     return group != null && Files.exists(group);
   }
 
-  private static List<String> list(Path directory, int most) throws IOException {
+  private static List<String> list(Path directory, int limit) throws IOException {
     List<String> names = new ArrayList<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
       for (Path each : files) {
         String name = String.valueOf(each.getFileName());
         if (!FILE.matcher(name).matches() && Files.isDirectory(each)) {
           names.add(name);
-          if (names.size() == most) {
+          if (names.size() == limit) {
             break;
           }
         }
@@ -253,32 +248,33 @@ final class GroupAccounts {
     return names;
   }
 
-  private @Nullable Amounts amounts(Path folder, Source source, Set<String> disks) {
+  private @Nullable Amounts amounts(Path dir, Source source, Set<String> disks) {
     return switch (source) {
       case UNIFIED -> {
-        boolean io = file.read(folder, "io.stat");
+        boolean io = file.read(dir, "io.stat");
         seesDisk |= io;
         String text = io ? file.text() : "";
-        long cpu = file.read(folder, "cpu.stat") ? Math.max(0, file.after("usage_usec")) : 0;
-        long memory = file.read(folder, "memory.current") ? Math.max(0, file.after("")) : 0;
+        long cpu = file.read(dir, "cpu.stat") ? Math.max(0, file.after("usage_usec")) : 0;
+        long memory = file.read(dir, "memory.current") ? Math.max(0, file.after("")) : 0;
         yield new Amounts(
             unified(text, disks, "wbytes="), unified(text, disks, "rbytes="), cpu * 1000, memory);
       }
       case BLOCK -> {
-        boolean io = file.read(folder, source.file);
+        boolean io = file.read(dir, source.file);
         seesDisk |= io;
         String text = io ? file.text() : "";
         yield new Amounts(block(text, disks, "Write"), block(text, disks, "Read"), 0, 0);
       }
       case PROCESSOR ->
-          file.read(folder, source.file) ? new Amounts(0, 0, Math.max(0, file.after("")), 0) : null;
+          file.read(dir, source.file) ? new Amounts(0, 0, Math.max(0, file.after("")), 0) : null;
       case MEMORY ->
-          file.read(folder, source.file) ? new Amounts(0, 0, 0, Math.max(0, file.after(""))) : null;
+          file.read(dir, source.file) ? new Amounts(0, 0, 0, Math.max(0, file.after(""))) : null;
     };
   }
 
   /**
-   * Sums one key of io.stat over the given disks. A line looks like {@code 259:0 rbytes=4096 wbytes=8192 rios=1 wios=2 dbytes=0 dios=0}.
+   * Sums one key of io.stat over the given disks. A line looks like {@code 259:0 rbytes=4096
+   * wbytes=8192 rios=1 wios=2 dbytes=0 dios=0}.
    */
   static long unified(String stat, Set<String> disks, String key) {
     long sum = 0;
@@ -294,7 +290,8 @@ final class GroupAccounts {
   }
 
   /**
-   * Sums one operation of blkio.throttle.io_service_bytes_recursive over the given disks. A line looks like {@code 259:0 Write 8192}.
+   * Sums one operation of blkio.throttle.io_service_bytes_recursive over the given disks. A line
+   * looks like {@code 259:0 Write 8192}.
    */
   static long block(String stat, Set<String> disks, String operation) {
     long sum = 0;

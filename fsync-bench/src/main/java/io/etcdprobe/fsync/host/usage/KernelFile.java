@@ -6,7 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Reads small /proc and cgroup files into one reused buffer, because each scan reads hundreds of them. Not thread-safe.
+ * Reads small /proc and cgroup files into one reused buffer, because each scan reads hundreds of
+ * them. Not thread-safe.
  */
 final class KernelFile {
 
@@ -18,9 +19,9 @@ final class KernelFile {
    *
    * @return whether the file could be read. If not, the buffer is empty
    */
-  boolean read(Path folder, String name) {
+  boolean read(Path directory, String name) {
     length = 0;
-    try (FileInputStream in = new FileInputStream(folder + "/" + name)) {
+    try (FileInputStream in = new FileInputStream(directory + "/" + name)) {
       int read = in.read(buffer);
       while (read > 0 && length + read < buffer.length) {
         length += read;
@@ -33,23 +34,17 @@ final class KernelFile {
     }
   }
 
-  /**
-   * Returns the last file read as text. Accepts any bytes.
-   */
+  /** Returns the last file read as text. Accepts any bytes. */
   String text() {
     return text(0, length);
   }
 
-  /**
-   * Returns a byte range of the last file read as text.
-   */
+  /** Returns a byte range of the last file read as text. */
   String text(int from, int to) {
     return new String(buffer, from, to - from, StandardCharsets.UTF_8);
   }
 
-  /**
-   * Returns the index of the first occurrence of a character, or -1.
-   */
+  /** Returns the index of the first occurrence of a character, or -1. */
   int first(char wanted) {
     for (int i = 0; i < length; i++) {
       if (buffer[i] == wanted) {
@@ -59,9 +54,7 @@ final class KernelFile {
     return -1;
   }
 
-  /**
-   * Returns the index of the last occurrence of a character, or -1.
-   */
+  /** Returns the index of the last occurrence of a character, or -1. */
   int last(char wanted) {
     for (int i = length - 1; i >= 0; i--) {
       if (buffer[i] == wanted) {
@@ -72,7 +65,8 @@ final class KernelFile {
   }
 
   /**
-   * Parses whitespace-separated numbers into an array, starting at an offset. A field that is not a number becomes -1.
+   * Parses whitespace-separated numbers into an array, starting at an offset. A field that is not a
+   * number becomes -1.
    */
   void numbers(int from, long[] into) {
     int at = from;
@@ -87,9 +81,7 @@ final class KernelFile {
     }
   }
 
-  /**
-   * Returns the number that follows a label at the start of a line, or -1.
-   */
+  /** Returns the number that follows a label at the start of a line, or -1. */
   long after(String label) {
     int at = 0;
     while (at < length) {

@@ -13,33 +13,31 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds to each finding the processes that use the affected disk. If the database and the WAL are on different devices, each gets its own {@link UsageReader}, so a writer on one device is never blamed for the other. One thread calls {@link #look} about once a second, and another calls {@link #complete}.
+ * Adds to each finding the processes that use the affected disk. If the database and the WAL are on
+ * different devices, each gets its own {@link UsageReader}, so a writer on one device is never
+ * blamed for the other. One thread calls {@link #look} about once a second, and another calls
+ * {@link #complete}.
  */
 public final class MemberUsers {
 
-  /**
-   * The source name of evidence measured by the disk probe.
-   */
+  /** The source name of evidence measured by the disk probe. */
   private static final String PROBE = "etcd-probe";
 
   private final Supplier<UsageReader> readers;
 
-  /**
-   * Tracks the WAL's device, the CPUs and the memory.
-   */
+  /** Tracks the WAL's device, the CPUs and the memory. */
   private final UsageReader main;
 
   /**
-   * Tracks the database's device. Null until the database is found on a different device than the WAL.
+   * Tracks the database's device. Null until the database is found on a different device than the
+   * WAL.
    */
   private volatile @Nullable UsageReader database;
 
   private volatile boolean separate;
   private volatile boolean probesDatabase;
 
-  /**
-   * Creates an instance that reads the local machine.
-   */
+  /** Creates an instance that reads the local machine. */
   public MemberUsers() {
     this(UsageReader::new);
   }
@@ -49,9 +47,7 @@ public final class MemberUsers {
     this.main = readers.get();
   }
 
-  /**
-   * Reads the disks' totals, and scans the processes and cgroups if a scan is due.
-   */
+  /** Reads the disks' totals, and scans the processes and cgroups if a scan is due. */
   public void look(HostReading host, long nanoTime) {
     MemberVolumes volumes = host.memberVolumes();
     Device data = volumes == null ? null : volumes.data().device();
@@ -90,10 +86,10 @@ public final class MemberUsers {
   private static Iterator<Finding> complete(
       UsageReader reader,
       WatchReport report,
-      Predicate<Finding> its,
+      Predicate<Finding> selected,
       String member,
       long nanoTime) {
-    WatchReport part = report.withFindings(report.findings().stream().filter(its).toList());
+    WatchReport part = report.withFindings(report.findings().stream().filter(selected).toList());
     return reader.complete(part, member, nanoTime).findings().iterator();
   }
 

@@ -21,10 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PodNames {
 
-  /**
-   * Maximum number of remembered containers. The least recently seen one is dropped first.
-   */
-  private static final int MOST = 2000;
+  /** Maximum number of remembered containers. The least recently seen one is dropped first. */
+  private static final int MAX_CONTAINERS = 2000;
 
   private static final Pattern LINK = Pattern.compile("([^_]+)_([^_]+)_(.+)-([0-9a-f]{64})\\.log");
   private static final Pattern TARGET = Pattern.compile("_([0-9a-f-]{32,36})/[^/]+/[^/]+$");
@@ -49,14 +47,12 @@ final class PodNames {
     links = logs.resolve("containers");
   }
 
-  /**
-   * Reads the links. Holds no lock while reading, because that may block on the disk.
-   */
+  /** Reads the links. Holds no lock while reading, because that may block on the disk. */
   void refresh() {
     try (DirectoryStream<Path> directory = Files.newDirectoryStream(links)) {
       int listed = 0;
       for (Path link : directory) {
-        if (++listed > MOST) {
+        if (++listed > MAX_CONTAINERS) {
           break;
         }
         Matcher name = LINK.matcher(String.valueOf(link.getFileName()));
@@ -89,7 +85,7 @@ final class PodNames {
 
   private synchronized void put(String id, Names names) {
     byContainerId.putLast(id, names);
-    if (byContainerId.size() > MOST) {
+    if (byContainerId.size() > MAX_CONTAINERS) {
       byContainerId.pollFirstEntry();
     }
   }

@@ -21,7 +21,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the resource usage of this machine's processes (proc_pid_stat(5), proc_pid_io(5)). The kernel adds an exited child's usage to its parent, so the usage already counted for the child is subtracted from the parent.
+ * Reads the resource usage of this machine's processes (proc_pid_stat(5), proc_pid_io(5)). The
+ * kernel adds an exited child's usage to its parent, so the usage already counted for the child is
+ * subtracted from the parent.
  *
  * <p>Memory and time are limited regardless of the number of processes. See {@link #skipped}.
  */
@@ -34,14 +36,10 @@ final class ProcessAccounts {
 
   private static final long PAGE_BYTES = 4096;
 
-  /**
-   * The PF_KTHREAD bit of the flags field in /proc/PID/stat.
-   */
+  /** The PF_KTHREAD bit of the flags field in /proc/PID/stat. */
   private static final long KERNEL_THREAD = 0x0020_0000;
 
-  /**
-   * Indexes of fields in /proc/PID/stat, counted from the first field after the process name.
-   */
+  /** Indexes of fields in /proc/PID/stat, counted from the first field after the process name. */
   private static final int PARENT = 1;
 
   private static final int FLAGS = 6;
@@ -49,39 +47,31 @@ final class ProcessAccounts {
   private static final int START = 19;
   private static final int RESIDENT = 21;
 
-  /**
-   * Minimum I/O rate, in bytes per second, at which a process's open files are examined.
-   */
-  private static final double FILES_FROM = 50e3;
+  /** Minimum I/O rate, in bytes per second, at which a process's open files are examined. */
+  private static final double MIN_BYTES_PER_SECOND = 50e3;
 
   /**
-   * Number of attempts to find a process's open files, because it may keep each file open only briefly.
+   * Number of attempts to find a process's open files, because it may keep each file open only
+   * briefly.
    */
-  private static final int LOOKS = 4;
+  private static final int OPEN_FILE_ATTEMPTS = 4;
+
+  /** Maximum number of generations to search for a living ancestor. */
+  private static final int MAX_GENERATIONS = 20;
+
+  /** Maximum number of processes per scan, taken in PID order. Each needs about 400 bytes. */
+  static final int MAX_PROCESSES = 10_000;
 
   /**
-   * Maximum number of generations to search for a living ancestor.
+   * Maximum number of processes whose files and cgroup are read. The processes with the most I/O
+   * come first.
    */
-  private static final int DEEPEST = 20;
+  private static final int MAX_EXAMINED = 500;
 
-  /**
-   * Maximum number of processes per scan, taken in PID order. Each needs about 400 bytes.
-   */
-  static final int MOST_PROCESSES = 10_000;
+  /** Maximum total length of the stored cgroup paths of all processes, in characters. */
+  private static final int MAX_GROUP_CHARS = 1 << 20;
 
-  /**
-   * Maximum number of processes whose files and cgroup are read. The processes with the most I/O come first.
-   */
-  private static final int MOST_EXAMINED = 500;
-
-  /**
-   * Maximum total length of the stored cgroup paths of all processes, in characters.
-   */
-  private static final int MOST_GROUP_CHARS = 1 << 20;
-
-  /**
-   * The account used for a container shim whose pod is unknown.
-   */
+  /** The account used for a container shim whose pod is unknown. */
   private static final Account NOBODY = new Account("", "");
 
   private static final class Seen {
@@ -94,27 +84,22 @@ final class ProcessAccounts {
     private boolean refusesIo;
     private Amounts total = Amounts.NONE;
 
-    /**
-     * The process's usage since the last scan.
-     */
+    /** The process's usage since the last scan. */
     private Amounts grown = Amounts.NONE;
 
     /**
-     * Maximum bytes that the process's write calls could have sent to disks in total. The next field is the increase since the last scan.
+     * Maximum bytes that the process's write calls could have sent to disks in total. The next
+     * field is the increase since the last scan.
      */
     private long byCalls;
 
     private long grownByCalls;
     private String group = "";
 
-    /**
-     * For a container shim, the cgroup of its pod. Empty if unknown.
-     */
+    /** For a container shim, the cgroup of its pod. Empty if unknown. */
     private String pod = "";
 
-    /**
-     * The files open for writing at the last scan, or null if they were not examined then.
-     */
+    /** The files open for writing at the last scan, or null if they were not examined then. */
     private @Nullable Map<Integer, OpenFile> written;
 
     private @Nullable Map<Integer, OpenFile> read;
@@ -144,23 +129,17 @@ final class ProcessAccounts {
     this.proc = proc;
   }
 
-  /**
-   * Returns whether processes outside this container or of other users are visible.
-   */
+  /** Returns whether processes outside this container or of other users are visible. */
   boolean seesOthers() {
     return seesOthers;
   }
 
-  /**
-   * Returns whether the I/O counters of most processes are readable.
-   */
+  /** Returns whether the I/O counters of most processes are readable. */
   boolean seesIo() {
     return readable > refused;
   }
 
-  /**
-   * Returns whether the last scan skipped processes or their files because of a limit.
-   */
+  /** Returns whether the last scan skipped processes or their files because of a limit. */
   boolean skipped() {
     return skipped;
   }
@@ -234,7 +213,7 @@ final class ProcessAccounts {
         if (name.charAt(0) > '9' || name.charAt(0) < '0') {
           continue;
         }
-        if (now.size() >= MOST_PROCESSES) {
+        if (now.size() >= MAX_PROCESSES) {
           truncated = true;
           break;
         }
@@ -256,7 +235,8 @@ final class ProcessAccounts {
   }
 
   /**
-   * Returns the machine's uptime from /proc/uptime, which has a resolution of 10ms, or 0 if unreadable.
+   * Returns the machine's uptime from /proc/uptime, which has a resolution of 10ms, or 0 if
+   * unreadable.
    */
   private long uptimeNanos() {
     String text = file.read(proc, "uptime") ? file.text() : "";
@@ -267,11 +247,9 @@ final class ProcessAccounts {
     }
   }
 
-  /**
-   * Returns the existing or a new entry for a process, or null if the process has exited.
-   */
-  private @Nullable Seen process(int pid, Path folder) {
-    if (!file.read(folder, "stat")) {
+  /** Returns the existing or a new entry for a process, or null if the process has exited. */
+  private @Nullable Seen process(int pid, Path processDir) {
+    if (!file.read(processDir, "stat")) {
       return null;
     }
     // The name may contain any character, including parentheses and newlines.
@@ -290,15 +268,15 @@ final class ProcessAccounts {
     return process;
   }
 
-  private Amounts total(Path folder, Seen process) {
-    long processor = 0;
+  private Amounts total(Path processDir, Seen process) {
+    long cpuNanos = 0;
     for (int i = 0; i < 4; i++) {
       // The four fields are user and kernel time of the process, then of its exited children.
-      processor += Math.max(0, stat[USER_TIME + i]) * TICK_NANOS;
+      cpuNanos += Math.max(0, stat[USER_TIME + i]) * TICK_NANOS;
     }
     long resident = Math.max(0, stat[RESIDENT]) * PAGE_BYTES;
     // Skip kernel threads, because they write on behalf of other processes.
-    boolean io = !process.ofKernel && !process.refusesIo && file.read(folder, "io");
+    boolean io = !process.ofKernel && !process.refusesIo && file.read(processDir, "io");
     process.refusesIo = !io;
     readable += io ? 1 : 0;
     refused += io || process.ofKernel ? 0 : 1;
@@ -308,12 +286,13 @@ final class ProcessAccounts {
     return new Amounts(
         io ? Math.max(0, file.after("write_bytes:")) : 0,
         io ? Math.max(0, file.after("read_bytes:")) : 0,
-        processor,
+        cpuNanos,
         resident);
   }
 
   /**
-   * Estimates the maximum bytes written from the write calls in /proc/PID/io. Each call can touch two more pages than it fills.
+   * Estimates the maximum bytes written from the write calls in /proc/PID/io. Each call can touch
+   * two more pages than it fills.
    */
   private void countCalls(Seen process) {
     long bytes = file.after("wchar:");
@@ -328,7 +307,8 @@ final class ProcessAccounts {
   }
 
   /**
-   * Assigns each shim its pod's cgroup, which is the parent of the cgroup of any of the shim's children.
+   * Assigns each shim its pod's cgroup, which is the parent of the cgroup of any of the shim's
+   * children.
    */
   private void findPods(Map<Integer, Seen> now) {
     for (Seen child : now.values()) {
@@ -336,7 +316,7 @@ final class ProcessAccounts {
       if (shim != null && shim.pod.isEmpty() && shim.name.equals(RuntimeReader.SHIM)) {
         String group = group(proc.resolve(Integer.toString(child.pid)));
         Place place = Place.of(group);
-        if (place.container() != null && group.length() <= GroupAccounts.LONGEST_PATH) {
+        if (place.container() != null && group.length() <= GroupAccounts.MAX_PATH_LENGTH) {
           String parent = group.substring(0, Math.max(0, group.lastIndexOf('/')));
           // A container outside Kubernetes has no pod, so its shim gets the container's own cgroup.
           shim.pod = place.pod() == null ? group : parent;
@@ -345,9 +325,7 @@ final class ProcessAccounts {
     }
   }
 
-  /**
-   * Returns the container runtimes that wrote between the last two scans.
-   */
+  /** Returns the container runtimes that wrote between the last two scans. */
   List<RuntimeProcess> writingDaemons() {
     return living.values().stream()
         .filter(each -> RuntimeReader.DAEMONS.contains(each.name) && each.grown.writtenBytes() > 0)
@@ -355,9 +333,7 @@ final class ProcessAccounts {
         .toList();
   }
 
-  /**
-   * Returns the processes from the last scan that can unmount containers, with their pods.
-   */
+  /** Returns the processes from the last scan that can unmount containers, with their pods. */
   List<RuntimeProcess> unmounters() {
     return living.values().stream()
         .filter(each -> RuntimeReader.UNMOUNTERS.contains(each.name))
@@ -365,9 +341,7 @@ final class ProcessAccounts {
         .toList();
   }
 
-  /**
-   * Subtracts the already counted usage of exited children from their parents.
-   */
+  /** Subtracts the already counted usage of exited children from their parents. */
   private static void forgetChildren(Map<Integer, Seen> before, Map<Integer, Seen> now) {
     before.forEach((pid, process) -> {
       Seen same = now.get(pid);
@@ -382,11 +356,12 @@ final class ProcessAccounts {
   }
 
   /**
-   * Returns the PID of the nearest living ancestor, which inherits the usage of its exited descendants.
+   * Returns the PID of the nearest living ancestor, which inherits the usage of its exited
+   * descendants.
    */
   private static int heir(Seen ended, Map<Integer, Seen> before, Map<Integer, Seen> now) {
     Seen ancestor = ended;
-    for (int i = 0; i < DEEPEST; i++) {
+    for (int i = 0; i < MAX_GENERATIONS; i++) {
       int parent = (int) ancestor.parent;
       Seen next = before.get(parent);
       if (now.containsKey(parent) || next == null) {
@@ -407,7 +382,7 @@ final class ProcessAccounts {
     Amounts grown = process.grown;
     double seconds = Math.max(0.1, (nanoTime - from) / 1e9);
     boolean large = isLarge(grown, seconds);
-    boolean examine = large && ++examined <= MOST_EXAMINED;
+    boolean examine = large && ++examined <= MAX_EXAMINED;
     skipped |= large && !examine;
     // Ignore init's I/O. It comes from the services that init reaped, and their cgroups already
     // count it.
@@ -418,11 +393,11 @@ final class ProcessAccounts {
     // On the first scan, we cannot know which disk earlier I/O went to, so all of it counts as the
     // baseline.
     if (hasRead) {
-      OpenFiles asked = examine && written / seconds >= FILES_FROM ? open : null;
+      OpenFiles asked = examine && written / seconds >= MIN_BYTES_PER_SECOND ? open : null;
       written = written(process, written, asked);
       unlocated = asked != null && (process.written == null || process.written.isEmpty());
       Map<Integer, OpenFile> files =
-          !examine || read / seconds < FILES_FROM || open == null
+          !examine || read / seconds < MIN_BYTES_PER_SECOND || open == null
               ? null
               : open.of(process.pid, Access.READ);
       read = here(read, files, before(process, process.read));
@@ -448,7 +423,7 @@ final class ProcessAccounts {
     if (group.isEmpty() || group.equals(process.group)) {
       return;
     }
-    if (group.length() > GroupAccounts.LONGEST_PATH || groupChars > MOST_GROUP_CHARS) {
+    if (group.length() > GroupAccounts.MAX_PATH_LENGTH || groupChars > MAX_GROUP_CHARS) {
       skipped = true;
       return;
     }
@@ -470,7 +445,7 @@ final class ProcessAccounts {
     }
     Map<Integer, OpenFile> files = open.of(process.pid, Access.WRITE);
     boolean certain = (files == null || files.isEmpty()) && open.reachesNoOther(process.pid);
-    for (int i = 1; i < LOOKS && files != null && files.isEmpty() && !certain; i++) {
+    for (int i = 1; i < OPEN_FILE_ATTEMPTS && files != null && files.isEmpty() && !certain; i++) {
       files = open.of(process.pid, Access.WRITE);
     }
     process.written = files;
@@ -481,7 +456,8 @@ final class ProcessAccounts {
   }
 
   /**
-   * Returns how many of the bytes belong to etcd's disks. Files that are open only briefly are missed, so a process without open files counts in full if the machine has no other disk.
+   * Returns how many of the bytes belong to etcd's disks. Files that are open only briefly are
+   * missed, so a process without open files counts in full if the machine has no other disk.
    */
   private long here(
       long bytes, @Nullable Map<Integer, OpenFile> files, @Nullable Map<Integer, OpenFile> before) {
@@ -492,7 +468,8 @@ final class ProcessAccounts {
   }
 
   /**
-   * Returns a process's files at the last scan. The result is empty if the process started since then, and null if unknown.
+   * Returns a process's files at the last scan. The result is empty if the process started since
+   * then, and null if unknown.
    */
   private static @Nullable Map<Integer, OpenFile> before(
       Seen process, @Nullable Map<Integer, OpenFile> files) {
@@ -500,7 +477,7 @@ final class ProcessAccounts {
   }
 
   private static boolean isLarge(Amounts grown, double seconds) {
-    return (grown.writtenBytes() + grown.readBytes()) / seconds >= FILES_FROM
+    return (grown.writtenBytes() + grown.readBytes()) / seconds >= MIN_BYTES_PER_SECOND
         || grown.processorNanos() / seconds >= 10e6
         || grown.memoryBytes() / seconds >= 200e3;
   }
@@ -508,9 +485,9 @@ final class ProcessAccounts {
   /**
    * Returns the cgroup that best identifies where a process runs, or an empty string if unknown.
    */
-  private String group(Path folder) {
+  private String group(Path processDir) {
     String unified = "";
-    if (file.read(folder, "cgroup")) {
+    if (file.read(processDir, "cgroup")) {
       for (String line : file.text().split("\n", -1)) {
         String[] parts = line.split(":", 3);
         if (parts.length == 3) {

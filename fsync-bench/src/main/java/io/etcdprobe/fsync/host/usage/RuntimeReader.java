@@ -13,38 +13,35 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Detects two disk-heavy actions of a container runtime: pulling an image and unmounting a container's root. When the last mount of an overlay is removed, the kernel syncs the whole underlying file system (fs/overlayfs/super.c, ovl_sync_fs). Deleting a pod therefore flushes the dirty pages of all other pods. Reading the required /proc files needs root and CAP_SYS_PTRACE.
+ * Detects two disk-heavy actions of a container runtime: pulling an image and unmounting a
+ * container's root. When the last mount of an overlay is removed, the kernel syncs the whole
+ * underlying file system (fs/overlayfs/super.c, ovl_sync_fs). Deleting a pod therefore flushes the
+ * dirty pages of all other pods. Reading the required /proc files needs root and CAP_SYS_PTRACE.
  */
 final class RuntimeReader {
-  /**
-   * The name of containerd-shim-runc-v2, which the kernel truncates to 15 characters.
-   */
+  /** The name of containerd-shim-runc-v2, which the kernel truncates to 15 characters. */
   static final String SHIM = "containerd-shim";
 
-  /**
-   * The programs that store container images.
-   */
+  /** The programs that store container images. */
   static final Set<String> DAEMONS = Set.of("containerd", "crio", "dockerd");
 
   /** The programs that unmount a container when it has exited. */
   static final Set<String> UNMOUNTERS = Set.of(SHIM, "crio", "dockerd");
 
   /**
-   * Path fragments where containerd, CRI-O and Docker keep a layer while they download or unpack it. The process name alone does not prove an image pull, because containerd also writes container logs.
+   * Path fragments where containerd, CRI-O and Docker keep a layer while they download or unpack
+   * it. The process name alone does not prove an image pull, because containerd also writes
+   * container logs.
    */
   private static final List<String> LAYER_PATHS =
       List.of("/io.containerd.content.v1.content/", "/container_images_storage", "/GetImageBlob");
 
-  /**
-   * The prefix of /proc/PID/syscall while a thread is in umount2(2).
-   */
+  /** The prefix of /proc/PID/syscall while a thread is in umount2(2). */
   private static final String UNMOUNT =
       System.getProperty("os.arch").equals("amd64") ? "166 " : "39 ";
 
-  /**
-   * Maximum number of descriptors or threads that one call reads.
-   */
-  private static final int MOST_FILES = 4096;
+  /** Maximum number of descriptors or threads that one call reads. */
+  private static final int MAX_FILES = 4096;
 
   /**
    * A process of the container runtime.
@@ -82,7 +79,7 @@ final class RuntimeReader {
       Predicate<Path> wanted,
       Use use,
       long nanoTime) {
-    filesLeft = MOST_FILES;
+    filesLeft = MAX_FILES;
     return processes.stream()
         .filter(process -> any(proc.resolve(process.pid + "/" + directory), wanted))
         .map(process -> new RuntimeActivity(use, process.account, process.pid, nanoTime))

@@ -20,21 +20,21 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks which processes use the resources of a member's machine, and adds them to findings. One thread calls {@link #look} about once a second, and another calls {@link #complete}.
+ * Tracks which processes use the resources of a member's machine, and adds them to findings. One
+ * thread calls {@link #look} about once a second, and another calls {@link #complete}.
  */
 public final class UsageReader {
 
   private static final long SECTOR_BYTES = 512;
 
-  /**
-   * Minimum flush rate at which the container runtime's threads are checked for an unmount.
-   */
+  /** Minimum flush rate at which the container runtime's threads are checked for an unmount. */
   private static final long FLUSH_BYTES_PER_SECOND = 2_000_000;
 
   /**
-   * Where the host's cgroups are mounted in a container. The usual path shows only the container's own cgroups.
+   * Where the host's cgroups are mounted in a container. The usual path shows only the container's
+   * own cgroups.
    */
-  private static final Path OF_HOST = Path.of("/host/sys/fs/cgroup");
+  private static final Path HOST_CGROUPS = Path.of("/host/sys/fs/cgroup");
 
   private final Path proc;
   private final Path sys;
@@ -45,7 +45,7 @@ public final class UsageReader {
   private final RuntimeReader runtime;
   private final KernelFile file = new KernelFile();
   private final long[] stat = new long[14];
-  private final ReadingPace pace = new ReadingPace();
+  private final ScanSchedule schedule = new ScanSchedule();
   private final UsageHistory ofProcesses = new UsageHistory();
   private final UsageHistory ofGroups = new UsageHistory();
   private final FindingUsers findings =
@@ -60,22 +60,18 @@ public final class UsageReader {
   private long totalAt;
   private long dirtyBefore;
 
-  /**
-   * Bytes discarded since boot, or -1 before these disks are first read.
-   */
+  /** Bytes discarded since boot, or -1 before these disks are first read. */
   private long discarded = -1;
 
   private volatile Sight sight = Sight.NONE;
   private volatile boolean wrong;
 
-  /**
-   * Creates a reader for the local machine.
-   */
+  /** Creates a reader for the local machine. */
   public UsageReader() {
     this(
         Path.of("/proc"),
         Path.of("/sys"),
-        Files.isDirectory(OF_HOST) ? OF_HOST : Path.of("/sys/fs/cgroup"),
+        Files.isDirectory(HOST_CGROUPS) ? HOST_CGROUPS : Path.of("/sys/fs/cgroup"),
         Path.of("/var/log"),
         () -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
   }
@@ -105,7 +101,8 @@ public final class UsageReader {
   }
 
   /**
-   * Reads the totals and scans as needed for the disks under the given device, which is null if unknown.
+   * Reads the totals and scans as needed for the disks under the given device, which is null if
+   * unknown.
    */
   void look(HostReading host, HostReading.@Nullable Device followed, long nanoTime) {
     follow(followed == null ? "" : followed.name());
@@ -130,7 +127,7 @@ public final class UsageReader {
             Math.round(since.readBytes() / seconds),
             Math.round(since.processorNanos() / seconds),
             0);
-    if (pace.due(nanoTime, wrong, perSecond, Math.max(0, dirtied))) {
+    if (schedule.due(nanoTime, wrong, perSecond, Math.max(0, dirtied))) {
       long begin = cost.getAsLong();
       List<Usage> used = processes.read(nanoTime, open, onlyDisks);
       ofProcesses.dirty(dirtyBytes());
@@ -141,7 +138,7 @@ public final class UsageReader {
         ofProcesses.skipped(nanoTime);
       }
       pods.refresh();
-      pace.read(nanoTime, cost.getAsLong() - begin);
+      schedule.read(nanoTime, cost.getAsLong() - begin);
       boolean all = processes.seesOthers() && (processes.seesIo() || groups.seesDisk());
       sight =
           all ? Sight.ALL : processes.seesOthers() || groups.seesDisk() ? Sight.PART : Sight.NONE;
@@ -153,9 +150,7 @@ public final class UsageReader {
     }
   }
 
-  /**
-   * Switches to another device if the volume was replaced.
-   */
+  /** Switches to another device if the volume was replaced. */
   private void follow(String name) {
     if (name.equals(device)) {
       return;
@@ -182,9 +177,7 @@ public final class UsageReader {
     numbers = found;
   }
 
-  /**
-   * Returns the machine's physical disks, excluding stacked and in-memory devices.
-   */
+  /** Returns the machine's physical disks, excluding stacked and in-memory devices. */
   private Set<String> physical() {
     Path blocks = sys.resolve("class/block");
     String[] names = blocks.toFile().list();
@@ -197,9 +190,7 @@ public final class UsageReader {
     return physical;
   }
 
-  /**
-   * Returns the total disk and CPU usage since boot. Also sets {@link #discarded}.
-   */
+  /** Returns the total disk and CPU usage since boot. Also sets {@link #discarded}. */
   private Amounts total(HostReading host) {
     long written = 0;
     long read = 0;
@@ -218,7 +209,8 @@ public final class UsageReader {
   }
 
   /**
-   * Removes the RAID copies from the written bytes. Process counters include each write once, while cgroup and disk counters include all copies.
+   * Removes the RAID copies from the written bytes. Process counters include each write once, while
+   * cgroup and disk counters include all copies.
    */
   private Amounts once(Amounts ofDisks) {
     return copies == 1
@@ -227,9 +219,7 @@ public final class UsageReader {
             ofDisks.writtenBytes() / copies, ofDisks.readBytes(), ofDisks.processorNanos(), 0);
   }
 
-  /**
-   * Returns the bytes that the kernel still has to write to any disk (proc_meminfo(5)).
-   */
+  /** Returns the bytes that the kernel still has to write to any disk (proc_meminfo(5)). */
   private long dirtyBytes() {
     boolean read = file.read(proc, "meminfo");
     long dirty = read ? file.after("Dirty:") : -1;

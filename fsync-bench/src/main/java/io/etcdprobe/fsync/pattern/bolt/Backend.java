@@ -2,9 +2,7 @@ package io.etcdprobe.fsync.pattern.bolt;
 
 import io.etcdprobe.fsync.posix.PosixException;
 
-/**
- * A database that makes etcd's proposals durable by committing them. Not thread-safe.
- */
+/** A database that makes etcd's proposals durable by committing them. Not thread-safe. */
 public interface Backend extends AutoCloseable {
 
   /**
@@ -14,9 +12,7 @@ public interface Backend extends AutoCloseable {
    */
   void commit(long proposals) throws PosixException;
 
-  /**
-   * Returns the number of bytes written so far.
-   */
+  /** Returns the number of bytes written so far. */
   long writtenBytes();
 
   @Override

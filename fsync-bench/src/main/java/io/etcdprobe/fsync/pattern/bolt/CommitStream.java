@@ -16,40 +16,38 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Writes a database file as bbolt does. Each commit writes the pages that would change in etcd's key space.
+ * Writes a database file as bbolt does. Each commit writes the pages that would change in etcd's
+ * key space.
  *
- * <p>A proposal adds one element to the last leaf of the key bucket, because the keys are revisions and only increase. A commit rewrites the last leaf and adds as many new leaves as needed, each filled to 90% (etcd: batch_tx.go, FillPercent). It also writes the branch pages above them and the root page with the bucket headers. That is two to six pages on a quiet cluster, as measured on small clusters, and more under load.
+ * <p>A proposal adds one element to the last leaf of the key bucket, because the keys are revisions
+ * and only increase. A commit rewrites the last leaf and adds as many new leaves as needed, each
+ * filled to 90% (etcd: batch_tx.go, FillPercent). It also writes the branch pages above them and
+ * the root page with the bucket headers. That is two to six pages on a quiet cluster, as measured
+ * on small clusters, and more under load.
  *
  * <p>Not thread-safe.
  */
 public final class CommitStream implements Backend {
 
-  /**
-   * etcd's interval between commits, 100ms (backend.go defaultBatchInterval).
-   */
+  /** etcd's interval between commits, 100ms (backend.go defaultBatchInterval). */
   public static final long INTERVAL_NANOS = 100_000_000L;
 
-  /**
-   * Step by which the file grows (bbolt: db.go DefaultAllocSize).
-   */
+  /** Step by which the file grows (bbolt: db.go DefaultAllocSize). */
   static final long GROWTH_BYTES = 16L << 20;
 
   /**
-   * Overhead per leaf element: its header, the revision used as its key, and the fields of mvccpb.KeyValue other than key and value.
+   * Overhead per leaf element: its header, the revision used as its key, and the fields of
+   * mvccpb.KeyValue other than key and value.
    */
   private static final int ELEMENT_OVERHEAD_BYTES = 16 + 17 + 30;
 
   private static final int PAGE_HEADER_BYTES = 16;
   private static final double FILL = 0.9;
 
-  /**
-   * Size of a child entry in a branch page: a 16-byte element plus a 17-byte revision.
-   */
+  /** Size of a child entry in a branch page: a 16-byte element plus a 17-byte revision. */
   private static final int CHILD_BYTES = 16 + 17;
 
-  /**
-   * Maximum file size. etcd's file also stops growing, because etcd compacts old revisions.
-   */
+  /** Maximum file size. etcd's file also stops growing, because etcd compacts old revisions. */
   static final long LARGEST_FILE_BYTES = 256L << 20;
 
   private final int pageBytes;
@@ -66,7 +64,9 @@ public final class CommitStream implements Backend {
   private long writtenBytes;
 
   /**
-   * Creates the file as bbolt does, with two meta pages, a free list and a leaf. The page size is the system's memory page size (bbolt: db.go, defaultPageSize), which is 4 KiB, or 64 KiB on some ARM systems.
+   * Creates the file as bbolt does, with two meta pages, a free list and a leaf. The page size is
+   * the system's memory page size (bbolt: db.go, defaultPageSize), which is 4 KiB, or 64 KiB on
+   * some ARM systems.
    *
    * @param payloadBytes the payload size of one proposal
    */
@@ -95,7 +95,8 @@ public final class CommitStream implements Backend {
   }
 
   /**
-   * Commits proposals like bbolt's Tx.Commit. Writes the dirty pages and then the meta page, with an fdatasync after each of the two steps.
+   * Commits proposals like bbolt's Tx.Commit. Writes the dirty pages and then the meta page, with
+   * an fdatasync after each of the two steps.
    *
    * @param proposals the number of proposals since the last commit, 1 or more
    */
@@ -115,7 +116,8 @@ public final class CommitStream implements Backend {
   }
 
   /**
-   * Returns the ranges of dirty pages in file order. Each value holds the first page number in its high bits and the page count in its low 16 bits.
+   * Returns the ranges of dirty pages in file order. Each value holds the first page number in its
+   * high bits and the page count in its low 16 bits.
    */
   private long[] dirtyRuns(long proposals) {
     int perLeaf = Math.max(2, (int) ((pageBytes * FILL - PAGE_HEADER_BYTES) / elementBytes));
@@ -155,8 +157,8 @@ public final class CommitStream implements Backend {
 
   private int branchLevels(int leaves) {
     int levels = 1;
-    int most = (int) (pageBytes * FILL / CHILD_BYTES);
-    for (long children = most; children < leaves; children *= most) {
+    int fanOut = (int) (pageBytes * FILL / CHILD_BYTES);
+    for (long children = fanOut; children < leaves; children *= fanOut) {
       levels++;
     }
     return levels;

@@ -9,9 +9,13 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Allocates pages as bbolt does. Reuses free pages if enough of them are adjacent, and otherwise extends the file.
+ * Allocates pages as bbolt does. Reuses free pages if enough of them are adjacent, and otherwise
+ * extends the file.
  *
- * <p>etcd keeps a read transaction open, which can still read a page after a commit has replaced it. A replaced page therefore becomes free two commits later (bbolt: db.go beginRWTx, freelist release). Free pages are picked at random, because bbolt picks them in the effectively random order of a Go map.
+ * <p>etcd keeps a read transaction open, which can still read a page after a commit has replaced
+ * it. A replaced page therefore becomes free two commits later (bbolt: db.go beginRWTx, freelist
+ * release). Free pages are picked at random, because bbolt picks them in the effectively random
+ * order of a Go map.
  */
 final class PageAllocator {
 
@@ -33,9 +37,7 @@ final class PageAllocator {
     this.random = random;
   }
 
-  /**
-   * Allocates {@code count} adjacent pages and returns the number of the first one.
-   */
+  /** Allocates {@code count} adjacent pages and returns the number of the first one. */
   long allocate(int count) {
     List<Long> fitting = free.getOrDefault(count, List.of());
     if (fitting.isEmpty()) {

@@ -5,17 +5,19 @@ import io.etcdprobe.fsync.posix.PosixFile;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Buffers records and splits writes at the same boundaries as etcd (pkg/ioutil/pagewriter.go). Writes nothing until more than 128 KiB is pending or {@link #flush} is called. Above 128 KiB, it writes up to the file's next 4 KiB boundary, then writes the remaining whole pages directly from the source. A small batch therefore becomes one unaligned write(2).
+ * Buffers records and splits writes at the same boundaries as etcd (pkg/ioutil/pagewriter.go).
+ * Writes nothing until more than 128 KiB is pending or {@link #flush} is called. Above 128 KiB, it
+ * writes up to the file's next 4 KiB boundary, then writes the remaining whole pages directly from
+ * the source. A small batch therefore becomes one unaligned write(2).
  */
 final class PageWriter {
 
-  /**
-   * The page size that large writes are aligned to (etcd: encoder.go walPageBytes).
-   */
+  /** The page size that large writes are aligned to (etcd: encoder.go walPageBytes). */
   static final int PAGE_BYTES = 8 * 512;
 
   /**
-   * Number of bytes that can be buffered before a write is forced (etcd: pagewriter.go defaultBufferBytes).
+   * Number of bytes that can be buffered before a write is forced (etcd: pagewriter.go
+   * defaultBufferBytes).
    */
   static final int WATERMARK_BYTES = 128 * 1024;
 
@@ -85,16 +87,12 @@ final class PageWriter {
     buffered = 0;
   }
 
-  /**
-   * Returns the number of bytes passed to the kernel so far.
-   */
+  /** Returns the number of bytes passed to the kernel so far. */
   long written() {
     return written;
   }
 
-  /**
-   * Returns the number of bytes waiting for {@link #flush}.
-   */
+  /** Returns the number of bytes waiting for {@link #flush}. */
   int buffered() {
     return buffered;
   }

@@ -5,23 +5,18 @@ import io.etcdprobe.fsync.posix.Errno;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.PosixFile;
 
-/**
- * The method used to preallocate a WAL segment (client/pkg/fileutil/preallocate_unix.go).
- */
+/** The method used to preallocate a WAL segment (client/pkg/fileutil/preallocate_unix.go). */
 public enum Preallocation implements Keyed {
-  /**
-   * Uses fallocate mode 0, which reserves the blocks.
-   */
+  /** Uses fallocate mode 0, which reserves the blocks. */
   FALLOCATE,
 
   /**
-   * Uses ftruncate because the file system lacks fallocate. This creates a sparse file whose blocks are allocated when they are written.
+   * Uses ftruncate because the file system lacks fallocate. This creates a sparse file whose blocks
+   * are allocated when they are written.
    */
   FTRUNCATE;
 
-  /**
-   * Preallocates the file as etcd does, and returns the method that was used.
-   */
+  /** Preallocates the file as etcd does, and returns the method that was used. */
   public static Preallocation extend(PosixFile file, long bytes) throws PosixException {
     try {
       file.fallocate(bytes);

@@ -11,9 +11,15 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * A small WAL segment for the disk probe, which writes about one record per second for years. The segment is fully preallocated. It is written with the same system calls and unaligned records as a real WAL, with one write(2) and one fdatasync(2) per record.
+ * A small WAL segment for the disk probe, which writes about one record per second for years. The
+ * segment is fully preallocated. It is written with the same system calls and unaligned records as
+ * a real WAL, with one write(2) and one fdatasync(2) per record.
  *
- * <p>The segment cannot be read back as a WAL. Each record starts {@link #STEP_BYTES} after the start of the previous one and overwrites its tail. As a result, one sync in four adds a new block to the file system's journal, as in a member with 1 KiB requests. With 2,300-byte records placed end to end, 56% of the syncs would do that, and ext4 would write more journal than data. Records shorter than the step are placed end to end.
+ * <p>The segment cannot be read back as a WAL. Each record starts {@link #STEP_BYTES} after the
+ * start of the previous one and overwrites its tail. As a result, one sync in four adds a new block
+ * to the file system's journal, as in a member with 1 KiB requests. With 2,300-byte records placed
+ * end to end, 56% of the syncs would do that, and ext4 would write more journal than data. Records
+ * shorter than the step are placed end to end.
  *
  * {@snippet :
  * segment.prepare();
@@ -28,13 +34,12 @@ import java.util.SplittableRandom;
  */
 public final class ProbeSegment implements RecordFile, AutoCloseable {
 
-  /**
-   * Maximum distance between the starts of two consecutive records, in bytes.
-   */
+  /** Maximum distance between the starts of two consecutive records, in bytes. */
   public static final int STEP_BYTES = 1024;
 
   /**
-   * Approximate number of bytes that etcd's framing adds to a record's data, including its state record.
+   * Approximate number of bytes that etcd's framing adds to a record's data, including its state
+   * record.
    */
   public static final int FRAME_BYTES = 64;
 
@@ -67,9 +72,7 @@ public final class ProbeSegment implements RecordFile, AutoCloseable {
     return PageWriter.WATERMARK_BYTES + PageWriter.PAGE_BYTES;
   }
 
-  /**
-   * Returns the file name of the segment with the given sequence number.
-   */
+  /** Returns the file name of the segment with the given sequence number. */
   public static String nameOf(long sequence) {
     return Wal.nameOf(sequence, 0);
   }
@@ -96,9 +99,7 @@ public final class ProbeSegment implements RecordFile, AutoCloseable {
     }
   }
 
-  /**
-   * Creates an in-memory segment, whose syncs cost nothing, to warm up the JIT compiler.
-   */
+  /** Creates an in-memory segment, whose syncs cost nothing, to warm up the JIT compiler. */
   public static ProbeSegment inMemory(long bytes, int size) throws PosixException {
     return new ProbeSegment(PosixFile.inMemory("etcd-probe"), bytes, size);
   }
@@ -127,9 +128,7 @@ public final class ProbeSegment implements RecordFile, AutoCloseable {
     file.fdatasync();
   }
 
-  /**
-   * Moves the write position back to the start of the segment.
-   */
+  /** Moves the write position back to the start of the segment. */
   public void rewind() {
     position = 0;
     begun = 0;
@@ -140,30 +139,22 @@ public final class ProbeSegment implements RecordFile, AutoCloseable {
     return position + STEP_BYTES + RecordEncoder.roomFor(size) + RecordEncoder.roomFor(0) > bytes;
   }
 
-  /**
-   * Returns whether the file has been deleted.
-   */
+  /** Returns whether the file has been deleted. */
   public boolean removed() throws PosixException {
     return file.status().links() == 0;
   }
 
-  /**
-   * Returns the name that the file was created with.
-   */
+  /** Returns the name that the file was created with. */
   public String name() {
     return file.name();
   }
 
-  /**
-   * Returns the number of bytes passed to the kernel so far.
-   */
+  /** Returns the number of bytes passed to the kernel so far. */
   public long writtenBytes() {
     return out.written();
   }
 
-  /**
-   * Closes the segment. The work directory is responsible for removing the file.
-   */
+  /** Closes the segment. The work directory is responsible for removing the file. */
   @Override
   public void close() {
     file.close();

@@ -11,9 +11,12 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
 /**
- * Encodes WAL records byte for byte as etcd does (encoder.go, walpb/record.proto, raftpb/raft.proto).
+ * Encodes WAL records byte for byte as etcd does (encoder.go, walpb/record.proto,
+ * raftpb/raft.proto).
  *
- * <p>A record's checksum also covers the data of all earlier records, across all segments. A {@code CRC} record at the start of each segment continues the chain. The encoder does not allocate after construction.
+ * <p>A record's checksum also covers the data of all earlier records, across all segments. A {@code
+ * CRC} record at the start of each segment continues the chain. The encoder does not allocate after
+ * construction.
  */
 final class RecordEncoder {
 
@@ -45,31 +48,26 @@ final class RecordEncoder {
   }
 
   /**
-   * Returns the maximum size of a record with the given amount of entry data, including frame and padding.
+   * Returns the maximum size of a record with the given amount of entry data, including frame and
+   * padding.
    */
   static int roomFor(int entryDataBytes) {
     return entryDataBytes + 2 * HEADER_ROOM;
   }
 
-  /**
-   * Writes the CRC record that continues the checksum chain from the previous segment.
-   */
+  /** Writes the CRC record that continues the checksum chain from the previous segment. */
   void crc(PageWriter out) throws PosixException {
     record(CRC, -1, out);
   }
 
-  /**
-   * Writes the metadata record with the member ID and the cluster ID.
-   */
+  /** Writes the metadata record with the member ID and the cluster ID. */
   void metadata(PageWriter out, long node, long cluster) throws PosixException {
     int end = field(0, 0x08, node);
     end = field(end, 0x10, cluster);
     record(METADATA, end, out);
   }
 
-  /**
-   * Writes the empty snapshot record that starts a new log.
-   */
+  /** Writes the empty snapshot record that starts a new log. */
   void emptySnapshot(PageWriter out) throws PosixException {
     int end = field(0, 0x08, 0);
     end = field(end, 0x10, 0);
@@ -84,9 +82,7 @@ final class RecordEncoder {
     record(STATE, end, out);
   }
 
-  /**
-   * Writes the empty entry that a new leader appends at the start of its term.
-   */
+  /** Writes the empty entry that a new leader appends at the start of its term. */
   void emptyEntry(PageWriter out, long term, long index) throws PosixException {
     int end = field(0, 0x08, 0);
     end = field(end, 0x10, term);
@@ -107,7 +103,8 @@ final class RecordEncoder {
   }
 
   /**
-   * Writes the first {@code length} bytes of the scratch memory as a framed record. A length of -1 writes a record without data.
+   * Writes the first {@code length} bytes of the scratch memory as a framed record. A length of -1
+   * writes a record without data.
    */
   private void record(int type, int length, PageWriter out) throws PosixException {
     if (length > 0) {

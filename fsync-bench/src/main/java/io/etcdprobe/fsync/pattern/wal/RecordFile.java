@@ -3,13 +3,13 @@ package io.etcdprobe.fsync.pattern.wal;
 import io.etcdprobe.fsync.posix.PosixException;
 
 /**
- * A file that receives one durable record at a time. Call {@link #prepare}, {@link #write} and {@link #sync} in that order. These calls do not allocate. Tests use a fake instead of a disk. Not thread-safe.
+ * A file that receives one durable record at a time. Call {@link #prepare}, {@link #write} and
+ * {@link #sync} in that order. These calls do not allocate. Tests use a fake instead of a disk. Not
+ * thread-safe.
  */
 public interface RecordFile {
 
-  /**
-   * Encodes the next record and seeks to its position. The file must not be {@link #full}.
-   */
+  /** Encodes the next record and seeks to its position. The file must not be {@link #full}. */
   void prepare() throws PosixException;
 
   /**
@@ -22,7 +22,8 @@ public interface RecordFile {
   /**
    * Makes the record durable.
    *
-   * @throws PosixException if fdatasync(2) failed. It is then unknown which parts of the file are on the disk
+   * @throws PosixException if fdatasync(2) failed. It is then unknown which parts of the file are
+   *     on the disk
    */
   void sync() throws PosixException;
 

@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Preallocates the next WAL segment in the background (file_pipeline.go). Like etcd, it allocates the next 64 MB as soon as the previous segment is taken, so this load coincides with the first writes to each segment.
+ * Preallocates the next WAL segment in the background (file_pipeline.go). Like etcd, it allocates
+ * the next 64 MB as soon as the previous segment is taken, so this load coincides with the first
+ * writes to each segment.
  */
 final class SegmentPipeline implements AutoCloseable {
 
-  /**
-   * A preallocated segment under its temporary name, or the error that prevented creating it.
-   */
+  /** A preallocated segment under its temporary name, or the error that prevented creating it. */
   private record Offer(
       @Nullable PosixFile file, Preallocation preallocation, @Nullable PosixException failure) {}
 

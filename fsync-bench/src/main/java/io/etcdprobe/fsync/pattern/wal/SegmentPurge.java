@@ -7,13 +7,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Removes old segments on a separate thread, as etcd does (fileutil/purge.go), because deleting 64 MB also loads the file system's journal. etcd checks every 30s and keeps five segments ({@code --max-wals}). This class also keeps five, but checks after each cut so that a fast disk does not fill up between checks.
+ * Removes old segments on a separate thread, as etcd does (fileutil/purge.go), because deleting 64
+ * MB also loads the file system's journal. etcd checks every 30s and keeps five segments ({@code
+ * --max-wals}). This class also keeps five, but checks after each cut so that a fast disk does not
+ * fill up between checks.
  */
 final class SegmentPurge implements AutoCloseable {
 
-  /**
-   * Number of segments to keep (etcd: embed/config.go DefaultMaxWALs).
-   */
+  /** Number of segments to keep (etcd: embed/config.go DefaultMaxWALs). */
   static final int KEEP = 5;
 
   private final WorkDirectory directory;
@@ -28,9 +29,7 @@ final class SegmentPurge implements AutoCloseable {
     purger.start();
   }
 
-  /**
-   * Signals that a segment is finished, which triggers a purge.
-   */
+  /** Signals that a segment is finished, which triggers a purge. */
   void finished(long sequence) {
     finished.add(sequence);
   }

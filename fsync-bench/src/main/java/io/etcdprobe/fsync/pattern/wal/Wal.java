@@ -9,7 +9,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Writes a write-ahead log as etcd does. Append entries, then {@link #write} and {@link #sync} the batch, or call {@link #cut} if the segment is full.
+ * Writes a write-ahead log as etcd does. Append entries, then {@link #write} and {@link #sync} the
+ * batch, or call {@link #cut} if the segment is full.
  *
  * {@snippet :
  * wal.append(payload, 0, 2300);
@@ -26,9 +27,7 @@ import java.util.Set;
  */
 public final class Wal implements AutoCloseable {
 
-  /**
-   * etcd's segment size (wal.go SegmentSizeBytes). It is 64 MB, not 64 MiB.
-   */
+  /** etcd's segment size (wal.go SegmentSizeBytes). It is 64 MB, not 64 MiB. */
   public static final long SEGMENT_BYTES = 64L * 1000 * 1000;
 
   private static final long TERM = 2;
@@ -78,9 +77,7 @@ public final class Wal implements AutoCloseable {
     purge.start();
   }
 
-  /**
-   * Returns the method that was used to preallocate the first segment.
-   */
+  /** Returns the method that was used to preallocate the first segment. */
   public Preallocation preallocation() {
     return preallocation;
   }
@@ -93,15 +90,14 @@ public final class Wal implements AutoCloseable {
   }
 
   /**
-   * Returns whether the segment is full. Like etcd, this checks the file position, which excludes buffered bytes.
+   * Returns whether the segment is full. Like etcd, this checks the file position, which excludes
+   * buffered bytes.
    */
   public boolean full() {
     return segmentStart + out.written() >= segmentBytes;
   }
 
-  /**
-   * Passes the batch to the kernel.
-   */
+  /** Passes the batch to the kernel. */
   public void write() throws PosixException {
     out.flush();
   }
@@ -112,14 +108,16 @@ public final class Wal implements AutoCloseable {
   }
 
   /**
-   * Appends the state record that marks the batch as committed. The record is written with the next batch and gets no separate sync.
+   * Appends the state record that marks the batch as committed. The record is written with the next
+   * batch and gets no separate sync.
    */
   public void committed() throws PosixException {
     encoder.state(out, TERM, NODE, index);
   }
 
   /**
-   * Skips ahead in the segment so that it is full after the given number of bytes. Does nothing if fewer bytes remain. Call this between batches. It causes no disk I/O.
+   * Skips ahead in the segment so that it is full after the given number of bytes. Does nothing if
+   * fewer bytes remain. Call this between batches. It causes no disk I/O.
    *
    * @param bytes the bytes left to write before the segment is full, 0 or more
    */
@@ -167,15 +165,14 @@ public final class Wal implements AutoCloseable {
     purge.finished(sequence);
   }
 
-  /**
-   * Returns the number of bytes written so far, including frames.
-   */
+  /** Returns the number of bytes written so far, including frames. */
   public long writtenBytes() {
     return writtenBefore + out.written();
   }
 
   /**
-   * Stops the threads and closes the segment. The work directory is responsible for removing the files.
+   * Stops the threads and closes the segment. The work directory is responsible for removing the
+   * files.
    */
   @Override
   public void close() {
@@ -189,9 +186,7 @@ public final class Wal implements AutoCloseable {
     return nameOf(sequence, index + 1);
   }
 
-  /**
-   * Returns the file name of a segment (etcd: util.go walName).
-   */
+  /** Returns the file name of a segment (etcd: util.go walName). */
   static String nameOf(long sequence, long firstIndex) {
     return String.format(Locale.ROOT, "%016x-%016x.wal", sequence, firstIndex);
   }

@@ -20,7 +20,8 @@ class RaidStateTest {
   }
 
   /**
-   * Simulates a logical volume on a RAID array during a check. Debian runs one on the first Sunday of each month.
+   * Simulates a logical volume on a RAID array during a check. Debian runs one on the first Sunday
+   * of each month.
    */
   @Test
   void reportsRunningCheckOfUnderlyingRaidArray() throws Exception {

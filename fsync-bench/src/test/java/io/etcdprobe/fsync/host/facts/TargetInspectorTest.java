@@ -202,9 +202,7 @@ class TargetInspectorTest {
         .containsExactly("memory-device");
   }
 
-  /**
-   * VMware, Hyper-V and QEMU name their disks sda and report them as rotational.
-   */
+  /** VMware, Hyper-V and QEMU name their disks sda and report them as rotational. */
   @Test
   void ignoresRotationalFlagOfVirtualDisk() {
     assertThat(codes(on("vmware", "sda", "write back"))).isEmpty();
@@ -236,7 +234,8 @@ class TargetInspectorTest {
   }
 
   /**
-   * A drive with power-loss protection reports no volatile cache, but a hypervisor may report that too.
+   * A drive with power-loss protection reports no volatile cache, but a hypervisor may report that
+   * too.
    */
   @Test
   void trustsFastDriveWithoutVolatileCache() {
@@ -291,9 +290,7 @@ class TargetInspectorTest {
     assertThat(facts.device()).isNull();
   }
 
-  /**
-   * ext4 with errors=remount-ro becomes read-only after a disk error.
-   */
+  /** ext4 with errors=remount-ro becomes read-only after a disk error. */
   @Test
   void detectsFileSystemMadeReadOnlyByKernel() {
     assertThat(readOnlyAfterError("rw,relatime", "ro,errors=remount-ro")).isTrue();

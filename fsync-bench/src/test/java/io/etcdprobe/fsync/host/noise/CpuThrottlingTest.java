@@ -13,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CpuThrottlingTest {
 
-  private static final String SECOND =
+  private static final String V2_STAT =
       "usage_usec 1\nnr_periods 9\nnr_throttled 3\nthrottled_usec 1500\nnr_bursts 0\n";
-  private static final String FIRST = "nr_periods 9\nnr_throttled 3\nthrottled_time 2500000\n";
+  private static final String V1_STAT = "nr_periods 9\nnr_throttled 3\nthrottled_time 2500000\n";
 
   @TempDir Path root;
 
@@ -45,21 +45,21 @@ class CpuThrottlingTest {
 
   @Test
   void readsThrottledTimeFromCgroupV2() throws Exception {
-    write("system.slice/probe.service/cpu.stat", SECOND);
+    write("system.slice/probe.service/cpu.stat", V2_STAT);
 
     assertThat(throttle("0::/system.slice/probe.service\n").nanos()).isEqualTo(1_500_000);
   }
 
   @Test
   void fallsBackToCgroupMountRootInContainer() throws Exception {
-    write("cpu.stat", SECOND);
+    write("cpu.stat", V2_STAT);
 
     assertThat(throttle("0::/../outer/path\n").nanos()).isEqualTo(1_500_000);
   }
 
   @Test
   void readsThrottledTimeFromCgroupV1() throws Exception {
-    write("cpu/kubepods/x/cpu.stat", FIRST);
+    write("cpu/kubepods/x/cpu.stat", V1_STAT);
 
     assertThat(throttle("5:memory:/y\n4:cpu,cpuacct:/kubepods/x\n").nanos()).isEqualTo(2_500_000);
   }

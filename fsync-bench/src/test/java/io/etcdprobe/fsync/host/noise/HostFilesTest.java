@@ -10,9 +10,7 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests parsing of kernel files, with both realistic and malformed content.
- */
+/** Tests parsing of kernel files, with both realistic and malformed content. */
 class HostFilesTest {
 
   @TempDir Path proc;

@@ -9,9 +9,7 @@ import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 
-/**
- * Runs the monitor on the real machine with the real clock.
- */
+/** Runs the monitor on the real machine with the real clock. */
 class NoiseMonitorIT {
 
   private static final long MILLI = 1_000_000;

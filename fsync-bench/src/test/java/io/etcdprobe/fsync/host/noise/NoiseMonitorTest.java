@@ -107,7 +107,8 @@ class NoiseMonitorTest {
   }
 
   /**
-   * Returns whether the first process scan is done. The sampler waits before each iteration and scans in the first one.
+   * Returns whether the first process scan is done. The sampler waits before each iteration and
+   * scans in the first one.
    */
   private static boolean hasReadTheProcesses() {
     return Arrays.stream(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, 0))
@@ -115,7 +116,8 @@ class NoiseMonitorTest {
   }
 
   /**
-   * Creates a fake process with an open file on vda. The directory is moved into place atomically because the sampler may be reading.
+   * Creates a fake process with an open file on vda. The directory is moved into place atomically
+   * because the sampler may be reading.
    */
   private void writer(int pid, String command, long bytes) throws IOException {
     Path process = root.resolve("new");
@@ -152,9 +154,7 @@ class NoiseMonitorTest {
     }
   }
 
-  /**
-   * Simulates a container that has used up its CPU limit.
-   */
+  /** Simulates a container that has used up its CPU limit. */
   @Test
   void attributesStallToProbeWhileItsCgroupIsThrottled() throws Exception {
     write(proc, "self/cgroup", "0::/pod\n");

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests with fake processes in /proc that write to fake disks in /sys. The processes are scanned once per simulated second.
+ * Tests with fake processes in /proc that write to fake disks in /sys. The processes are scanned
+ * once per simulated second.
  */
 class OtherWritersTest {
 
@@ -26,7 +27,8 @@ class OtherWritersTest {
   private static final int OURSELVES = 4711;
 
   /**
-   * Mount IDs for the table below: two partitions of the measured disk, another disk, tmpfs, btrfs, a container's root and others.
+   * Mount IDs for the table below: two partitions of the measured disk, another disk, tmpfs, btrfs,
+   * a container's root and others.
    */
   private static final int ROOT = 30;
 
@@ -114,7 +116,7 @@ class OtherWritersTest {
     Files.createSymbolicLink(link, Path.of(path));
   }
 
-  private void ends(int pid) throws IOException {
+  private void exit(int pid) throws IOException {
     try (Stream<Path> tree = Files.walk(proc.resolve(Integer.toString(pid)))) {
       for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(path);
@@ -165,7 +167,7 @@ class OtherWritersTest {
     process(21, "backup", 50_000, 0);
     file(21, 3, DATA, "/data/backup", 50_000);
     read();
-    ends(21);
+    exit(21);
     process(20, "bash", 100, 60_000);
     read();
 
@@ -244,9 +246,7 @@ class OtherWritersTest {
     assertThat(named()).isEmpty();
   }
 
-  /**
-   * The process has one mount on the measured disk, plus the mount given in each row.
-   */
+  /** The process has one mount on the measured disk, plus the mount given in each row. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -276,9 +276,7 @@ class OtherWritersTest {
         "40 30 0:%1$d / / rw - overlay overlay rw,upperdir=/data/%1$d/diff\n".formatted(pid));
   }
 
-  /**
-   * The mounts are cached because a node with hundreds of containers has thousands of them.
-   */
+  /** The mounts are cached because a node with hundreds of containers has thousands of them. */
   @Test
   void readsOwnMountsOnceForAllContainers() throws Exception {
     container(70);

@@ -17,7 +17,7 @@ class PauseWatchTest {
 
   @TempDir Path root;
 
-  private static void passes(long nanos) {
+  private static void sleep(long nanos) {
     for (long end = System.nanoTime() + nanos; end - System.nanoTime() > 0; ) {
       LockSupport.parkNanos(end - System.nanoTime());
     }
@@ -32,7 +32,7 @@ class PauseWatchTest {
       long firstEnd = System.nanoTime();
       while (watch.originOf(first, firstEnd) != StallOrigin.PROBE
           && System.nanoTime() - firstEnd < 5_000_000_000L) {
-        passes(10_000_000);
+        sleep(10_000_000);
       }
       long before = watch.collections();
       watch.mark();
@@ -52,7 +52,7 @@ class PauseWatchTest {
     PauseWatch watch = new PauseWatch(root, root);
     watch.mark();
     long start = System.nanoTime();
-    passes(200 * MILLI);
+    sleep(200 * MILLI);
     Files.writeString(root.resolve("stat"), "cpu  0 0 0 104 0 0 0 16\ncpu0 0 0 0 104 0 0 0 16\n");
 
     assertThat(watch.originOf(start, System.nanoTime())).isEqualTo(StallOrigin.HOST);
@@ -67,7 +67,7 @@ class PauseWatchTest {
     PauseWatch watch = new PauseWatch(root, root);
     watch.mark();
     long start = System.nanoTime();
-    passes(100 * MILLI);
+    sleep(100 * MILLI);
     Files.writeString(root.resolve("cpu.stat"), "throttled_usec 91000\n");
 
     assertThat(watch.originOf(start, System.nanoTime())).isEqualTo(StallOrigin.PROBE);
@@ -75,7 +75,8 @@ class PauseWatchTest {
   }
 
   /**
-   * The thread may have waited before the measurement started, so the time before the start is subtracted.
+   * The thread may have waited before the measurement started, so the time before the start is
+   * subtracted.
    */
   @ParameterizedTest
   @CsvSource({"0,5000,HOST", "0,30,DISK", "100,100,DISK"})
@@ -85,9 +86,9 @@ class PauseWatchTest {
     Files.writeString(schedstat, "700 0 3\n");
     PauseWatch watch = new PauseWatch(root, root);
     watch.mark();
-    passes(millisBefore * MILLI);
+    sleep(millisBefore * MILLI);
     long start = System.nanoTime();
-    passes(100 * MILLI);
+    sleep(100 * MILLI);
     Files.writeString(schedstat, "700 " + millisWaited * MILLI + " 4\n");
 
     assertThat(watch.originOf(start, System.nanoTime())).isEqualTo(origin);
@@ -103,7 +104,7 @@ class PauseWatchTest {
     PauseWatch watch = new PauseWatch(root, root);
     watch.mark();
     long start = System.nanoTime();
-    passes(100 * MILLI);
+    sleep(100 * MILLI);
 
     assertThat(watch.originOf(start, System.nanoTime())).isEqualTo(StallOrigin.DISK);
     watch.close();

@@ -9,9 +9,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the parsers for CPU, device, pressure and I/O counters in /proc and /sys.
- */
+/** Tests the parsers for CPU, device, pressure and I/O counters in /proc and /sys. */
 class ProcTextTest {
 
   private static final String STAT =

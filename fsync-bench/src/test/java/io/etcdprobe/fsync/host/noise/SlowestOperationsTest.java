@@ -37,7 +37,8 @@ class SlowestOperationsTest {
   }
 
   @Property(tries = 50)
-  void keepsStartTimeOfEachOperation(@ForAll @Size(max = 600) List<@LongRange(min = 0) Long> lengths) {
+  void keepsStartTimeOfEachOperation(
+      @ForAll @Size(max = 600) List<@LongRange(min = 0) Long> lengths) {
     SlowestOperations slowest = new SlowestOperations();
     lengths.forEach(nanos -> slowest.offer(nanos ^ 0x5555, nanos));
 

@@ -95,8 +95,7 @@ class StallAttributionTest {
   }
 
   @Property
-  void coverageMatchesBruteForceCount(
-      @ForAll long seed, @ForAll @IntRange(max = 8) int pauses) {
+  void coverageMatchesBruteForceCount(@ForAll long seed, @ForAll @IntRange(max = 8) int pauses) {
     PauseLog log = new PauseLog(8);
     boolean[] paused = new boolean[100];
     SplittableRandom random = new SplittableRandom(seed);

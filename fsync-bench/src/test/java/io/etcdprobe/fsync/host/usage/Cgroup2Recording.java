@@ -15,13 +15,12 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Replays the files that a pod saw on a cgroup v2 node into a directory. The README in examples/cgroup2 describes the node.
+ * Replays the files that a pod saw on a cgroup v2 node into a directory. The README in
+ * examples/cgroup2 describes the node.
  */
 public final class Cgroup2Recording implements AutoCloseable {
 
-  /**
-   * The device number of the node's only disk.
-   */
+  /** The device number of the node's only disk. */
   public static final String DISK = "254:0";
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -62,9 +61,7 @@ public final class Cgroup2Recording implements AutoCloseable {
     return nanos(Files.readString(proc.resolve("uptime")));
   }
 
-  /**
-   * Returns the time of an event in events.txt, in nanoseconds since the node booted.
-   */
+  /** Returns the time of an event in events.txt, in nanoseconds since the node booted. */
   long timeOf(String event) {
     return nanos(
         events.lines().filter(line -> line.endsWith(" " + event)).findFirst().orElseThrow());
@@ -109,9 +106,7 @@ public final class Cgroup2Recording implements AutoCloseable {
     return true;
   }
 
-  /**
-   * Removes the symbolic links for open files, because JUnit would warn about them.
-   */
+  /** Removes the symbolic links for open files, because JUnit would warn about them. */
   @Override
   public void close() throws IOException {
     remove(proc);

@@ -36,9 +36,7 @@ class Cgroup2Test {
   private static final long MIB = 1 << 20;
   private static final Set<String> DISKS = Set.of(Cgroup2Recording.DISK);
 
-  /**
-   * The test reports a stall above this rate, which is half of the disk's 15 MB/s limit.
-   */
+  /** The test reports a stall above this rate, which is half of the disk's 15 MB/s limit. */
   private static final double BUSY_BYTES_PER_SECOND = 7.5e6;
 
   private static final HostReading HOST =
@@ -92,9 +90,7 @@ class Cgroup2Test {
         .isCloseTo(160 * MIB, withinPercentage(5));
   }
 
-  /**
-   * A pod's own cgroup path contains only its UID, and /var/log/pods is not mounted.
-   */
+  /** A pod's own cgroup path contains only its UID, and /var/log/pods is not mounted. */
   @Test
   void resolvesPodNameFromUid() throws IOException {
     GroupAccounts groups = new GroupAccounts(node.hostCgroups);
@@ -110,7 +106,8 @@ class Cgroup2Test {
   }
 
   /**
-   * The recording has no latencies, so the test reports a stall whenever the disk is busy. Inside a pod, /proc/PID/cgroup has paths such as /../../kubepods-burstable-podUID.slice/ID.scope.
+   * The recording has no latencies, so the test reports a stall whenever the disk is busy. Inside a
+   * pod, /proc/PID/cgroup has paths such as /../../kubepods-burstable-podUID.slice/ID.scope.
    */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

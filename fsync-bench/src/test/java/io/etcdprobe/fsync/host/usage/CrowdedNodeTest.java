@@ -18,9 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the limits on processes, open files, mounts and cgroups.
- */
+/** Tests the limits on processes, open files, mounts and cgroups. */
 class CrowdedNodeTest {
 
   private static final long SECOND = 1_000_000_000L;
@@ -45,9 +43,7 @@ class CrowdedNodeTest {
     }
   }
 
-  /**
-   * Simulates many processes by linking additional PIDs to one process directory.
-   */
+  /** Simulates many processes by linking additional PIDs to one process directory. */
   private void copy(int pid, int copies) throws IOException {
     for (int i = 0; i < copies; i++) {
       Files.createSymbolicLink(machine.proc.resolve("" + (100_000 + i)), Path.of("" + pid));
@@ -107,11 +103,11 @@ class CrowdedNodeTest {
   @Test
   void limitsProcessesAndIgnoresOldUsageOfPreviouslySkippedOnes() throws IOException {
     machine.process(20, "old", 1, 0, 5000);
-    copy(20, ProcessAccounts.MOST_PROCESSES + 50);
+    copy(20, ProcessAccounts.MAX_PROCESSES + 50);
     ProcessAccounts accounts = new ProcessAccounts(machine.proc);
 
     List<Usage> first = accounts.read(0, open, false);
-    assertThat(first).hasSizeLessThanOrEqualTo(ProcessAccounts.MOST_PROCESSES);
+    assertThat(first).hasSizeLessThanOrEqualTo(ProcessAccounts.MAX_PROCESSES);
     assertThat(accounts.skipped()).isTrue();
 
     for (Usage user : first.stream().filter(each -> each.pid() > 20).limit(100).toList()) {
@@ -127,7 +123,7 @@ class CrowdedNodeTest {
     // With a crowded slice on each side, one of them is listed before b.slice in either sort order.
     List<String> slices = List.of("a.slice", "b.slice", "c.slice");
     for (String slice : List.of("a.slice", "c.slice")) {
-      for (int i = 0; i <= GroupAccounts.MOST; i++) {
+      for (int i = 0; i <= GroupAccounts.MAX_CGROUPS; i++) {
         Files.createDirectories(machine.groups.resolve(slice + "/" + i + ".scope"));
       }
     }
@@ -143,7 +139,7 @@ class CrowdedNodeTest {
 
     assertThat(accounts.skipped()).isTrue();
     assertThat(used)
-        .hasSizeLessThanOrEqualTo(GroupAccounts.MOST)
+        .hasSizeLessThanOrEqualTo(GroupAccounts.MAX_CGROUPS)
         .filteredOn(user -> user.amounts().writtenBytes() == MB)
         .extracting(user -> user.account().group())
         .containsExactlyInAnyOrder("/a.slice", "/b.slice", "/c.slice");

@@ -27,9 +27,13 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Simulates workloads that disturb a member, second by second, on a fake machine. In each scenario the member writes 1 MB/s and its finding starts at second 130. A reported rate is an estimate if the job started between two scans.
+ * Simulates workloads that disturb a member, second by second, on a fake machine. In each scenario
+ * the member writes 1 MB/s and its finding starts at second 130. A reported rate is an estimate if
+ * the job started between two scans.
  *
- * <p>Two scenarios are based on public reports, with rates that we chose: <a href="https://github.com/openshift/machine-config-operator/issues/1897">the pull by podman</a> and <a href="https://github.com/etcd-io/etcd/issues/2929">the two runs of dd</a>.
+ * <p>Two scenarios are based on public reports, with rates that we chose: <a
+ * href="https://github.com/openshift/machine-config-operator/issues/1897">the pull by podman</a>
+ * and <a href="https://github.com/etcd-io/etcd/issues/2929">the two runs of dd</a>.
  */
 class CulpritsTest {
 
@@ -58,26 +62,27 @@ class CulpritsTest {
     return RecordedJob.of(name, KUBELET + ".scope");
   }
 
-  private static Arguments play(String play, Cause cause, String sentence, RecordedJob... jobs) {
-    return Arguments.of(play, cause, sentence, List.of(jobs));
+  private static Arguments scenario(
+      String scenario, Cause cause, String sentence, RecordedJob... jobs) {
+    return Arguments.of(scenario, cause, sentence, List.of(jobs));
   }
 
   private static Stream<Arguments> disks() {
     return Stream.of(
-        play(
+        scenario(
             "a nightly backup",
             DISK_SLOW,
             "Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 97% of the total,"
                 + " from 01:59:54 to 02:00:06 UTC",
             RecordedJob.of("tar", "system.slice/backup.service").writes(31).during(125, 999)),
-        play(
+        scenario(
             "an image pull: small files, flushed at the end",
             DISK_STALL,
             "Meanwhile containerd (containerd.service) wrote 60.1 MB/s to the same device, 98% of"
                 + " the total",
             job("containerd").writes(0.1),
             job("containerd").writes(60).during(121, 126).flushedAfter(9)),
-        play(
+        scenario(
             "an image pull by podman, whose files are open for a moment only",
             DISK_SLOW,
             "Meanwhile podman (session-4.scope) wrote 80 MB/s",
@@ -85,12 +90,12 @@ class CulpritsTest {
                 .writes(80)
                 .during(127, 999)
                 .in("")),
-        play(
+        scenario(
             "a log shipper whose buffer the kernel writes back half a minute later",
             DISK_STALL,
             "Meanwhile fluentd (container 0123456789ab of pod " + POD + ") wrote 199 MB/s",
             pod("fluentd").writes(200).during(102, 104).flushedAfter(28)),
-        play(
+        scenario(
             "a job of two seconds in each minute",
             DISK_STALL,
             "Meanwhile report (cron.service) wrote 87.7 MB/s",
@@ -98,24 +103,24 @@ class CulpritsTest {
                 .writes(90)
                 .every(60, 2)
                 .during(9, 999)),
-        play(
+        scenario(
             "a replica of a volume that is rebuilt",
             DISK_SLOW,
             "Meanwhile longhorn (container 0123456789ab of pod " + POD + ") wrote 120 MB/s",
             pod("longhorn").writes(120).during(126, 999)),
-        play(
+        scenario(
             "an index of all files, which only reads",
             DISK_SLOW,
             "Meanwhile updatedb (plocate.service) read 150 MB/s from the same device",
             RecordedJob.of("updatedb", "system.slice/plocate.service").reads(150).during(128, 999)),
-        play(
+        scenario(
             "a backup beside a log that is written as fast all day",
             DISK_SLOW,
             "Meanwhile backup (backup.service) wrote 31 MB/s to the same device, 34% of the total,"
                 + " from 01:59:54 to 02:00:06 UTC",
             job("journald").writes(60),
             job("backup").writes(31).during(125, 999)),
-        play(
+        scenario(
             "two jobs at the same time",
             DISK_SLOW,
             "Meanwhile restore (restore.service) wrote 70 MB/s to the same device, 63% of the"
@@ -123,7 +128,7 @@ class CulpritsTest {
                 + " MB/s to it, 36% of the total, from 01:59:57 to 02:00:06 UTC",
             job("import").writes(40).during(128, 999),
             job("restore").writes(70).during(128, 999)),
-        play(
+        scenario(
             "a job that takes half of a disk at its limit",
             DISK_SLOW,
             "Meanwhile newcomer (newcomer.service) wrote 30 MB/s to the same device, 49% of the"
@@ -131,78 +136,78 @@ class CulpritsTest {
             job("journald").writes(60).during(1, 126),
             job("journald").writes(30).during(126, 999),
             job("newcomer").writes(30).during(126, 999)),
-        play(
+        scenario(
             "a job that began with the finding, beside a small one",
             DISK_STALL,
             "Meanwhile untar (untar.service) wrote 150 MB/s to the same device, 99% of the total,"
                 + " from 02:00:00 to 02:00:02 UTC",
             job("logrotate").writes(0.2).during(129, 999),
             job("untar").writes(150).during(131, 999)),
-        play(
+        scenario(
             "a neighbour on another disk",
             DISK_SLOW,
             AS_BEFORE,
             job("innocent").writes(200).during(127, 999).in("/backup/x")),
-        play(
+        scenario(
             "a program that pages in its code",
             DISK_SLOW,
             UNACCOUNTED,
             job("innocent").reads(1.5).during(128, 999)),
-        play("a slow storage below", DISK_STALL, AS_BEFORE),
-        play(
+        scenario("a slow storage below", DISK_STALL, AS_BEFORE),
+        scenario(
             "fstrim, or a large file that is deleted",
             DISK_STALL,
             DISCARDED,
             job("fstrim").discards(5000).during(129, 131)),
-        play(
+        scenario(
             "a backup that deletes the one before",
             DISK_STALL,
             DISCARDED + ". Meanwhile backup (backup.service) wrote 31 MB/s",
             job("rm").discards(10_000).during(124, 125),
             job("backup").writes(31).during(125, 999)),
-        play("as many discards all day", DISK_STALL, AS_BEFORE, job("cache").discards(50)),
-        play(
+        scenario("as many discards all day", DISK_STALL, AS_BEFORE, job("cache").discards(50)),
+        scenario(
             "a deleted WAL file",
             DISK_STALL,
             AS_BEFORE,
             job("purge").discards(64).during(129, 130)),
-        play(
+        scenario(
             "two runs of dd",
             DISK_STALL,
             "Meanwhile dd (dd.service) wrote 100 MB/s",
             job("dd").writes(50).during(126, 999),
             job("dd").writes(50).during(126, 999)),
-        play(
+        scenario(
             "short jobs on both disks, whose files are never seen",
             DISK_STALL,
             "Meanwhile short (short.service) wrote 30 MB/s to the same device, 97% of the total,"
                 + " from 01:59:57 to 02:00:00 UTC",
             job("short").writes(30).during(128, 131).closingFiles(),
             job("innocent").writes(30).during(120, 123).in("/backup/x").closingFiles()),
-        play(
+        scenario(
             "two such jobs that cannot be told apart",
             DISK_STALL,
             UNACCOUNTED,
             job("short").writes(30).during(128, 131).closingFiles(),
             job("innocent").writes(30).during(128, 131).in("/backup/x").closingFiles()),
-        play(
+        scenario(
             "such a job on another disk, while the machine swaps",
             DISK_STALL,
             UNACCOUNTED,
             RecordedJob.of("", "").writes(20).during(127, 999),
             job("innocent").writes(30).during(127, 999).in("/backup/x").closingFiles()),
-        play(
+        scenario(
             "a temporary file that is deleted, before the machine swaps",
             DISK_SLOW,
             "Disk use rose, but no process accounts for it",
             job("innocent").writes(100).during(105, 109).deletedAt(124),
             RecordedJob.of("", "").writes(20).during(127, 999)),
-        play(
+        scenario(
             "a log that is written as fast all day",
             DISK_SLOW,
             AS_BEFORE.replace(", so", " (journald (journald.service) writes 60 MB/s steadily), so"),
             job("journald").writes(60)),
-        play(
+        scenario(
             "a check of the RAID, beside a neighbour on another disk",
             DISK_SLOW,
             "Disk use rose, but no process accounts for it",
@@ -212,7 +217,7 @@ class CulpritsTest {
 
   private static Stream<Arguments> others() {
     return Stream.of(
-        play(
+        scenario(
             "a build that takes the processors",
             CPU_STARVED,
             "Meanwhile cc1plus (session-4.scope) used 1.8 CPUs",
@@ -220,12 +225,12 @@ class CulpritsTest {
                 .burns(1.8)
                 .during(126, 999),
             job("prometheus").burns(0.1)),
-        play(
+        scenario(
             "a job that leaves one of two CPUs idle",
             CPU_STARVED,
             "slow",
             job("kubectl").burns(0.9).during(126, 999)),
-        play(
+        scenario(
             "a pod that takes the memory",
             CPU_STARVED,
             "Meanwhile java (container 0123456789ab of pod " + POD + ") took",
@@ -236,17 +241,17 @@ class CulpritsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("disks")
   void identifiesSourceOfDiskLoad(
-      String play, Cause cause, String sentence, List<RecordedJob> jobs) throws IOException {
+      String scenario, Cause cause, String sentence, List<RecordedJob> jobs) throws IOException {
     assertThat(sentence(cause, jobs)).startsWith(sentence).doesNotContain("innocent", "logrotate");
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("others")
   void identifiesProcessThatUsesCpuOrMemory(
-      String play, Cause cause, String sentence, List<RecordedJob> jobs) throws IOException {
+      String scenario, Cause cause, String sentence, List<RecordedJob> jobs) throws IOException {
     Evidence memory = new Evidence("memory_pressure_ratio", 0.3, "/proc/pressure/memory");
 
-    assertThat(sentence(cause, jobs, play.contains("memory") ? List.of(memory) : List.of()))
+    assertThat(sentence(cause, jobs, scenario.contains("memory") ? List.of(memory) : List.of()))
         .startsWith(sentence)
         .doesNotContain("prometheus", "kubectl");
   }
@@ -290,9 +295,7 @@ class CulpritsTest {
     return text.replaceFirst("^slow\\. ", "");
   }
 
-  /**
-   * Returns the disk and CPU activity that a job causes in the given second.
-   */
+  /** Returns the disk and CPU activity that a job causes in the given second. */
   private static Amounts atDevice(RecordedJob job, int second) {
     Amounts now = job.at(second);
     return new Amounts(

@@ -21,9 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests a member whose WAL is on vda and whose database is on vdb.
- */
+/** Tests a member whose WAL is on vda and whose database is on vdb. */
 class MemberUsersTest {
 
   private static final long SECOND = 1_000_000_000L;

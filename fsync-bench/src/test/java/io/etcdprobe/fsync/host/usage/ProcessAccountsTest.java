@@ -13,16 +13,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests a process that logs to etcd's disk and writes its data to another disk.
- */
+/** Tests a process that logs to etcd's disk and writes its data to another disk. */
 class ProcessAccountsTest {
 
   private static final long MINUTE = 60_000_000_000L;
 
-  /**
-   * Growth of the log's file position per minute, at 40 kB/s.
-   */
+  /** Growth of the log's file position per minute, at 40 kB/s. */
   private static final long LOG = 2_400_000;
 
   private static final long DATA = 900_000_000;
@@ -33,7 +29,8 @@ class ProcessAccountsTest {
   /**
    * The process writes its data twice, an hour apart.
    *
-   * @param logged the bytes written to the log per minute. The file position also moves if the process only reads
+   * @param logged the bytes written to the log per minute. The file position also moves if the
+   *     process only reads
    */
   @ParameterizedTest
   @ValueSource(longs = {LOG, 0})

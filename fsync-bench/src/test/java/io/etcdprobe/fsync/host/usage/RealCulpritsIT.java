@@ -41,7 +41,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs real jobs, each on its own volume alongside a small steady writer. All scenarios run at the same time, so each has the others as unrelated neighbors. A finding starts 4s after the jobs.
+ * Runs real jobs, each on its own volume alongside a small steady writer. All scenarios run at the
+ * same time, so each has the others as unrelated neighbors. A finding starts 4s after the jobs.
  */
 class RealCulpritsIT {
 
@@ -51,7 +52,9 @@ class RealCulpritsIT {
   private static final Path GROUPS = Path.of("/sys/fs/cgroup/blkio");
 
   /**
-   * Shell functions for every job. "pause" starts no process and fails once the test has ended. "blocks NAME SIZE" runs dd under that name and writes five blocks per second by padding each input line to a block.
+   * Shell functions for every job. "pause" starts no process and fails once the test has ended.
+   * "blocks NAME SIZE" runs dd under that name and writes five blocks per second by padding each
+   * input line to a block.
    */
   private static final String PRELUDE =
       """
@@ -64,7 +67,7 @@ class RealCulpritsIT {
   /**
    * The scenarios. Each has one script for the initial quiet period and one that starts after it.
    */
-  private enum Play {
+  private enum Scenario {
     NIGHTLY_BACKUP(Cause.DISK_SLOW, "", "blocks nightly-backup 512K"),
     IMAGE_PULL(
         Cause.DISK_SLOW,
@@ -94,7 +97,7 @@ class RealCulpritsIT {
     private final String calm;
     private final String script;
 
-    Play(Cause cause, String calm, String script) {
+    Scenario(Cause cause, String calm, String script) {
       this.cause = cause;
       this.calm = calm;
       this.script = script;
@@ -105,35 +108,35 @@ class RealCulpritsIT {
     }
   }
 
-  private static final Set<Play> UNITS =
-      Set.of(Play.NIGHTLY_BACKUP, Play.IMAGE_PULL, Play.SHORT_JOB);
+  private static final Set<Scenario> UNITS =
+      Set.of(Scenario.NIGHTLY_BACKUP, Scenario.IMAGE_PULL, Scenario.SHORT_JOB);
 
   @TempDir static Path directory;
 
   @TempDir(factory = MemoryDirectory.class)
   static Path images;
 
-  private static final Map<Play, Finding> FOUND = new ConcurrentHashMap<>();
+  private static final Map<Scenario, Finding> FOUND = new ConcurrentHashMap<>();
 
   @BeforeAll
   @Timeout(120)
-  static void playAll() throws Exception {
-    Map<Play, LoopVolume> volumes = new EnumMap<>(Play.class);
+  static void runAllScenarios() throws Exception {
+    Map<Scenario, LoopVolume> volumes = new EnumMap<>(Scenario.class);
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
-      List<Callable<Finding>> plays = new ArrayList<>();
-      for (Play play : Play.values()) {
-        Path folder = Files.createDirectory(images.resolve(play.job()));
-        LoopVolume volume = LoopVolume.create(folder, 1L << 30, "noinit_itable");
+      List<Callable<Finding>> runs = new ArrayList<>();
+      for (Scenario scenario : Scenario.values()) {
+        Path imageDirectory = Files.createDirectory(images.resolve(scenario.job()));
+        LoopVolume volume = LoopVolume.create(imageDirectory, 1L << 30, "noinit_itable");
         Require.that(volume != null, "root, loop devices and mkfs.ext4");
-        volumes.put(play, volume);
+        volumes.put(scenario, volume);
         Path path = Objects.requireNonNull(volume).path();
         // The kernel names a process after the link that was used to start it.
-        Files.createSymbolicLink(directory.resolve(play.job()), Path.of("/bin/bash"));
-        plays.add(() -> play(play, path));
+        Files.createSymbolicLink(directory.resolve(scenario.job()), Path.of("/bin/bash"));
+        runs.add(() -> scenario(scenario, path));
       }
-      Iterator<Future<Finding>> results = threads.invokeAll(plays).iterator();
-      for (Play play : Play.values()) {
-        FOUND.put(play, results.next().get());
+      Iterator<Future<Finding>> results = threads.invokeAll(runs).iterator();
+      for (Scenario scenario : Scenario.values()) {
+        FOUND.put(scenario, results.next().get());
       }
     } finally {
       for (LoopVolume volume : volumes.values()) {
@@ -158,21 +161,21 @@ class RealCulpritsIT {
     return builder.start();
   }
 
-  private static Finding play(Play play, Path volume) throws Exception {
-    Path group = GROUPS.resolve(play.job() + ".service");
-    boolean unit = UNITS.contains(play) && Files.isWritable(GROUPS);
+  private static Finding scenario(Scenario scenario, Path volume) throws Exception {
+    Path group = GROUPS.resolve(scenario.job() + ".service");
+    boolean unit = UNITS.contains(scenario) && Files.isWritable(GROUPS);
     List<Process> jobs = new ArrayList<>();
     try {
       String enter = unit ? "echo $$ > " + Files.createDirectories(group) + "/cgroup.procs; " : "";
       jobs.add(job("bash", volume, "blocks steady 4K"));
-      jobs.add(job("bash", volume, play.calm));
+      jobs.add(job("bash", volume, scenario.calm));
       Process job =
           job(
-              directory.resolve(play.job()).toString(),
+              directory.resolve(scenario.job()).toString(),
               volume,
-              enter + "read || exit; SECONDS=0; " + play.script);
+              enter + "read || exit; SECONDS=0; " + scenario.script);
       jobs.add(job);
-      return watch(play, volume, job);
+      return watch(scenario, volume, job);
     } finally {
       for (Process job : jobs) {
         job.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -188,10 +191,10 @@ class RealCulpritsIT {
   /**
    * Samples the machine every second. After the quiet period, sends the job a newline to start it.
    */
-  private static Finding watch(Play play, Path volume, Process job) throws Exception {
+  private static Finding watch(Scenario scenario, Path volume, Process job) throws Exception {
     // Other processes on the machine may use more memory, so the memory scenario sees only this
     // test's processes.
-    boolean memory = play == Play.FEEDER;
+    boolean memory = scenario == Scenario.FEEDER;
     Path own = Files.createDirectories(directory.resolve("proc"));
     UsageReader reader =
         memory ? new UsageReader(own, Path.of("/sys"), own, own, () -> 0) : new UsageReader();
@@ -221,7 +224,7 @@ class RealCulpritsIT {
         Instant now = Instant.now();
         since = now.isBefore(since) ? now : since;
         Finding raw =
-            new Finding("m1", play.cause, Severity.WARNING, since, "slow", evidence, "")
+            new Finding("m1", scenario.cause, Severity.WARNING, since, "slow", evidence, "")
                 .withLatestStall(new StallPeriod(since.minusSeconds(1), now));
         finding = reader.complete(report(now, raw), "m1", System.nanoTime()).findings().getFirst();
       }
@@ -235,10 +238,10 @@ class RealCulpritsIT {
     }
   }
 
-  private static Finding found(Play play) {
+  private static Finding found(Scenario scenario) {
     assumeTrue(
-        !UNITS.contains(play) || Files.isWritable(GROUPS), "needs control groups of version 1");
-    return Objects.requireNonNull(FOUND.get(play));
+        !UNITS.contains(scenario) || Files.isWritable(GROUPS), "needs control groups of version 1");
+    return Objects.requireNonNull(FOUND.get(scenario));
   }
 
   private static WatchReport report(Instant now, Finding finding) {
@@ -262,7 +265,7 @@ class RealCulpritsIT {
 
   @Test
   void identifiesBackupProcessAndItsUnit() {
-    Finding found = found(Play.NIGHTLY_BACKUP);
+    Finding found = found(Scenario.NIGHTLY_BACKUP);
 
     assertThat(names(found)).containsExactly("nightly-backup");
     Contributor backup = found.contributors().getFirst();
@@ -276,7 +279,7 @@ class RealCulpritsIT {
 
   @Test
   void identifiesImagePullOfManySmallFiles() {
-    Finding found = found(Play.IMAGE_PULL);
+    Finding found = found(Scenario.IMAGE_PULL);
 
     assertThat(found.text()).contains("image-pull");
     assertThat(names(found)).hasSize(1);
@@ -284,21 +287,21 @@ class RealCulpritsIT {
 
   @Test
   void identifiesWriterWhoseDataIsFlushedLater() {
-    Finding found = found(Play.LOG_SHIPPER);
+    Finding found = found(Scenario.LOG_SHIPPER);
 
     assertThat(names(found)).as(found.text()).containsExactly("log-shipper");
   }
 
   @Test
   void identifiesShortJobThatRunsEveryFewSeconds() {
-    Finding found = found(Play.SHORT_JOB);
+    Finding found = found(Scenario.SHORT_JOB);
 
     assertThat(found.text()).contains("short-job");
   }
 
   @Test
   void ignoresProcessThatWritesToAnotherDisk() {
-    Finding found = found(Play.INNOCENT);
+    Finding found = found(Scenario.INNOCENT);
 
     assertThat(found.contributors()).isEmpty();
     assertThat(found.text())
@@ -309,35 +312,35 @@ class RealCulpritsIT {
 
   @Test
   void identifiesNewJobAndIgnoresLongRunningOne() {
-    Finding found = found(Play.NEWCOMER);
+    Finding found = found(Scenario.NEWCOMER);
 
     assertThat(names(found)).containsExactly("newcomer");
   }
 
   @Test
   void blamesNoProcessForDeletedFile() {
-    Finding found = found(Play.DELETION);
+    Finding found = found(Scenario.DELETION);
 
     assertThat(found.contributors()).isEmpty();
   }
 
   @Test
   void identifiesProcessThatSaturatesCpus() {
-    Finding found = found(Play.BURNER);
+    Finding found = found(Scenario.BURNER);
 
     assertThat(names(found)).contains("burner");
   }
 
   @Test
   void identifiesProcessThatConsumesMemory() {
-    Finding found = found(Play.FEEDER);
+    Finding found = found(Scenario.FEEDER);
 
     assertThat(names(found).getFirst()).isEqualTo("tail");
   }
 
   @Test
   void reportsDiscardsCausedByFstrim() {
-    Finding found = found(Play.TRIM);
+    Finding found = found(Scenario.TRIM);
 
     assertThat(found.text())
         .startsWith("slow. The disk discarded ")

@@ -3,7 +3,8 @@ package io.etcdprobe.fsync.host.usage;
 import io.etcdprobe.core.attribution.host.Amounts;
 
 /**
- * Simulates a process on a {@link RecordedMachine} that uses a fixed amount of resources in each second that it is active.
+ * Simulates a process on a {@link RecordedMachine} that uses a fixed amount of resources in each
+ * second that it is active.
  */
 final class RecordedJob {
 
@@ -53,16 +54,14 @@ final class RecordedJob {
     return second >= from && second < to ? discarded : 0;
   }
 
-  /**
-   * Makes the job's file appear closed at every scan. The job has access to both disks.
-   */
+  /** Makes the job's file appear closed at every scan. The job has access to both disks. */
   RecordedJob closingFiles() {
     closesFiles = true;
     return this;
   }
 
-  RecordedJob burns(double processors) {
-    each = each.plus(new Amounts(0, 0, Math.round(processors * 1e9), 0));
+  RecordedJob burns(double cpus) {
+    each = each.plus(new Amounts(0, 0, Math.round(cpus * 1e9), 0));
     return this;
   }
 
@@ -72,7 +71,8 @@ final class RecordedJob {
   }
 
   /**
-   * Sets the job's open file, or none if the path is empty. Files below /backup are on another disk.
+   * Sets the job's open file, or none if the path is empty. Files below /backup are on another
+   * disk.
    */
   RecordedJob in(String path) {
     file = path;
@@ -88,26 +88,20 @@ final class RecordedJob {
     return this;
   }
 
-  /**
-   * Makes the job active only for the first {@code busy} seconds of each period.
-   */
+  /** Makes the job active only for the first {@code busy} seconds of each period. */
   RecordedJob every(int seconds, int busy) {
     period = seconds;
     active = busy;
     return this;
   }
 
-  /**
-   * Delays the kernel's writeback of the job's pages by the given number of seconds.
-   */
+  /** Delays the kernel's writeback of the job's pages by the given number of seconds. */
   RecordedJob flushedAfter(int seconds) {
     delay = seconds;
     return this;
   }
 
-  /**
-   * Deletes the job's file in the given second, before the kernel writes it to disk.
-   */
+  /** Deletes the job's file in the given second, before the kernel writes it to disk. */
   RecordedJob deletedAt(int second) {
     delay = 1000;
     deleted = second;
@@ -129,9 +123,7 @@ final class RecordedJob {
     return second >= from;
   }
 
-  /**
-   * Returns the job's resource usage in the given second.
-   */
+  /** Returns the job's resource usage in the given second. */
   Amounts at(int second) {
     return second >= from && second < to && (second - from) % period < active ? each : Amounts.NONE;
   }

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Builds fake directory trees for /proc, /sys, the cgroups and /var/log, with two disks named vda and vdb.
+ * Builds fake directory trees for /proc, /sys, the cgroups and /var/log, with two disks named vda
+ * and vdb.
  */
 final class RecordedMachine {
 
@@ -80,24 +81,23 @@ final class RecordedMachine {
   }
 
   /**
-   * Creates or updates a process with the given total written bytes and CPU ticks. It started 1000s after boot.
+   * Creates or updates a process with the given total written bytes and CPU ticks. It started 1000s
+   * after boot.
    */
   void process(int pid, String name, int parent, long written, long ticks) throws IOException {
     process(pid, name, parent, 0, new Amounts(written, 0, 10_000_000 * ticks, 1 << 20));
   }
 
-  /**
-   * Creates or updates a process with the given total resource usage.
-   */
+  /** Creates or updates a process with the given total resource usage. */
   void process(int pid, String name, int parent, Amounts used) throws IOException {
     process(pid, name, parent, 0, used);
   }
 
   private void process(int pid, String name, int parent, long flags, Amounts used)
       throws IOException {
-    Path folder = proc.resolve(Integer.toString(pid));
+    Path directory = proc.resolve(Integer.toString(pid));
     write(
-        folder.resolve("stat"),
+        directory.resolve("stat"),
         "%d (%s) S %d 1 1 0 -1 %d 0 0 0 0 %d 0 0 0 20 0 1 0 100000 0 %d 0\n"
             .formatted(
                 pid,
@@ -107,18 +107,16 @@ final class RecordedMachine {
                 used.processorNanos() / 10_000_000,
                 used.memoryBytes() / 4096));
     write(
-        folder.resolve("io"),
+        directory.resolve("io"),
         "rchar: 1\nread_bytes: %d\nwrite_bytes: %d\n"
             .formatted(used.readBytes(), used.writtenBytes()));
-    if (!Files.exists(folder.resolve("fdinfo"))) {
-      write(folder.resolve("mountinfo"), MOUNTS);
-      Files.createDirectories(folder.resolve("fdinfo"));
+    if (!Files.exists(directory.resolve("fdinfo"))) {
+      write(directory.resolve("mountinfo"), MOUNTS);
+      Files.createDirectories(directory.resolve("fdinfo"));
     }
   }
 
-  /**
-   * Adds the byte count and the number of write calls to a process's I/O counters.
-   */
+  /** Adds the byte count and the number of write calls to a process's I/O counters. */
   void calls(int pid, long bytes, long calls) throws IOException {
     Path io = proc.resolve(pid + "/io");
     write(io, "wchar: %d\nsyscw: %d\n".formatted(bytes, calls) + Files.readString(io));
@@ -128,9 +126,7 @@ final class RecordedMachine {
     write(proc.resolve(pid + "/cgroup"), lines);
   }
 
-  /**
-   * Gives a process a file that is open for writing.
-   */
+  /** Gives a process a file that is open for writing. */
   void writes(int pid, String path) throws IOException {
     writes(pid, 3, path, 0);
   }
@@ -142,9 +138,7 @@ final class RecordedMachine {
     opens(pid, descriptor, path, position, "0100001");
   }
 
-  /**
-   * Gives a process a file that is open for reading.
-   */
+  /** Gives a process a file that is open for reading. */
   void reads(int pid, String path) throws IOException {
     opens(pid, 3, path, 0, "0100000");
   }
@@ -161,8 +155,8 @@ final class RecordedMachine {
     Files.createSymbolicLink(link, Path.of(path));
   }
 
-  void remove(Path folder) throws IOException {
-    try (Stream<Path> tree = Files.walk(folder)) {
+  void remove(Path directory) throws IOException {
+    try (Stream<Path> tree = Files.walk(directory)) {
       for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(path);
       }
@@ -170,15 +164,14 @@ final class RecordedMachine {
   }
 
   /**
-   * Simulates one second in which vda writes the given bytes and the CPUs are busy for the given time.
+   * Simulates one second in which vda writes the given bytes and the CPUs are busy for the given
+   * time.
    */
-  HostReading second(long bytes, long processorNanos) throws IOException {
-    return second(new Amounts(bytes, 0, processorNanos, 0));
+  HostReading second(long bytes, long cpuNanos) throws IOException {
+    return second(new Amounts(bytes, 0, cpuNanos, 0));
   }
 
-  /**
-   * Simulates one second with the given disk writes, disk reads and CPU time.
-   */
+  /** Simulates one second with the given disk writes, disk reads and CPU time. */
   HostReading second(Amounts used) throws IOException {
     written += used.writtenBytes();
     read += used.readBytes();
@@ -196,9 +189,7 @@ final class RecordedMachine {
         new Device(device, 1, written, 1, null, null, 1));
   }
 
-  /**
-   * Sets the number of dirty bytes that the kernel still has to write to either disk.
-   */
+  /** Sets the number of dirty bytes that the kernel still has to write to either disk. */
   void dirty(long bytes) throws IOException {
     write(
         proc.resolve("meminfo"),
@@ -206,9 +197,7 @@ final class RecordedMachine {
             .formatted(bytes / 1024));
   }
 
-  /**
-   * Makes vda discard the given number of bytes in the next second.
-   */
+  /** Makes vda discard the given number of bytes in the next second. */
   void discards(long bytes) {
     discarded += bytes;
   }

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests with fake files laid out like those of real kernels, systemd and container runtimes, while a job writes.
+ * Tests with fake files laid out like those of real kernels, systemd and container runtimes, while
+ * a job writes.
  */
 class UsageReaderTest {
 
@@ -34,7 +35,8 @@ class UsageReaderTest {
   private static final Instant START = Instant.parse("2026-12-21T02:00:00Z");
 
   /**
-   * The second in which the job starts. The next constant is the second of the member's first stall.
+   * The second in which the job starts. The next constant is the second of the member's first
+   * stall.
    */
   private static final int BEGIN = 60;
 
@@ -46,9 +48,7 @@ class UsageReaderTest {
   @TempDir Path root;
   private RecordedMachine machine;
 
-  /**
-   * Updates the fake files for each simulated second.
-   */
+  /** Updates the fake files for each simulated second. */
   private interface Job {
     void after(int seconds) throws IOException;
   }
@@ -61,13 +61,14 @@ class UsageReaderTest {
   }
 
   /**
-   * Simulates a quiet minute followed by 10s of the job, and returns the text that is added to a finding.
+   * Simulates a quiet minute followed by 10s of the job, and returns the text that is added to a
+   * finding.
    */
-  private String play(Cause cause, Job job) throws IOException {
-    return play(cause, machine.reader(), job);
+  private String simulate(Cause cause, Job job) throws IOException {
+    return simulate(cause, machine.reader(), job);
   }
 
-  private String play(Cause cause, UsageReader reader, Job job) throws IOException {
+  private String simulate(Cause cause, UsageReader reader, Job job) throws IOException {
     String text = "";
     for (int second = 1; second <= BEGIN + 10; second++) {
       int since = Math.max(0, second - BEGIN);
@@ -108,7 +109,7 @@ class UsageReaderTest {
   @Test
   void reportsThatProcessWithTooManyFilesWasNotExamined() throws IOException {
     String found =
-        play(
+        simulate(
             Cause.DISK_SLOW,
             seconds -> {
               machine.process(20, "backup", 1, seconds * BYTES, 0);
@@ -123,7 +124,8 @@ class UsageReaderTest {
   }
 
   /**
-   * Simulates a process that writes at a fixed rate, with separate values for the kernel's counter and its write calls.
+   * Simulates a process that writes at a fixed rate, with separate values for the kernel's counter
+   * and its write calls.
    */
   private void writer(int pid, String name, int seconds, long counted, long bytes, long calls)
       throws IOException {
@@ -133,14 +135,12 @@ class UsageReaderTest {
     machine.writes(pid, "/var/" + name);
   }
 
-  /**
-   * Linux counts a whole 2 MB folio for each 4 KiB that these databases overwrite.
-   */
+  /** Linux counts a whole 2 MB folio for each 4 KiB that these databases overwrite. */
   @ParameterizedTest
   @ValueSource(ints = {1, 12})
   void identifiesBackupDespiteDatabasesWithInflatedCounters(int databases) throws IOException {
     String found =
-        play(
+        simulate(
             Cause.DISK_SLOW,
             seconds -> {
               for (int i = 0; i < databases; i++) {
@@ -155,20 +155,21 @@ class UsageReaderTest {
 
   @Test
   void identifiesWriterThatUsesMappedMemoryOrAsynchronousIo() throws IOException {
-    assertThat(play(Cause.DISK_SLOW, seconds -> writer(20, "qemu", seconds, BYTES, 800, 100)))
+    assertThat(simulate(Cause.DISK_SLOW, seconds -> writer(20, "qemu", seconds, BYTES, 800, 100)))
         .startsWith("Meanwhile qemu wrote 30 MB/s");
   }
 
   @Test
   void ignoresWriteCounterFarAboveWhatDiskReceived() throws IOException {
-    assertThat(play(Cause.DISK_SLOW, seconds -> writer(20, "db", seconds, 10 * BYTES, 4096, 150)))
+    assertThat(
+            simulate(Cause.DISK_SLOW, seconds -> writer(20, "db", seconds, 10 * BYTES, 4096, 150)))
         .isEqualTo("Disk use rose, but no process accounts for it");
   }
 
   @Test
   void identifiesProcessAndItsUnit() throws IOException {
     String found =
-        play(
+        simulate(
             Cause.DISK_SLOW,
             seconds -> {
               if (seconds > 0) {
@@ -184,13 +185,11 @@ class UsageReaderTest {
                 + " total, from 02:01:00 to 02:01:10 UTC");
   }
 
-  /**
-   * systemd and container runtimes move a process to its cgroup after starting it.
-   */
+  /** systemd and container runtimes move a process to its cgroup after starting it. */
   @Test
   void reportsCurrentUnitOfProcessThatMovedAfterFirstScan() throws IOException {
     String found =
-        play(
+        simulate(
             Cause.DISK_SLOW,
             seconds -> {
               if (seconds > 0) {
@@ -206,14 +205,12 @@ class UsageReaderTest {
         .doesNotContain("containerd");
   }
 
-  /**
-   * The two disks together receive twice as many bytes as the processes write.
-   */
+  /** The two disks together receive twice as many bytes as the processes write. */
   @Test
   void countsWriteToMirrorOnlyOnce() throws IOException {
     machine.mirror();
     String found =
-        play(
+        simulate(
             Cause.DISK_SLOW,
             seconds -> {
               machine.process(20, "backup", 1, seconds * BYTES / 2, 0);
@@ -227,7 +224,7 @@ class UsageReaderTest {
   @Test
   void ignoresProcessThatWritesToAnotherDisk() throws IOException {
     String found =
-        play(
+        simulate(
             Cause.DISK_SLOW,
             seconds -> {
               machine.process(20, "innocent", 1, seconds * 10 * BYTES, 0);
@@ -242,7 +239,7 @@ class UsageReaderTest {
     machine.process(30, "bash", 1, 0, 0);
     machine.writes(30, "/var/log/x");
     String found =
-        play(
+        simulate(
             Cause.DISK_SLOW,
             seconds -> {
               if (seconds > 0 && seconds < 9) {
@@ -260,7 +257,7 @@ class UsageReaderTest {
   @Test
   void identifiesProcessThatUsesCpus() throws IOException {
     String found =
-        play(
+        simulate(
             Cause.CPU_STARVED,
             seconds -> {
               machine.process(20, "stress", 1, 0, seconds * 190L);
@@ -273,9 +270,7 @@ class UsageReaderTest {
                 + " 02:01:10 UTC");
   }
 
-  /**
-   * Hides the processes, as in a pod that sees the host's cgroups but cannot read /proc/PID/io.
-   */
+  /** Hides the processes, as in a pod that sees the host's cgroups but cannot read /proc/PID/io. */
   private void hideProcesses() throws IOException {
     machine.remove(machine.proc.resolve("2"));
     machine.remove(machine.proc.resolve("10"));
@@ -293,7 +288,7 @@ class UsageReaderTest {
         machine.logs.resolve("containers/nightly-1_jobs_backup-" + CONTAINER + ".log"),
         Path.of("/var/log/pods/x"));
     String found =
-        play(
+        simulate(
             Cause.DISK_SLOW,
             seconds -> {
               String stat =
@@ -311,9 +306,7 @@ class UsageReaderTest {
                 + " 100% of the total, from 02:01:00 to 02:01:10 UTC");
   }
 
-  /**
-   * On a cgroup v1 host, v2 may also be mounted, but only for systemd's own use.
-   */
+  /** On a cgroup v1 host, v2 may also be mounted, but only for systemd's own use. */
   @Test
   void identifiesUnitFromCgroupV1Counters() throws IOException {
     hideProcesses();
@@ -323,7 +316,7 @@ class UsageReaderTest {
     Path blkio = machine.groups.resolve("blkio");
     RecordedMachine.write(blkio.resolve("release_agent"), "");
     String found =
-        play(
+        simulate(
             Cause.DISK_SLOW,
             seconds ->
                 RecordedMachine.write(
@@ -337,16 +330,14 @@ class UsageReaderTest {
                 + " 02:01:00 to 02:01:10 UTC");
   }
 
-  /**
-   * systemd enables I/O accounting for units only on request.
-   */
+  /** systemd enables I/O accounting for units only on request. */
   @Test
   void reportsSliceWhenItsUnitsHaveNoIoAccounting() throws IOException {
     hideProcesses();
     RecordedMachine.write(machine.groups.resolve("cgroup.controllers"), "cpu io memory\n");
     Path slice = machine.groups.resolve("system.slice");
     String found =
-        play(
+        simulate(
             Cause.DISK_SLOW,
             seconds -> {
               RecordedMachine.write(
@@ -363,7 +354,7 @@ class UsageReaderTest {
     RecordedMachine.write(machine.groups.resolve("cgroup.controllers"), "cpu io memory\n");
     RecordedMachine.write(machine.groups.resolve("cgroup.type"), "domain\n");
 
-    assertThat(play(Cause.DISK_SLOW, seconds -> {}))
+    assertThat(simulate(Cause.DISK_SLOW, seconds -> {}))
         .isEqualTo(
             "Disk use rose, but no process accounts for it (etcd-probe cannot read all processes)");
   }
@@ -377,12 +368,13 @@ class UsageReaderTest {
     RecordedMachine.write(machine.proc.resolve("42/stat"), "42 (x) S");
     RecordedMachine.write(machine.proc.resolve("uptime"), "?");
 
-    assertThat(play(Cause.DISK_SLOW, seconds -> {}))
+    assertThat(simulate(Cause.DISK_SLOW, seconds -> {}))
         .isEqualTo("Disk use rose, but no process accounts for it");
   }
 
   /**
-   * The /proc directories of other users' processes are unreadable with hidepid=1, and missing with hidepid=2.
+   * The /proc directories of other users' processes are unreadable with hidepid=1, and missing with
+   * hidepid=2.
    */
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
@@ -394,11 +386,12 @@ class UsageReaderTest {
       Files.createDirectory(machine.proc.resolve("10"));
     }
 
-    assertThat(play(Cause.DISK_SLOW, seconds -> {})).isEqualTo(NOT_ALL);
+    assertThat(simulate(Cause.DISK_SLOW, seconds -> {})).isEqualTo(NOT_ALL);
   }
 
   /**
-   * Simulates a job whose /proc/PID/io is unreadable. The file is deleted instead, because root can open a file of any mode.
+   * Simulates a job whose /proc/PID/io is unreadable. The file is deleted instead, because root can
+   * open a file of any mode.
    */
   private void jobOfAnotherUser(int seconds) throws IOException {
     machine.process(20, "backup", 1, seconds * BYTES, seconds * 190L);
@@ -408,12 +401,12 @@ class UsageReaderTest {
 
   @Test
   void reportsLimitedVisibilityWhenIoCountersAreUnreadable() throws IOException {
-    assertThat(play(Cause.DISK_SLOW, this::jobOfAnotherUser)).isEqualTo(NOT_ALL);
+    assertThat(simulate(Cause.DISK_SLOW, this::jobOfAnotherUser)).isEqualTo(NOT_ALL);
   }
 
   @Test
   void identifiesCpuConsumerWhoseIoCountersAreUnreadable() throws IOException {
-    assertThat(play(Cause.CPU_STARVED, this::jobOfAnotherUser))
+    assertThat(simulate(Cause.CPU_STARVED, this::jobOfAnotherUser))
         .startsWith("Meanwhile backup used 1.9 CPUs");
   }
 
@@ -426,11 +419,12 @@ class UsageReaderTest {
           group.resolve("blkio.throttle.io_service_bytes_recursive"), "Total 0\n");
     }
 
-    assertThat(play(Cause.DISK_SLOW, this::jobOfAnotherUser)).isEqualTo(NOT_ALL);
+    assertThat(simulate(Cause.DISK_SLOW, this::jobOfAnotherUser)).isEqualTo(NOT_ALL);
   }
 
   /**
-   * The reader calls the cost supplier between reading the totals and scanning the processes. The job writes at that moment.
+   * The reader calls the cost supplier between reading the totals and scanning the processes. The
+   * job writes at that moment.
    */
   @Test
   void identifiesProcessThatWroteDuringScan() throws IOException {
@@ -452,17 +446,15 @@ class UsageReaderTest {
     UsageReader reader =
         new UsageReader(machine.proc, machine.sys, machine.groups, machine.logs, cost);
 
-    assertThat(play(Cause.DISK_SLOW, reader, seconds -> second.incrementAndGet()))
+    assertThat(simulate(Cause.DISK_SLOW, reader, seconds -> second.incrementAndGet()))
         .startsWith("Meanwhile shipper wrote");
   }
 
-  /**
-   * The container's main process exited before any scan saw it.
-   */
+  /** The container's main process exited before any scan saw it. */
   @Test
   void blamesPodInsteadOfShimThatReapedItsProcess() throws IOException {
     String found =
-        play(
+        simulate(
             Cause.DISK_SLOW,
             seconds -> {
               shim(seconds * BYTES);
@@ -483,7 +475,7 @@ class UsageReaderTest {
   void reportsPodDeletionWhileShimIsBlockedInUnmount() throws IOException {
     String umount = System.getProperty("os.arch").equals("amd64") ? "166" : "39";
     String found =
-        play(
+        simulate(
             Cause.DISK_STALL,
             seconds -> {
               shim(0);
@@ -506,7 +498,7 @@ class UsageReaderTest {
   })
   void distinguishesImagePullFromContainerLogs(String file, String name) throws IOException {
     String found =
-        play(
+        simulate(
             Cause.DISK_SLOW,
             seconds -> {
               machine.process(20, "containerd", 1, seconds * BYTES, 0);

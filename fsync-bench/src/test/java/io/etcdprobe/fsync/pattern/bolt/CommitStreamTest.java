@@ -17,8 +17,8 @@ class CommitStreamTest {
 
   @ParameterizedTest
   @CsvSource({"512,1,4096", "512,15,4096", "2300,2,4096", "100,10,4096", "2300,15,65536"})
-  void writesOnlyAFewPagesPerCommitOnQuietCluster(
-      int payload, int proposals, int pageBytes) throws Exception {
+  void writesOnlyAFewPagesPerCommitOnQuietCluster(int payload, int proposals, int pageBytes)
+      throws Exception {
     try (Workspace workspace = Workspace.open(directory);
         CommitStream stream =
             new CommitStream(workspace.root(), payload, new SplittableRandom(1), pageBytes)) {

@@ -53,9 +53,7 @@ class RecordEncoderIT {
     assertThat(at).isEqualTo(ours.length);
   }
 
-  /**
-   * Returns the records of the first segment.
-   */
+  /** Returns the records of the first segment. */
   private static List<WalReader.Record> records(Path wal) throws IOException {
     try (Stream<Path> segments = Files.list(wal)) {
       Path first =

@@ -17,7 +17,8 @@ final class WalReader {
 
   record Record(int type, byte[] data, byte[] framed) {
     /**
-     * Returns the protobuf varint field with the given number from the record's data, or 0 if it is missing.
+     * Returns the protobuf varint field with the given number from the record's data, or 0 if it is
+     * missing.
      */
     long field(int number) {
       ByteBuffer buffer = ByteBuffer.wrap(data);
@@ -64,9 +65,7 @@ final class WalReader {
     return records;
   }
 
-  /**
-   * Reads one more segment, continuing the checksum chain.
-   */
+  /** Reads one more segment, continuing the checksum chain. */
   WalReader read(Path segment) throws IOException {
     ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(segment)).order(ByteOrder.LITTLE_ENDIAN);
     while (file.remaining() >= 8) {

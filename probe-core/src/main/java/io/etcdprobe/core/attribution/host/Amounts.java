@@ -10,14 +10,10 @@ package io.etcdprobe.core.attribution.host;
  */
 public record Amounts(long writtenBytes, long readBytes, long processorNanos, long memoryBytes) {
 
-  /**
-   * Zero usage of every resource.
-   */
+  /** Zero usage of every resource. */
   public static final Amounts NONE = new Amounts(0, 0, 0, 0);
 
-  /**
-   * Returns the sum of these amounts and the other amounts.
-   */
+  /** Returns the sum of these amounts and the other amounts. */
   public Amounts plus(Amounts other) {
     return new Amounts(
         writtenBytes + other.writtenBytes,
@@ -26,15 +22,14 @@ public record Amounts(long writtenBytes, long readBytes, long processorNanos, lo
         memoryBytes + other.memoryBytes);
   }
 
-  /**
-   * Returns these amounts with the opposite sign, for subtraction.
-   */
+  /** Returns these amounts with the opposite sign, for subtraction. */
   public Amounts negated() {
     return new Amounts(-writtenBytes, -readBytes, -processorNanos, -memoryBytes);
   }
 
   /**
-   * Returns the increase since an earlier total. A disk or CPU counter that decreased was reset, and counts as zero.
+   * Returns the increase since an earlier total. A disk or CPU counter that decreased was reset,
+   * and counts as zero.
    */
   public Amounts since(Amounts earlier) {
     return new Amounts(
@@ -44,9 +39,7 @@ public record Amounts(long writtenBytes, long readBytes, long processorNanos, lo
         memoryBytes - earlier.memoryBytes);
   }
 
-  /**
-   * Returns the amount of one resource, in bytes or in nanoseconds of CPU time.
-   */
+  /** Returns the amount of one resource, in bytes or in nanoseconds of CPU time. */
   double of(Resource resource) {
     return switch (resource) {
       case DISK -> (double) writtenBytes + readBytes;

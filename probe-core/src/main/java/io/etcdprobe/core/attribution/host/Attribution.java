@@ -4,44 +4,34 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The accounts that used more of a resource during a stall than in the stall-free periods before it.
+ * The accounts that used more of a resource during a stall than in the stall-free periods before
+ * it.
  *
  * @param state the kind of result
- * @param users the accounts whose usage rose, largest increase first, at most {@link #MOST}. For {@link State#AS_BEFORE}, the account that constantly uses most of the resource, if there is one
+ * @param users the accounts whose usage rose, largest increase first, at most {@link #MAX_USERS}.
+ *     For {@link State#AS_BEFORE}, the account that constantly uses most of the resource, if there
+ *     is one
  */
 record Attribution(State state, List<User> users) {
-  /**
-   * The maximum number of accounts to name, because a longer list identifies no clear cause.
-   */
-  static final int MOST = 3;
+  /** The maximum number of accounts to name, because a longer list identifies no clear cause. */
+  static final int MAX_USERS = 3;
 
-  /**
-   * The possible outcomes of an attribution.
-   */
+  /** The possible outcomes of an attribution. */
   enum State {
-    /**
-     * Some accounts used more of the resource than before the stall.
-     */
+    /** Some accounts used more of the resource than before the stall. */
     MORE,
     /**
-     * Some accounts wrote more than before, but the disk that they wrote to is only inferred. See {@link UnlocatedWrites}.
+     * Some accounts wrote more than before, but the disk that they wrote to is only inferred. See
+     * {@link UnlocatedWrites}.
      */
     INFERRED,
-    /**
-     * Usage of the resource did not rise during the stall.
-     */
+    /** Usage of the resource did not rise during the stall. */
     AS_BEFORE,
-    /**
-     * Usage rose, but the stall started long before the increase.
-     */
+    /** Usage rose, but the stall started long before the increase. */
     STALLED_FIRST,
-    /**
-     * Usage rose, but no account explains the increase.
-     */
+    /** Usage rose, but no account explains the increase. */
     UNACCOUNTED,
-    /**
-     * There is not enough data for a conclusion.
-     */
+    /** There is not enough data for a conclusion. */
     UNKNOWN
   }
 
@@ -50,9 +40,11 @@ record Attribution(State state, List<User> users) {
    *
    * @param pid the ID of one of its processes, or 0 if unknown
    * @param perSecond its rate while it was active, in bytes or CPU nanoseconds per second
-   * @param share its share of the total usage in the same period, 0 to 1, or null if the total is unknown
+   * @param share its share of the total usage in the same period, 0 to 1, or null if the total is
+   *     unknown
    * @param reads whether most of its disk I/O was reads
-   * @param sinceNanos the monotonic time when it became active, or null if that was before the first reading
+   * @param sinceNanos the monotonic time when it became active, or null if that was before the
+   *     first reading
    * @param untilNanos the monotonic time when it was last active during the stall
    * @param increase how much more it used during the stall than usual
    */
@@ -70,16 +62,12 @@ record Attribution(State state, List<User> users) {
     users = List.copyOf(users);
   }
 
-  /**
-   * Returns a result that names no accounts.
-   */
+  /** Returns a result that names no accounts. */
   static Attribution of(State state) {
     return new Attribution(state, List.of());
   }
 
-  /**
-   * Returns whether this result names accounts as the cause of the stall.
-   */
+  /** Returns whether this result names accounts as the cause of the stall. */
   boolean names() {
     return state == State.MORE || state == State.INFERRED;
   }

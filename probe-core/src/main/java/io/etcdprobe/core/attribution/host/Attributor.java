@@ -16,58 +16,52 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the likely cause of a stall by comparing its last seconds with the stall-free (calm) periods before it. Only seconds in which the total usage was above normal count. An account that used more in those seconds than in the calm periods is a likely cause, but an account with constant usage is not.
+ * Finds the likely cause of a stall by comparing its last seconds with the stall-free (calm)
+ * periods before it. Only seconds in which the total usage was above normal count. An account that
+ * used more in those seconds than in the calm periods is a likely cause, but an account with
+ * constant usage is not.
  */
 final class Attributor {
-  /**
-   * A load that starts at least this long after a stall started did not cause the stall.
-   */
+  /** A load that starts at least this long after a stall started did not cause the stall. */
   private static final long LATE_NANOS = 10 * SECOND;
 
   private static final long MINUTE_NANOS = 60 * SECOND;
   private static final long LONG_NANOS = 600 * SECOND;
 
-  /**
-   * The minimum fraction of the total increase that an account needs to count as a cause.
-   */
+  /** The minimum fraction of the total increase that an account needs to count as a cause. */
   private static final double CAUSE = 0.2;
 
-  /**
-   * The minimum rate of a cause, as a fraction of the peak total rate in the stall's last 15s.
-   */
+  /** The minimum rate of a cause, as a fraction of the peak total rate in the stall's last 15s. */
   private static final double PEAK_SHARE = 0.1;
 
   /**
-   * The minimum read rate of a cause, in bytes per second (about 1,200 reads of 4 KiB). Reads need no flush, so they disturb etcd less than writes do.
+   * The minimum read rate of a cause, in bytes per second (about 1,200 reads of 4 KiB). Reads need
+   * no flush, so they disturb etcd less than writes do.
    */
-  private static final double LEAST_READ_BYTES = 5e6;
+  private static final double MIN_READ_BYTES = 5e6;
 
-  /**
-   * The minimum increase of an additional cause, as a fraction of the largest increase.
-   */
+  /** The minimum increase of an additional cause, as a fraction of the largest increase. */
   private static final double FURTHER = 0.25;
 
   /**
-   * An account that constantly uses at least this fraction of a resource is mentioned as a steady user.
+   * An account that constantly uses at least this fraction of a resource is mentioned as a steady
+   * user.
    */
-  private static final double MOST_OF_IT = 0.5;
+  private static final double DOMINANT_SHARE = 0.5;
 
-  /**
-   * The averaging window for comparing jobs that write in bursts.
-   */
+  /** The averaging window for comparing jobs that write in bursts. */
   private static final long BLOCK_NANOS = 15 * SECOND;
 
   /**
-   * An account is an unlikely cause if it previously used this fraction of its current amount without a stall.
+   * An account is an unlikely cause if it previously used this fraction of its current amount
+   * without a stall.
    */
   private static final double PRECEDENT = 0.5;
 
   /** Counters that exceed the disks' writes by this factor are unreliable. */
   private static final double OVERCOUNTED = 2;
 
-  /**
-   * The longest pause that still counts as part of the same job.
-   */
+  /** The longest pause that still counts as part of the same job. */
   private static final long GAP_NANOS = 3 * SECOND;
 
   private final Resource resource;
@@ -75,19 +69,13 @@ final class Attributor {
   private final List<Total> readTotals;
   private final Stalls stalls;
 
-  /**
-   * The accounts that the previous report named for this stall.
-   */
+  /** The accounts that the previous report named for this stall. */
   private final Set<Account> named;
 
-  /**
-   * The usage intervals as they were read, without writeback correction.
-   */
+  /** The usage intervals as they were read, without writeback correction. */
   private final List<Interval> read;
 
-  /**
-   * The usage intervals, with each write moved to the time when the disks received it.
-   */
+  /** The usage intervals, with each write moved to the time when the disks received it. */
   private final List<Interval> intervals;
 
   private final long began;
@@ -95,7 +83,8 @@ final class Attributor {
   private final long to;
 
   /**
-   * The stall-free periods. Each ends at a reading if possible, because the next interval may contain a stall.
+   * The stall-free periods. Each ends at a reading if possible, because the next interval may
+   * contain a stall.
    */
   private final List<Span> calm;
 
@@ -159,12 +148,12 @@ final class Attributor {
   }
 
   private Attribution byAccounts() {
-    Attribution lately = compare(true);
+    Attribution recent = compare(true);
     // Also compares with the long-term average, because a disk may stall only after minutes of
     // load, when its burst credit is used up.
-    Attribution earlier = lately.state() == State.MORE ? lately : compare(false);
+    Attribution earlier = recent.state() == State.MORE ? recent : compare(false);
     if (earlier.state() != State.MORE) {
-      return lately;
+      return recent;
     }
     if (earlier.users().stream().anyMatch(user -> isOvercounted(user.account()))) {
       return Attribution.of(State.UNACCOUNTED);
@@ -178,7 +167,9 @@ final class Attributor {
   }
 
   /**
-   * Returns whether the member was already stalling without any extra load when this account became active. A job that takes over from another job is not too late, because it explains the rest of the stall.
+   * Returns whether the member was already stalling without any extra load when this account became
+   * active. A job that takes over from another job is not too late, because it explains the rest of
+   * the stall.
    */
   private boolean cameTooLate(User user) {
     Long since = user.sinceNanos();
@@ -192,13 +183,14 @@ final class Attributor {
   /**
    * Compares the usage during the stall with the baseline from the calm periods.
    *
-   * @param lately whether to raise the baseline to the average of the last calm minute, if that is higher
+   * @param recent whether to raise the baseline to the average of the last calm minute, if that is
+   *     higher
    */
-  private Attribution compare(boolean lately) {
-    Double usual = usualTotal(lately);
+  private Attribution compare(boolean recent) {
+    Double usual = usualTotal(recent);
     List<Span> spans = usual == null ? List.of(new Span(from, to)) : totals.busier(from, to, usual);
     if (spans.isEmpty()) {
-      List<User> newcomers = newcomers(lately);
+      List<User> newcomers = newcomers(recent);
       if (!newcomers.isEmpty()) {
         return new Attribution(State.MORE, newcomers);
       }
@@ -208,10 +200,12 @@ final class Attributor {
           intervals.getLast().toNanos() - stalls.onset() >= GAP_NANOS
               && usual != null
               && totals.busier(recentFrom(), to, usual).isEmpty();
-      return certain ? new Attribution(State.AS_BEFORE, mostOfIt()) : Attribution.of(State.UNKNOWN);
+      return certain
+          ? new Attribution(State.AS_BEFORE, dominantUser())
+          : Attribution.of(State.UNKNOWN);
     }
     double more = usual == null ? 0 : totals.in(spans) - usual * Span.nanos(spans) / SECOND;
-    List<User> users = users(spans, lately, more);
+    List<User> users = users(spans, recent, more);
     if (!users.isEmpty()) {
       return new Attribution(State.MORE, users);
     }
@@ -219,12 +213,13 @@ final class Attributor {
   }
 
   /**
-   * Returns the accounts that took a share of an already saturated resource. The total cannot rise in that case, but other accounts get less.
+   * Returns the accounts that took a share of an already saturated resource. The total cannot rise
+   * in that case, but other accounts get less.
    */
-  private List<User> newcomers(boolean lately) {
+  private List<User> newcomers(boolean recent) {
     Span last = new Span(from, to);
     double all = totals.between(last.fromNanos(), last.toNanos());
-    return users(List.of(last), lately, all).stream()
+    return users(List.of(last), recent, all).stream()
         .filter(user -> !hasPrecedent(user.account()))
         .toList();
   }
@@ -235,7 +230,7 @@ final class Attributor {
    * @param spans the seconds of the stall to examine
    * @param more the total increase in those seconds, or 0 if unknown
    */
-  private List<User> users(List<Span> spans, boolean lately, double more) {
+  private List<User> users(List<Span> spans, boolean recent, double more) {
     Map<Account, Double> increases = new LinkedHashMap<>();
     for (Interval interval : intervals) {
       for (Usage user : interval.users()) {
@@ -243,12 +238,12 @@ final class Attributor {
           increases.computeIfAbsent(
               user.account(),
               account ->
-                  amount(account, spans) - usual(account, lately) * Span.nanos(spans) / SECOND);
+                  amount(account, spans) - usual(account, recent) * Span.nanos(spans) / SECOND);
         }
       }
     }
     double largest = increases.values().stream().mapToDouble(Double::doubleValue).max().orElse(0);
-    double least = Math.max(Math.max(CAUSE * more, FURTHER * largest), resource.leastPerSecond());
+    double least = Math.max(Math.max(CAUSE * more, FURTHER * largest), resource.minPerSecond());
     double growth =
         increases.values().stream().mapToDouble(increase -> Math.max(0, increase)).sum();
     List<Account> suspects =
@@ -264,21 +259,23 @@ final class Attributor {
                 user(
                     account,
                     spans,
-                    usual(account, lately),
+                    usual(account, recent),
                     increases.getOrDefault(account, 0.0),
                     growth))
             .filter(this::isHeavy)
             .sorted(Comparator.comparingDouble(User::increase).reversed())
-            .limit(Attribution.MOST)
+            .limit(Attribution.MAX_USERS)
             .toList();
   }
 
   /**
-   * Returns whether an account's rate is high enough to cause a stall. This excludes programs that page in their code while a large write drains, whose few reads can be most of the completed I/O.
+   * Returns whether an account's rate is high enough to cause a stall. This excludes programs that
+   * page in their code while a large write drains, whose few reads can be most of the completed
+   * I/O.
    */
   private boolean isHeavy(User user) {
     double least =
-        user.reads() && resource == Resource.DISK ? LEAST_READ_BYTES : resource.leastPerSecond();
+        user.reads() && resource == Resource.DISK ? MIN_READ_BYTES : resource.minPerSecond();
     return user.perSecond() >= least
         && totals.above(recentFrom(), to, user.perSecond() / PEAK_SHARE).isEmpty();
   }
@@ -290,9 +287,7 @@ final class Attributor {
     return Math.min(from, Math.max(stalls.onset(), to - BLOCK_NANOS));
   }
 
-  /**
-   * Returns whether an account used a comparable amount during any stall-free period.
-   */
+  /** Returns whether an account used a comparable amount during any stall-free period. */
   private boolean hasPrecedent(Account account) {
     for (Span span : calm) {
       long block = Math.min(span.nanos(), BLOCK_NANOS);
@@ -346,7 +341,9 @@ final class Attributor {
   }
 
   /**
-   * Returns whether the process counters add up to far more than the written and dirty bytes of the disks, and this account is a likely reason. The account's share of the disk load is then unreliable.
+   * Returns whether the process counters add up to far more than the written and dirty bytes of the
+   * disks, and this account is a likely reason. The account's share of the disk load is then
+   * unreliable.
    */
   private boolean isOvercounted(Account account) {
     long since = to;
@@ -371,7 +368,8 @@ final class Attributor {
   }
 
   /**
-   * Returns the time when an account's latest activity before a given time started. It uses the uncorrected readings, because a process starts before the disk receives its writes.
+   * Returns the time when an account's latest activity before a given time started. It uses the
+   * uncorrected readings, because a process starts before the disk receives its writes.
    *
    * @return null if the account has been active since the first reading
    */
@@ -414,9 +412,7 @@ final class Attributor {
     return null;
   }
 
-  /**
-   * Returns whether there is evidence that the account used less before the stall.
-   */
+  /** Returns whether there is evidence that the account used less before the stall. */
   private boolean isNew(Account account) {
     if (!calm.isEmpty() || named.contains(account)) {
       return true;
@@ -431,15 +427,16 @@ final class Attributor {
   }
 
   /**
-   * Returns the account that constantly uses most of the resource, or an empty list if there is none.
+   * Returns the account that constantly uses most of the resource, or an empty list if there is
+   * none.
    */
-  private List<User> mostOfIt() {
+  private List<User> dominantUser() {
     double total = totals.between(from, to) * SECOND / Math.max(1, to - from);
     for (Usage user : intervals.getLast().users()) {
       // Ignores writes from before the first reading, because they may have gone to another disk.
       long since = Math.max(began, from - LONG_NANOS);
       double its = amount(user.account(), since, from) * SECOND / Math.max(SECOND, from - since);
-      if (its >= MOST_OF_IT * total && its >= 10 * resource.leastPerSecond()) {
+      if (its >= DOMINANT_SHARE * total && its >= 10 * resource.minPerSecond()) {
         boolean reads = user.amounts().readBytes() > user.amounts().writtenBytes();
         return List.of(
             new User(
@@ -449,16 +446,15 @@ final class Attributor {
     return List.of();
   }
 
-  /**
-   * Returns an account's baseline usage per second before the stall.
-   */
-  private double usual(Account account, boolean lately) {
+  /** Returns an account's baseline usage per second before the stall. */
+  private double usual(Account account, boolean recent) {
     double average = average(account, LONG_NANOS);
-    return lately ? Math.max(average, average(account, MINUTE_NANOS)) : average;
+    return recent ? Math.max(average, average(account, MINUTE_NANOS)) : average;
   }
 
   /**
-   * Returns an account's average rate in the latest stall-free periods. If those are shorter than requested, its usage before the first reading is included.
+   * Returns an account's average rate in the latest stall-free periods. If those are shorter than
+   * requested, its usage before the first reading is included.
    */
   private double average(Account account, long wantedNanos) {
     List<Span> spans = latestCalm(wantedNanos);
@@ -470,9 +466,7 @@ final class Attributor {
     return amount(account, spans) * SECOND / Math.max(SECOND, Span.nanos(spans));
   }
 
-  /**
-   * Returns the latest stall-free periods, up to the given total length.
-   */
+  /** Returns the latest stall-free periods, up to the given total length. */
   private List<Span> latestCalm(long nanos) {
     List<Span> spans = new ArrayList<>();
     long missing = nanos;
@@ -485,7 +479,8 @@ final class Attributor {
   }
 
   /**
-   * Returns an account's usage between two times. For a partial interval, it assumes that the account's usage followed the machine's total, excluding processes that started later.
+   * Returns an account's usage between two times. For a partial interval, it assumes that the
+   * account's usage followed the machine's total, excluding processes that started later.
    */
   private double amount(Account account, long fromNanos, long toNanos) {
     double amount = 0;
@@ -506,7 +501,8 @@ final class Attributor {
   }
 
   /**
-   * Returns the total usage in part of an interval, excluding processes that started after the given one.
+   * Returns the total usage in part of an interval, excluding processes that started after the
+   * given one.
    */
   private double withoutLater(Interval interval, Usage user, long fromNanos, long toNanos) {
     double total = totals.between(fromNanos, toNanos);
@@ -519,11 +515,11 @@ final class Attributor {
     return Math.max(0, total);
   }
 
-  private @Nullable Double usualTotal(boolean lately) {
+  private @Nullable Double usualTotal(boolean recent) {
     Double average = totals.perSecond(latestCalm(LONG_NANOS));
     Double minute = totals.perSecond(latestCalm(MINUTE_NANOS));
     return average == null || minute == null
         ? null
-        : (Double) (lately ? Math.max(average, minute) : average);
+        : (Double) (recent ? Math.max(average, minute) : average);
   }
 }

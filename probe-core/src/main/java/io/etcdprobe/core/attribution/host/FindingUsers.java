@@ -23,44 +23,39 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Adds the processes that caused disk, CPU or memory load during the {@linkplain Finding#latestStall latest stall} to a member's findings. A process is named only for the stall that it explains. This class is not thread-safe.
+ * Adds the processes that caused disk, CPU or memory load during the {@linkplain
+ * Finding#latestStall latest stall} to a member's findings. A process is named only for the stall
+ * that it explains. This class is not thread-safe.
  */
 public final class FindingUsers {
-  /**
-   * How much of the machine's per-process usage is readable.
-   */
+  /** How much of the machine's per-process usage is readable. */
   public enum Sight {
-    /**
-     * The usage of every process is readable.
-     */
+    /** The usage of every process is readable. */
     ALL,
-    /**
-     * Only some of the per-process usage is readable.
-     */
+    /** Only some of the per-process usage is readable. */
     PART,
-    /**
-     * No per-process usage is readable.
-     */
+    /** No per-process usage is readable. */
     NONE
   }
 
-  /**
-   * A stall that was last seen less than this long ago is treated as ongoing.
-   */
+  /** A stall that was last seen less than this long ago is treated as ongoing. */
   private static final long ONGOING_NANOS = 3 * SECOND;
 
   /**
-   * For a finding of severity info, frequent readings are taken only for this long after a stall starts.
+   * For a finding of severity info, frequent readings are taken only for this long after a stall
+   * starts.
    */
   private static final long INFO_NANOS = 15 * SECOND;
 
   /**
-   * How far back to look for an image pull. The kernel starts to flush the pages 30s after the pull, and flushing may take another 30s.
+   * How far back to look for an image pull. The kernel starts to flush the pages 30s after the
+   * pull, and flushing may take another 30s.
    */
   private static final long WRITEBACK_NANOS = 60 * SECOND;
 
   /**
-   * An unmount first seen more than this long after a stall started is an effect of the stall, not its cause. Both times are accurate only to one or two seconds.
+   * An unmount first seen more than this long after a stall started is an effect of the stall, not
+   * its cause. Both times are accurate only to one or two seconds.
    */
   private static final long SAME_START_NANOS = 4 * SECOND;
 
@@ -72,7 +67,8 @@ public final class FindingUsers {
   private final Map<Resource, Stalls> stalls = new EnumMap<>(Resource.class);
 
   /**
-   * The locations of the accounts named in the previous report. They are cached because a deleted pod's name cannot be looked up.
+   * The locations of the accounts named in the previous report. They are cached because a deleted
+   * pod's name cannot be looked up.
    */
   private Map<Account, Place> namedBefore = Map.of();
 
@@ -82,7 +78,8 @@ public final class FindingUsers {
   /**
    * Creates an instance for one machine.
    *
-   * @param histories the machine's usage histories, the most precise first. The first one also has the discards and the container runtime's activities
+   * @param histories the machine's usage histories, the most precise first. The first one also has
+   *     the discards and the container runtime's activities
    * @param places maps a cgroup to its unit, container and pod
    */
   public FindingUsers(List<UsageHistory> histories, Function<String, Place> places) {
@@ -109,9 +106,7 @@ public final class FindingUsers {
             .toList());
   }
 
-  /**
-   * The same instant on the wall clock and on the monotonic clock, for converting between them.
-   */
+  /** The same instant on the wall clock and on the monotonic clock, for converting between them. */
   private record Clock(Instant now, long nowNanos) {
     long nanosAt(Instant time) {
       return nowNanos - Duration.between(time, now).toNanos();
@@ -164,7 +159,8 @@ public final class FindingUsers {
   }
 
   /**
-   * Returns the finding with a sentence and contributors added, plus advice if the container runtime is a contributor.
+   * Returns the finding with a sentence and contributors added, plus advice if the container
+   * runtime is a contributor.
    */
   static Finding with(Finding finding, String sentence, List<Contributor> contributors) {
     Finding completed = finding.with(sentence, contributors);
@@ -175,7 +171,8 @@ public final class FindingUsers {
   }
 
   /**
-   * Returns the first conclusive attribution from the histories, or the first history's result if none is conclusive.
+   * Returns the first conclusive attribution from the histories, or the first history's result if
+   * none is conclusive.
    */
   private Attribution attribute(Resource resource, Stalls known) {
     Attribution best = null;
@@ -200,7 +197,8 @@ public final class FindingUsers {
   }
 
   /**
-   * Returns the container removal, if any, that started with the stall and flushed pages until the stall's end.
+   * Returns the container removal, if any, that started with the stall and flushed pages until the
+   * stall's end.
    */
   private Optional<Contributor> removal(long onset, Span examined, Clock clock) {
     UsageHistory history = histories.getFirst();
@@ -273,7 +271,8 @@ public final class FindingUsers {
   }
 
   /**
-   * Returns whether the member was stalling at the last report, in which case readings should be more frequent.
+   * Returns whether the member was stalling at the last report, in which case readings should be
+   * more frequent.
    */
   public boolean stalling() {
     return stalling;

@@ -6,23 +6,24 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The systemd unit, container and pod of a process, derived from its cgroup path. It supports the cgroup names of systemd, both kubelet cgroup drivers, containerd, CRI-O, Docker and Podman.
+ * The systemd unit, container and pod of a process, derived from its cgroup path. It supports the
+ * cgroup names of systemd, both kubelet cgroup drivers, containerd, CRI-O, Docker and Podman.
  *
- * @param unit the unescaped systemd unit name, or the slice if no unit in it is known, or null if there is none
+ * @param unit the unescaped systemd unit name, or the slice if no unit in it is known, or null if
+ *     there is none
  * @param container the name or ID of the container, or null if there is none
  * @param pod the pod as namespace/name or its UID, or null if there is none
  */
 public record Place(@Nullable String unit, @Nullable String container, @Nullable String pod) {
 
-  /**
-   * A location with no known unit, container or pod.
-   */
+  /** A location with no known unit, container or pod. */
   public static final Place UNKNOWN = new Place(null, null, null);
 
   private static final int SHORT_ID = 12;
 
   /**
-   * Matches a 64-character container ID. A Kubernetes container name never matches, because it has at most 63 characters.
+   * Matches a 64-character container ID. A Kubernetes container name never matches, because it has
+   * at most 63 characters.
    */
   private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
 
@@ -30,7 +31,8 @@ public record Place(@Nullable String unit, @Nullable String container, @Nullable
       Pattern.compile("(?:^|[-:])([0-9a-f]{64})(?:\\.scope)?$");
 
   /**
-   * Matches a pod UID. A static pod's UID is a hash without hyphens, and systemd slices use "_" instead of "-".
+   * Matches a pod UID. A static pod's UID is a hash without hyphens, and systemd slices use "_"
+   * instead of "-".
    */
   private static final Pattern POD =
       Pattern.compile(
@@ -43,9 +45,7 @@ public record Place(@Nullable String unit, @Nullable String container, @Nullable
 
   private static final Pattern ESCAPED = Pattern.compile("\\\\x([0-7][0-9a-f])");
 
-  /**
-   * Parses a cgroup path. If units, containers or pods are nested, the innermost one is used.
-   */
+  /** Parses a cgroup path. If units, containers or pods are nested, the innermost one is used. */
   public static Place of(String group) {
     String unit = null;
     String container = null;
@@ -74,7 +74,8 @@ public record Place(@Nullable String unit, @Nullable String container, @Nullable
   }
 
   /**
-   * Returns this location with a container ID shortened to 12 characters. A container name is left unchanged.
+   * Returns this location with a container ID shortened to 12 characters. A container name is left
+   * unchanged.
    */
   public Place brief() {
     return container == null || !ID.matcher(container).matches()

@@ -4,38 +4,32 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A resource that the processes of a machine compete for.
- */
+/** A resource that the processes of a machine compete for. */
 public enum Resource {
-  /**
-   * I/O on the disks that hold etcd's data.
-   */
+  /** I/O on the disks that hold etcd's data. */
   DISK(500e3),
-  /**
-   * CPU time.
-   */
+  /** CPU time. */
   PROCESSOR(0.1e9),
-  /**
-   * Main memory.
-   */
+  /** Main memory. */
   MEMORY(2e6);
 
-  private final double leastPerSecond;
+  private final double minPerSecond;
 
-  Resource(double leastPerSecond) {
-    this.leastPerSecond = leastPerSecond;
+  Resource(double minPerSecond) {
+    this.minPerSecond = minPerSecond;
   }
 
   /**
-   * Returns the lowest rate that can disturb etcd, in bytes or CPU nanoseconds per second. For comparison, one small synced write every 8ms produces about 500 kB/s.
+   * Returns the lowest rate that can disturb etcd, in bytes or CPU nanoseconds per second. For
+   * comparison, one small synced write every 8ms produces about 500 kB/s.
    */
-  double leastPerSecond() {
-    return leastPerSecond;
+  double minPerSecond() {
+    return minPerSecond;
   }
 
   /**
-   * Returns the resource that a finding is about. Returns null for other findings and for CPU steal, which no local process causes.
+   * Returns the resource that a finding is about. Returns null for other findings and for CPU
+   * steal, which no local process causes.
    */
   public static @Nullable Resource of(Finding finding) {
     if (finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL) {
@@ -47,7 +41,7 @@ public enum Resource {
     return has(finding, "memory_pressure_ratio") ? MEMORY : PROCESSOR;
   }
 
-  private static boolean has(Finding finding, String figure) {
-    return finding.evidence().stream().anyMatch(each -> each.key().equals(figure));
+  private static boolean has(Finding finding, String metric) {
+    return finding.evidence().stream().anyMatch(each -> each.key().equals(metric));
   }
 }

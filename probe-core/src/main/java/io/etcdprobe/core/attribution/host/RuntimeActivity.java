@@ -6,7 +6,8 @@ import io.etcdprobe.core.finding.Contributor;
  * An image pull or container removal that was observed in one reading.
  *
  * @param use {@link Use#IMAGE_PULL} or {@link Use#CONTAINER_REMOVAL}
- * @param account the runtime's process and its cgroup. For a removal, the cgroup is that of the container's pod, or empty if unknown
+ * @param account the runtime's process and its cgroup. For a removal, the cgroup is that of the
+ *     container's pod, or empty if unknown
  * @param pid the runtime's process ID
  * @param nanos the monotonic time of the observation
  */

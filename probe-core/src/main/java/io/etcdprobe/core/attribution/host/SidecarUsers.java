@@ -5,20 +5,23 @@ import io.etcdprobe.core.finding.WatchReport;
 import java.util.Comparator;
 
 /**
- * Copies the contributors from a sidecar's findings to the findings of a remote watch, which cannot see the member's processes.
+ * Copies the contributors from a sidecar's findings to the findings of a remote watch, which cannot
+ * see the member's processes.
  */
 public final class SidecarUsers {
   private SidecarUsers() {}
 
   /**
-   * Returns whether a finding is about disk, CPU or memory load, for which the member's sidecar may know the contributors.
+   * Returns whether a finding is about disk, CPU or memory load, for which the member's sidecar may
+   * know the contributors.
    */
   public static boolean mayKnow(Finding finding) {
     return Resource.of(finding) != null;
   }
 
   /**
-   * Returns the finding with the sidecar's contributors for the same resource, or unchanged if the sidecar has no information. A sidecar finding with the same cause is preferred.
+   * Returns the finding with the sidecar's contributors for the same resource, or unchanged if the
+   * sidecar has no information. A sidecar finding with the same cause is preferred.
    *
    * @param latest a current report from the member's sidecar
    */

@@ -7,21 +7,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tracks the recent stalls of one resource and the stall-free (calm) periods between them. A process explains a stall if it used more during the stall than in the calm periods. Times are monotonic nanoseconds.
+ * Tracks the recent stalls of one resource and the stall-free (calm) periods between them. A
+ * process explains a stall if it used more during the stall than in the calm periods. Times are
+ * monotonic nanoseconds.
  */
 final class Stalls {
-  /**
-   * Only this final part of a long stall is examined, so that the named processes are current.
-   */
+  /** Only this final part of a long stall is examined, so that the named processes are current. */
   private static final long EXAMINED_NANOS = 5 * SECOND;
 
-  /**
-   * How long a job can run before its writes stall the disk (vm.dirty_expire_centisecs).
-   */
+  /** How long a job can run before its writes stall the disk (vm.dirty_expire_centisecs). */
   private static final long LEAD_NANOS = 30 * SECOND;
 
   /**
-   * Stalls that are closer together than this are merged. A load that ended this long before a stall can still be its cause.
+   * Stalls that are closer together than this are merged. A load that ended this long before a
+   * stall can still be its cause.
    */
   private static final long GAP_NANOS = 2 * SECOND;
 
@@ -39,7 +38,8 @@ final class Stalls {
   }
 
   /**
-   * Records the latest stall, and merges it with earlier stalls that it overlaps or closely follows.
+   * Records the latest stall, and merges it with earlier stalls that it overlaps or closely
+   * follows.
    */
   void add(long fromNanos, long toNanos) {
     long from = fromNanos;
@@ -52,22 +52,19 @@ final class Stalls {
   }
 
   /**
-   * Records that no extra load explains the latest stall. Short stalls are ignored, because they say nothing about the next stall.
+   * Records that no extra load explains the latest stall. Short stalls are ignored, because they
+   * say nothing about the next stall.
    */
   void markUnloaded() {
     slowByItself |= stalls.getLast().nanos() >= 2 * EXAMINED_NANOS;
   }
 
-  /**
-   * Returns whether the disk has stalled without extra load and has not recovered since.
-   */
+  /** Returns whether the disk has stalled without extra load and has not recovered since. */
   boolean slowByItself() {
     return slowByItself;
   }
 
-  /**
-   * Returns the start time of the latest stall.
-   */
+  /** Returns the start time of the latest stall. */
   long onset() {
     return stalls.getLast().fromNanos();
   }
@@ -82,7 +79,8 @@ final class Stalls {
   }
 
   /**
-   * Returns the stall-free periods since the first reading, oldest first, excluding the time just before each stall.
+   * Returns the stall-free periods since the first reading, oldest first, excluding the time just
+   * before each stall.
    */
   List<Span> calm(long firstReading) {
     List<Span> calm = new ArrayList<>();

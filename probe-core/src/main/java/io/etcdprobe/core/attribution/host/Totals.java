@@ -9,24 +9,16 @@ import java.util.LongSummaryStatistics;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The machine-wide usage of one resource, sampled once per second.
- */
+/** The machine-wide usage of one resource, sampled once per second. */
 final class Totals {
 
-  /**
-   * The shortest period that gives a meaningful baseline.
-   */
+  /** The shortest period that gives a meaningful baseline. */
   static final long SHORTEST_NANOS = 5 * SECOND;
 
-  /**
-   * The factor by which usage must exceed the baseline to count as an increase.
-   */
+  /** The factor by which usage must exceed the baseline to count as an increase. */
   static final double MORE = 1.5;
 
-  /**
-   * A time range, in monotonic nanoseconds.
-   */
+  /** A time range, in monotonic nanoseconds. */
   record Span(long fromNanos, long toNanos) {
 
     boolean overlaps(long from, long to) {
@@ -37,9 +29,7 @@ final class Totals {
       return toNanos - fromNanos;
     }
 
-    /**
-     * Returns the given spans clipped to the range between two times.
-     */
+    /** Returns the given spans clipped to the range between two times. */
     static List<Span> within(List<Span> spans, long from, long to) {
       return spans.stream()
           .map(span -> new Span(Math.max(from, span.fromNanos), Math.min(to, span.toNanos)))
@@ -65,7 +55,8 @@ final class Totals {
   private final List<Total> totals;
 
   /**
-   * Creates the totals of one resource from samples in time order. Memory has no machine-wide totals.
+   * Creates the totals of one resource from samples in time order. Memory has no machine-wide
+   * totals.
    */
   Totals(Resource resource, List<Total> totals) {
     this(
@@ -80,23 +71,17 @@ final class Totals {
     this.totals = totals;
   }
 
-  /**
-   * Returns the totals of disk writes only, without reads.
-   */
+  /** Returns the totals of disk writes only, without reads. */
   static Totals ofWrites(List<Total> totals) {
     return new Totals(Resource.DISK, Amounts::writtenBytes, totals);
   }
 
-  /**
-   * Returns the usage between two times, or 0 if unknown.
-   */
+  /** Returns the usage between two times, or 0 if unknown. */
   double between(long fromNanos, long toNanos) {
     return totals.isEmpty() ? 0 : sinceStart(toNanos) - sinceStart(fromNanos);
   }
 
-  /**
-   * Returns the sampling intervals between two times.
-   */
+  /** Returns the sampling intervals between two times. */
   List<Step> steps(long fromNanos, long toNanos) {
     List<Step> steps = new ArrayList<>();
     for (int i = totals.isEmpty() ? 0 : at(fromNanos); i + 1 < totals.size(); i++) {
@@ -111,9 +96,7 @@ final class Totals {
     return steps;
   }
 
-  /**
-   * Returns the largest growth of the dirty bytes since a time, or infinity if unknown.
-   */
+  /** Returns the largest growth of the dirty bytes since a time, or infinity if unknown. */
   double dirtyGrowth(long fromNanos) {
     if (totals.isEmpty() || totals.getLast().dirtyBytes() == Long.MAX_VALUE) {
       return Double.POSITIVE_INFINITY;
@@ -155,7 +138,8 @@ final class Totals {
   }
 
   /**
-   * Returns the average rate in the spans, or null if they total less than five seconds or there are no samples.
+   * Returns the average rate in the spans, or null if they total less than five seconds or there
+   * are no samples.
    */
   @Nullable Double perSecond(List<Span> spans) {
     long nanos = Span.nanos(spans);
@@ -165,9 +149,7 @@ final class Totals {
     return in(spans) * SECOND / nanos;
   }
 
-  /**
-   * Returns the total usage in the spans, or 0 if unknown.
-   */
+  /** Returns the total usage in the spans, or 0 if unknown. */
   double in(List<Span> spans) {
     return spans.stream().mapToDouble(span -> between(span.fromNanos, span.toNanos)).sum();
   }
@@ -178,12 +160,10 @@ final class Totals {
    * @param usual the baseline usage per second
    */
   List<Span> busier(long fromNanos, long toNanos, double usual) {
-    return above(fromNanos, toNanos, Math.max(MORE * usual, usual + resource.leastPerSecond()));
+    return above(fromNanos, toNanos, Math.max(MORE * usual, usual + resource.minPerSecond()));
   }
 
-  /**
-   * Returns the intervals in which the usage per second exceeded the given rate.
-   */
+  /** Returns the intervals in which the usage per second exceeded the given rate. */
   List<Span> above(long fromNanos, long toNanos, double least) {
     List<Span> spans = new ArrayList<>();
     for (int i = 1; i < totals.size(); i++) {

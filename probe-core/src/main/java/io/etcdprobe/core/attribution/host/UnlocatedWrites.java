@@ -5,12 +5,15 @@ import io.etcdprobe.core.attribution.host.UsageHistory.Interval;
 import java.util.List;
 
 /**
- * Infers the target disk of writes whose files were already closed at each reading. The writes probably went to etcd's disks if those disks received a similar amount at the same times that no other account explains.
+ * Infers the target disk of writes whose files were already closed at each reading. The writes
+ * probably went to etcd's disks if those disks received a similar amount at the same times that no
+ * other account explains.
  */
 final class UnlocatedWrites {
 
   /**
-   * The fraction of the written and received bytes that must match. It is below 1 because the file system adds journal writes.
+   * The fraction of the written and received bytes that must match. It is below 1 because the file
+   * system adds journal writes.
    */
   private static final double AGREEMENT = 0.75;
 
@@ -19,7 +22,8 @@ final class UnlocatedWrites {
   /**
    * Returns the accounts whose writes match the disk writes that no account explains.
    *
-   * @param intervals the intervals of the stall, with the bytes that the disks received from each account
+   * @param intervals the intervals of the stall, with the bytes that the disks received from each
+   *     account
    * @param disks the total disk writes
    * @param busier the periods in which disk usage was above the baseline
    */
@@ -61,7 +65,8 @@ final class UnlocatedWrites {
   }
 
   /**
-   * Returns a copy of the interval in which all writes of an account are attributed to etcd's disks.
+   * Returns a copy of the interval in which all writes of an account are attributed to etcd's
+   * disks.
    */
   static Interval located(Interval interval, Account account) {
     return new Interval(

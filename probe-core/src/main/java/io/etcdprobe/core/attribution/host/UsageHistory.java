@@ -15,65 +15,51 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the last 15 minutes of per-account usage and of machine-wide disk and CPU totals. Memory use is limited, because each interval keeps only the largest users and old intervals are merged. Times are monotonic nanoseconds. This class is thread-safe.
+ * Stores the last 15 minutes of per-account usage and of machine-wide disk and CPU totals. Memory
+ * use is limited, because each interval keeps only the largest users and old intervals are merged.
+ * Times are monotonic nanoseconds. This class is thread-safe.
  */
 public final class UsageHistory {
 
   static final long SECOND = 1_000_000_000L;
 
-  /**
-   * How long readings are retained.
-   */
+  /** How long readings are retained. */
   static final long KEPT_NANOS = 900 * SECOND;
 
-  /**
-   * Intervals younger than this are kept at full resolution.
-   */
+  /** Intervals younger than this are kept at full resolution. */
   private static final long FINE_NANOS = 90 * SECOND;
 
-  /**
-   * The maximum length to which older intervals are merged.
-   */
+  /** The maximum length to which older intervals are merged. */
   private static final long COARSE_NANOS = 15 * SECOND;
 
-  /**
-   * The number of top users that each interval keeps per resource.
-   */
+  /** The number of top users that each interval keeps per resource. */
   private static final int LARGEST = 8;
 
   /**
-   * An account is dropped if its rate is below this fraction of the lowest rate that can disturb etcd.
+   * An account is dropped if its rate is below this fraction of the lowest rate that can disturb
+   * etcd.
    */
   private static final double NEGLIGIBLE = 0.1;
 
   /**
-   * The minimum number of extra discarded bytes to report. Smaller amounts are normal, because etcd itself deletes WAL files of 64 MB.
+   * The minimum number of extra discarded bytes to report. Smaller amounts are normal, because etcd
+   * itself deletes WAL files of 64 MB.
    */
-  private static final double LEAST_DISCARDED = 100e6;
+  private static final double MIN_DISCARDED = 100e6;
 
-  /**
-   * The utilization at which the CPUs count as contended.
-   */
+  /** The utilization at which the CPUs count as contended. */
   private static final double SATURATED = 0.85;
 
-  /**
-   * The maximum number of stored runtime activities, enough for a few minutes of readings.
-   */
-  private static final int MOST_ACTIVITIES = 512;
+  /** The maximum number of stored runtime activities, enough for a few minutes of readings. */
+  private static final int MAX_ACTIVITIES = 512;
 
-  /**
-   * The bytes that the disks discarded in the second before the given time.
-   */
+  /** The bytes that the disks discarded in the second before the given time. */
   private record Discard(long nanos, long bytes) {}
 
-  /**
-   * The usage of each account between two readings.
-   */
+  /** The usage of each account between two readings. */
   record Interval(long fromNanos, long toNanos, List<Usage> users) {}
 
-  /**
-   * A sample of the machine-wide disk and CPU counters and the dirty bytes.
-   */
+  /** A sample of the machine-wide disk and CPU counters and the dirty bytes. */
   record Total(long nanos, Amounts amounts, long dirtyBytes) {}
 
   private final Deque<Discard> discards = new ArrayDeque<>();
@@ -87,7 +73,8 @@ public final class UsageHistory {
    * Records a sample of the machine-wide disk and CPU counters. It is called about once per second.
    *
    * @param amounts the cumulative counters since any fixed time. Memory growth is ignored
-   * @param dirtyBytes the bytes that the kernel has not yet written to any disk, or {@link Long#MAX_VALUE} if unknown
+   * @param dirtyBytes the bytes that the kernel has not yet written to any disk, or {@link
+   *     Long#MAX_VALUE} if unknown
    */
   public synchronized void total(long nanos, Amounts amounts, long dirtyBytes) {
     totals.addLast(new Total(nanos, amounts, dirtyBytes));
@@ -97,7 +84,8 @@ public final class UsageHistory {
   }
 
   /**
-   * Records the usage of each account since the previous reading. The first reading contains the usage since each process started.
+   * Records the usage of each account since the previous reading. The first reading contains the
+   * usage since each process started.
    */
   public synchronized void add(long nanos, Collection<Usage> users) {
     long from = intervals.isEmpty() ? nanos : intervals.getLast().toNanos();
@@ -124,7 +112,7 @@ public final class UsageHistory {
   private static List<Usage> largest(Collection<Usage> users, long nanos) {
     Set<Usage> largest = new LinkedHashSet<>();
     for (Resource resource : Resource.values()) {
-      double least = NEGLIGIBLE * resource.leastPerSecond();
+      double least = NEGLIGIBLE * resource.minPerSecond();
       users.stream()
           .filter(user -> rate(user, nanos, resource) >= least)
           .sorted(
@@ -136,8 +124,8 @@ public final class UsageHistory {
     // real writers.
     if (users.stream().anyMatch(user -> user.doubtfulBytes() > 0)) {
       users.stream()
-          .filter(user ->
-              rate(user, nanos, Resource.DISK) >= NEGLIGIBLE * Resource.DISK.leastPerSecond())
+          .filter(
+              user -> rate(user, nanos, Resource.DISK) >= NEGLIGIBLE * Resource.DISK.minPerSecond())
           .sorted(Comparator.comparingLong(Usage::confirmedBytes).reversed())
           .limit(LARGEST)
           .forEach(largest::add);
@@ -155,9 +143,7 @@ public final class UsageHistory {
     return List.copyOf(largest);
   }
 
-  /**
-   * Returns an account's usage per second in the interval that ends at the given time.
-   */
+  /** Returns an account's usage per second in the interval that ends at the given time. */
   static double rate(Usage user, long toNanos, Resource resource) {
     return user.amounts().of(resource) * SECOND / Math.max(1, toNanos - user.fromNanos());
   }
@@ -185,9 +171,11 @@ public final class UsageHistory {
   }
 
   /**
-   * Finds the accounts that used more of a resource during the latest stall than in stall-free periods.
+   * Finds the accounts that used more of a resource during the latest stall than in stall-free
+   * periods.
    *
-   * @param named the accounts that the previous report named. They can be named again even after the last stall-free period has expired from the history
+   * @param named the accounts that the previous report named. They can be named again even after
+   *     the last stall-free period has expired from the history
    */
   synchronized Attribution attribute(Resource resource, Stalls stalls, Set<Account> named) {
     return intervals.isEmpty() || (resource == Resource.PROCESSOR && hadIdleCpus(stalls))
@@ -196,15 +184,14 @@ public final class UsageHistory {
             .attribute();
   }
 
-  /**
-   * Sets the number of CPUs.
-   */
+  /** Sets the number of CPUs. */
   public synchronized void cpus(int count) {
     cpus = count;
   }
 
   /**
-   * Returns whether the CPUs had spare capacity in every second of the stall, which means that no process starved etcd.
+   * Returns whether the CPUs had spare capacity in every second of the stall, which means that no
+   * process starved etcd.
    */
   private boolean hadIdleCpus(Stalls stalls) {
     Span stall = stalls.examined(intervals.getFirst().fromNanos(), readNanos());
@@ -213,19 +200,15 @@ public final class UsageHistory {
         .isEmpty();
   }
 
-  /**
-   * Records an observed activity of the container runtime.
-   */
+  /** Records an observed activity of the container runtime. */
   public synchronized void saw(RuntimeActivity activity) {
     activities.addLast(activity);
-    while (activities.size() > MOST_ACTIVITIES) {
+    while (activities.size() > MAX_ACTIVITIES) {
       activities.removeFirst();
     }
   }
 
-  /**
-   * Returns the container runtime's activities of one kind between two times, oldest first.
-   */
+  /** Returns the container runtime's activities of one kind between two times, oldest first. */
   synchronized List<RuntimeActivity> activities(Contributor.Use use, long fromNanos, long toNanos) {
     return activities.stream()
         .filter(each -> each.use() == use && each.nanos() >= fromNanos && each.nanos() <= toNanos)
@@ -240,16 +223,15 @@ public final class UsageHistory {
   }
 
   /**
-   * Updates the dirty bytes of the latest sample after the accounts were read. Otherwise, data written since that sample would appear to have been deleted.
+   * Updates the dirty bytes of the latest sample after the accounts were read. Otherwise, data
+   * written since that sample would appear to have been deleted.
    */
   public synchronized void dirty(long bytes) {
     Total last = totals.removeLast();
     totals.addLast(new Total(last.nanos(), last.amounts(), Math.max(last.dirtyBytes(), bytes)));
   }
 
-  /**
-   * Records the bytes that the disks discarded since the previous sample.
-   */
+  /** Records the bytes that the disks discarded since the previous sample. */
   public synchronized void discarded(long nanos, long bytes) {
     if (bytes > 0) {
       discards.addLast(new Discard(nanos, bytes));
@@ -260,7 +242,8 @@ public final class UsageHistory {
   }
 
   /**
-   * Returns the bytes discarded since the last stall-free period, or 0 unless that is clearly more than usual.
+   * Returns the bytes discarded since the last stall-free period, or 0 unless that is clearly more
+   * than usual.
    */
   synchronized long discardedBytes(Stalls stalls) {
     List<Span> calm = totals.isEmpty() ? List.of() : stalls.calm(totals.getFirst().nanos());
@@ -272,7 +255,7 @@ public final class UsageHistory {
     long during = discardedIn(stall);
     double usual =
         calm.stream().mapToDouble(this::discardedIn).sum() * stall.nanos() / Span.nanos(calm);
-    return during >= Totals.MORE * usual + LEAST_DISCARDED ? during : 0;
+    return during >= Totals.MORE * usual + MIN_DISCARDED ? during : 0;
   }
 
   private long discardedIn(Span span) {
@@ -282,9 +265,7 @@ public final class UsageHistory {
         .sum();
   }
 
-  /**
-   * Removes all readings.
-   */
+  /** Removes all readings. */
   public synchronized void clear() {
     discards.clear();
     activities.clear();
@@ -300,22 +281,19 @@ public final class UsageHistory {
   }
 
   /**
-   * Returns whether the latest reading, or any reading since the given time, skipped processes or cgroups.
+   * Returns whether the latest reading, or any reading since the given time, skipped processes or
+   * cgroups.
    */
   synchronized boolean skippedSince(long nanos) {
     return skippedNanos != null && (skippedNanos - nanos >= 0 || skippedNanos == readNanos());
   }
 
-  /**
-   * Returns the time of the latest account reading, or 0 if there is none.
-   */
+  /** Returns the time of the latest account reading, or 0 if there is none. */
   synchronized long readNanos() {
     return intervals.isEmpty() ? 0 : intervals.getLast().toNanos();
   }
 
-  /**
-   * Returns the number of stored samples and usage entries.
-   */
+  /** Returns the number of stored samples and usage entries. */
   synchronized int size() {
     return totals.size() + intervals.stream().mapToInt(each -> each.users().size()).sum();
   }

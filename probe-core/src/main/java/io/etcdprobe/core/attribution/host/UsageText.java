@@ -9,9 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Builds the sentence that says which processes used a resource during a finding.
- */
+/** Builds the sentence that says which processes used a resource during a finding. */
 public final class UsageText {
 
   private static final String MEANWHILE = "Meanwhile ";
@@ -23,9 +21,7 @@ public final class UsageText {
       "Some processes or cgroups were not examined because the node has too many processes, open"
           + " files or cgroups";
 
-  /**
-   * The prefixes of the sentences that name no process.
-   */
+  /** The prefixes of the sentences that name no process. */
   private static final List<String> NOBODY =
       List.of(
           "No process on this node used more ",
@@ -46,16 +42,15 @@ public final class UsageText {
   }
 
   /**
-   * Extracts the clause about the contributors from a finding's text, such as {@code backup wrote 31 MB/s to the same device}. Returns an empty string if there is none.
+   * Extracts the clause about the contributors from a finding's text, such as {@code backup wrote
+   * 31 MB/s to the same device}. Returns an empty string if there is none.
    */
   public static String of(String finding) {
     int at = finding.lastIndexOf(". " + MEANWHILE);
     return at < 0 ? "" : finding.substring(at + MEANWHILE.length() + 2);
   }
 
-  /**
-   * Returns the sentence about the load from a finding, or an empty string if it has none.
-   */
+  /** Returns the sentence about the load from a finding, or an empty string if it has none. */
   static String sentence(Finding other) {
     int from = other.text().lastIndexOf(". " + DISCARDED);
     int to = other.text().indexOf(DISCARDED_END, from);
@@ -74,9 +69,7 @@ public final class UsageText {
     return joined(DISCARDED + FigureText.bytes((double) bytes) + DISCARDED_END, next);
   }
 
-  /**
-   * Appends the note about skipped processes to a sentence, which may be empty.
-   */
+  /** Appends the note about skipped processes to a sentence, which may be empty. */
   static String skipped(String sentence) {
     return sentence.isEmpty() ? SKIPPED : joined(sentence, SKIPPED);
   }
@@ -95,9 +88,7 @@ public final class UsageText {
     return at < 0 ? "" : other.text().substring(at + 2);
   }
 
-  /**
-   * Returns the sentence for a stall during which no process used more than before.
-   */
+  /** Returns the sentence for a stall during which no process used more than before. */
   static String asBefore(Resource resource, List<Contributor> steady) {
     String all = "No process on this node used more " + name(resource) + " than before";
     String storage = resource == Resource.DISK ? ", so check the underlying storage" : "";
@@ -119,9 +110,7 @@ public final class UsageText {
         + (complete ? "" : " (etcd-probe cannot read all processes)");
   }
 
-  /**
-   * Returns the sentence for a machine on which no per-process usage is readable.
-   */
+  /** Returns the sentence for a machine on which no per-process usage is readable. */
   static String unseen(Resource resource) {
     return "Naming the process that uses " + name(resource) + " needs root on the host";
   }
@@ -135,7 +124,8 @@ public final class UsageText {
   }
 
   /**
-   * Returns the process name and its location, such as {@code tar (container backup of pod jobs/nightly-1)}.
+   * Returns the process name and its location, such as {@code tar (container backup of pod
+   * jobs/nightly-1)}.
    */
   static String name(Contributor contributor) {
     String container = contributor.container();
@@ -157,9 +147,7 @@ public final class UsageText {
     return LatencyText.significant(number) + (number == 1 ? " CPU" : " CPUs");
   }
 
-  /**
-   * Returns the sentence for a stall that started before the load increased.
-   */
+  /** Returns the sentence for a stall that started before the load increased. */
   static String stalledFirst() {
     return "The stalls began before any process used more disk I/O, so check the underlying"
         + " storage";

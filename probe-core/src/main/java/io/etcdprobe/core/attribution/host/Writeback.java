@@ -14,9 +14,13 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * Shifts writes from the time when a process made them to the time when the disks received them. A process's counter includes a write immediately, but the kernel keeps the page in memory until the flusher, an fsync or a sync writes it back (vm.dirty_expire_centisecs, 30s by default). A disk can therefore be busy with the pages of a process that is idle or has exited.
+ * Shifts writes from the time when a process made them to the time when the disks received them. A
+ * process's counter includes a write immediately, but the kernel keeps the page in memory until the
+ * flusher, an fsync or a sync writes it back (vm.dirty_expire_centisecs, 30s by default). A disk
+ * can therefore be busy with the pages of a process that is idle or has exited.
  *
- * <p>{@linkplain Usage#doubtfulBytes Doubtful bytes} count only up to the amount by which the disk writes exceed the confirmed writes of all processes.
+ * <p>{@linkplain Usage#doubtfulBytes Doubtful bytes} count only up to the amount by which the disk
+ * writes exceed the confirmed writes of all processes.
  */
 final class Writeback {
 
@@ -26,13 +30,12 @@ final class Writeback {
   private static final long LONGEST_NANOS = 60 * SECOND;
 
   /**
-   * The tolerance for unmatched bytes, needed because the accounts are read slightly later than the disk counters.
+   * The tolerance for unmatched bytes, needed because the accounts are read slightly later than the
+   * disk counters.
    */
   private static final double INEXACT = 0.05;
 
-  /**
-   * Dirty pages that one account wrote and that have not reached the disks yet.
-   */
+  /** Dirty pages that one account wrote and that have not reached the disks yet. */
   private record Pages(Usage writer, long writtenNanos, double bytes) {}
 
   private final Totals disks;
@@ -40,16 +43,15 @@ final class Writeback {
   private final Deque<Pages> pending = new ArrayDeque<>();
   private Map<Account, Double> before = Map.of();
 
-  /**
-   * Creates a tracker for the part of each account's writes that {@code bytes} selects.
-   */
+  /** Creates a tracker for the part of each account's writes that {@code bytes} selects. */
   private Writeback(Totals disks, ToLongFunction<Usage> bytes) {
     this.disks = disks;
     this.bytes = bytes;
   }
 
   /**
-   * Returns the intervals with each account's writes replaced by the bytes that the disks received from it.
+   * Returns the intervals with each account's writes replaced by the bytes that the disks received
+   * from it.
    *
    * @param disks the total disk writes
    * @param intervals the intervals in time order
@@ -102,7 +104,9 @@ final class Writeback {
   }
 
   /**
-   * Returns the bytes of each account that reached the disks immediately. If the disks received less than was written, accounts whose writes also arrived immediately before have priority, because they probably sync each write.
+   * Returns the bytes of each account that reached the disks immediately. If the disks received
+   * less than was written, accounts whose writes also arrived immediately before have priority,
+   * because they probably sync each write.
    */
   private Map<Account, Double> received(List<Usage> users, double room, long length) {
     Map<Account, Double> first = new HashMap<>();
@@ -125,9 +129,7 @@ final class Writeback {
     return received;
   }
 
-  /**
-   * Attributes the remaining disk writes to pages that were still dirty at that time.
-   */
+  /** Attributes the remaining disk writes to pages that were still dirty at that time. */
   private void flush(Interval interval, double room, Map<Account, Usage> users) {
     pending.removeIf(pages -> interval.fromNanos() - pages.writtenNanos() > LONGEST_NANOS);
     double all = disks.between(interval.fromNanos(), interval.toNanos());
@@ -138,7 +140,8 @@ final class Writeback {
   }
 
   /**
-   * Drops pending pages that exceed the kernel's dirty bytes, because their files were deleted. Their owner is unknown, so each account keeps only the bytes that are certain to be its own.
+   * Drops pending pages that exceed the kernel's dirty bytes, because their files were deleted.
+   * Their owner is unknown, so each account keeps only the bytes that are certain to be its own.
    */
   private void dropClean(double dirty) {
     double clean = pending.stream().mapToDouble(Pages::bytes).sum() - dirty;

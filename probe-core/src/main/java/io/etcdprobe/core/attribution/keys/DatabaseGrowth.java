@@ -11,11 +11,14 @@ import org.jspecify.annotations.Nullable;
  * The size and growth rate of a member's database.
  *
  * @param endpoint the member's client URL
- * @param bytes allocated size of the database, in bytes. etcd rejects writes when this size reaches the quota
+ * @param bytes allocated size of the database, in bytes. etcd rejects writes when this size reaches
+ *     the quota
  * @param inUseBytes size without the free pages, in bytes. New writes reuse the free pages
  * @param quotaBytes the quota, in bytes; null if the member has none
- * @param growthBytesPerSecond growth of the size in use, in bytes per second. May be negative, because compaction frees space
- * @param untilQuotaNanos time until the quota is reached at this rate, in nanoseconds; null if the growth does not show that the quota will be reached
+ * @param growthBytesPerSecond growth of the size in use, in bytes per second. May be negative,
+ *     because compaction frees space
+ * @param untilQuotaNanos time until the quota is reached at this rate, in nanoseconds; null if the
+ *     growth does not show that the quota will be reached
  */
 public record DatabaseGrowth(
     String endpoint,

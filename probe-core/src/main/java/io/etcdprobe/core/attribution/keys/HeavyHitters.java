@@ -5,9 +5,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the items with the largest weights among any number of items, using limited memory. A reported weight is never too high. It is too low by at most {@link #error}, which is at most the sum of all weights divided by the capacity.
+ * Finds the items with the largest weights among any number of items, using limited memory. A
+ * reported weight is never too high. It is too low by at most {@link #error}, which is at most the
+ * sum of all weights divided by the capacity.
  *
- * <p>This is the weighted form of the algorithm of Misra and Gries (Finding repeated elements, 1982). It removes the smallest half of the items at once (Anderson et al., A high-performance algorithm for identifying frequent items in data streams, 2017). Not thread-safe.
+ * <p>This is the weighted form of the algorithm of Misra and Gries (Finding repeated elements,
+ * 1982). It removes the smallest half of the items at once (Anderson et al., A high-performance
+ * algorithm for identifying frequent items in data streams, 2017). Not thread-safe.
  */
 final class HeavyHitters {
 
@@ -18,7 +22,8 @@ final class HeavyHitters {
   /**
    * Creates an empty counter.
    *
-   * @param capacity the number of items that always fit, 1 or more. Up to twice as many are stored temporarily
+   * @param capacity the number of items that always fit, 1 or more. Up to twice as many are stored
+   *     temporarily
    */
   HeavyHitters(int capacity) {
     this.capacity = capacity;
@@ -39,7 +44,8 @@ final class HeavyHitters {
   }
 
   /**
-   * Removes all but the {@code capacity} largest items, and subtracts the largest removed weight from the remaining items.
+   * Removes all but the {@code capacity} largest items, and subtracts the largest removed weight
+   * from the remaining items.
    */
   private void removeSmallest() {
     long[] sorted = weights.values().stream().mapToLong(Long::longValue).sorted().toArray();
@@ -49,23 +55,17 @@ final class HeavyHitters {
     error += removed;
   }
 
-  /**
-   * Returns the items that are currently tracked.
-   */
+  /** Returns the items that are currently tracked. */
   Set<String> items() {
     return weights.keySet();
   }
 
-  /**
-   * Returns an item's weight, which may be too low by up to {@link #error}.
-   */
+  /** Returns an item's weight, which may be too low by up to {@link #error}. */
   long weight(String item) {
     return weights.getOrDefault(item, 0L);
   }
 
-  /**
-   * Returns the maximum amount by which a reported weight may be too low.
-   */
+  /** Returns the maximum amount by which a reported weight may be too low. */
   long error() {
     return error;
   }

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Finds the smallest key groups that have a significant share of the total (hierarchical heavy hitters: Mitzenmacher, Steinke and Thaler, 2012). For example, one heavily used key gets its own entry, while 10,000 rarely used leases are reported as one group.
+ * Finds the smallest key groups that have a significant share of the total (hierarchical heavy
+ * hitters: Mitzenmacher, Steinke and Thaler, 2012). For example, one heavily used key gets its own
+ * entry, while 10,000 rarely used leases are reported as one group.
  */
 final class HeavyPrefixes {
 
@@ -21,15 +23,18 @@ final class HeavyPrefixes {
   /**
    * Returns the smallest keys and groups whose counts are significant.
    *
-   * @param figures the counts of each key, and the total counts of each of its {@linkplain KeyName#groups groups}. Counts are 0 or more, and all arrays use the same order
-   * @param notable tests whether counts are large enough for an entry. If it accepts some counts, it must also accept larger ones
-   * @return the counts of each significant key and group, excluding the keys and subgroups that have their own entry
+   * @param counts the counts of each key, and the total counts of each of its {@linkplain
+   *     KeyName#groups groups}. Counts are 0 or more, and all arrays use the same order
+   * @param notable tests whether counts are large enough for an entry. If it accepts some counts,
+   *     it must also accept larger ones
+   * @return the counts of each significant key and group, excluding the keys and subgroups that
+   *     have their own entry
    */
-  static Map<String, long[]> of(Map<String, long[]> figures, Predicate<long[]> notable) {
+  static Map<String, long[]> of(Map<String, long[]> counts, Predicate<long[]> notable) {
     Map<String, long[]> reported = new HashMap<>();
     Map<String, long[]> found = new LinkedHashMap<>();
     for (Map.Entry<String, long[]> each :
-        figures.entrySet().stream()
+        counts.entrySet().stream()
             .filter(entry -> notable.test(entry.getValue()))
             .sorted(Map.Entry.comparingByKey(SMALLEST_FIRST))
             .toList()) {

@@ -13,9 +13,12 @@ import java.util.Optional;
  * @param putsPerSecond puts per second, 0 or more
  * @param deletesPerSecond deletes per second, including those caused by expired leases, 0 or more
  * @param bytesPerSecond size of the written keys and values, in bytes per second, 0 or more
- * @param uncountedShare maximum amount by which a group's share may be too low because there were too many distinct keys to count them all, 0 to 1
- * @param groups the key groups with a significant share of the writes or bytes, sorted by bytes, largest first
- * @param droppedMessage whether the watch stopped at a message that was too large to read. The changes in that message are not counted
+ * @param uncountedShare maximum amount by which a group's share may be too low because there were
+ *     too many distinct keys to count them all, 0 to 1
+ * @param groups the key groups with a significant share of the writes or bytes, sorted by bytes,
+ *     largest first
+ * @param droppedMessage whether the watch stopped at a message that was too large to read. The
+ *     changes in that message are not counted
  */
 public record KeyActivity(
     long watchedNanos,
@@ -26,14 +29,10 @@ public record KeyActivity(
     List<KeyGroup> groups,
     boolean droppedMessage) {
 
-  /**
-   * The minimum share that a key group needs to be named in a finding.
-   */
-  private static final double WORTH_A_NAME = 0.2;
+  /** The minimum share that a key group needs to be named in a finding. */
+  private static final double MIN_NAMED_SHARE = 0.2;
 
-  /**
-   * Copies the list.
-   */
+  /** Copies the list. */
   public KeyActivity {
     groups = List.copyOf(groups);
   }
@@ -69,12 +68,13 @@ public record KeyActivity(
   }
 
   /**
-   * Returns the group with the most bytes or the most changes. The result is empty if no group stands out, or if a dropped message may have contained a larger group.
+   * Returns the group with the most bytes or the most changes. The result is empty if no group
+   * stands out, or if a dropped message may have contained a larger group.
    */
   public Optional<KeyGroup> largest(boolean byBytes) {
     return groups.stream()
         .max(Comparator.comparingDouble(group -> share(group, byBytes)))
-        .filter(group -> !droppedMessage && share(group, byBytes) >= WORTH_A_NAME);
+        .filter(group -> !droppedMessage && share(group, byBytes) >= MIN_NAMED_SHARE);
   }
 
   private static double share(KeyGroup group, boolean byBytes) {
@@ -82,7 +82,8 @@ public record KeyActivity(
   }
 
   /**
-   * Describes the largest group, for example {@code configmaps/a/b: 5.1 writes/s of 300 kB, 96% of all written bytes}. Returns empty if no group stands out.
+   * Describes the largest group, for example {@code configmaps/a/b: 5.1 writes/s of 300 kB, 96% of
+   * all written bytes}. Returns empty if no group stands out.
    */
   public Optional<String> text(boolean byBytes) {
     return largest(byBytes)

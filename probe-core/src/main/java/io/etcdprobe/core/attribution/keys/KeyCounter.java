@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Counts writes per key and per key group, and reports the {@linkplain HeavyPrefixes smallest groups} with a significant share. Keeps at most about 4,000 names in memory. Not thread-safe.
+ * Counts writes per key and per key group, and reports the {@linkplain HeavyPrefixes smallest
+ * groups} with a significant share. Keeps at most about 4,000 names in memory. Not thread-safe.
  */
 public final class KeyCounter {
 
   /**
-   * The number of names that each counter can always track. With this capacity, a share is at most 0.8% too low.
+   * The number of names that each counter can always track. With this capacity, a share is at most
+   * 0.8% too low.
    */
   private static final int CAPACITY = 512;
 
-  /**
-   * The minimum share of all changes or bytes that a group needs to be reported.
-   */
+  /** The minimum share of all changes or bytes that a group needs to be reported. */
   private static final double NOTABLE = 0.05;
 
   private final HeavyHitters puts = new HeavyHitters(CAPACITY);
@@ -27,7 +27,8 @@ public final class KeyCounter {
   private final HeavyHitters bytes = new HeavyHitters(CAPACITY);
 
   /**
-   * The puts, deletes and bytes of each name since it was added. A name is kept while it is a heavy hitter by any of the three counts, so a key with few but large writes keeps its write count.
+   * The puts, deletes and bytes of each name since it was added. A name is kept while it is a heavy
+   * hitter by any of the three counts, so a key with few but large writes keeps its write count.
    */
   private final Map<String, long[]> totals = new HashMap<>();
 
@@ -62,9 +63,7 @@ public final class KeyCounter {
     count(key, 1, 0, size);
   }
 
-  /**
-   * Counts a delete, whether a client requested it or the key's lease expired.
-   */
+  /** Counts a delete, whether a client requested it or the key's lease expired. */
   public void delete(byte[] key) {
     allDeletes++;
     count(key, 0, 1, 0);
@@ -94,16 +93,12 @@ public final class KeyCounter {
     return puts.weight(name) > 0 || deletes.weight(name) > 0 || bytes.weight(name) > 0;
   }
 
-  /**
-   * Returns the total number of puts and deletes.
-   */
+  /** Returns the total number of puts and deletes. */
   public long changes() {
     return allPuts + allDeletes;
   }
 
-  /**
-   * Returns the total size of all written keys and values, in bytes.
-   */
+  /** Returns the total size of all written keys and values, in bytes. */
   public long bytes() {
     return allBytes;
   }
@@ -116,8 +111,8 @@ public final class KeyCounter {
   public KeyActivity over(long nanos) {
     double seconds = nanos / 1e9;
     List<KeyGroup> groups = new ArrayList<>();
-    HeavyPrefixes.of(totals, figures -> notable(figures[0] + figures[1], figures[2]))
-        .forEach((name, figures) -> groups.add(group(name, figures, seconds)));
+    HeavyPrefixes.of(totals, counts -> notable(counts[0] + counts[1], counts[2]))
+        .forEach((name, counts) -> groups.add(group(name, counts, seconds)));
     groups.sort(
         Comparator.comparingDouble(KeyGroup::bytesShare)
             .thenComparingDouble(KeyGroup::changesShare)
@@ -132,14 +127,14 @@ public final class KeyCounter {
         groups);
   }
 
-  private KeyGroup group(String name, long[] figures, double seconds) {
+  private KeyGroup group(String name, long[] counts, double seconds) {
     return new KeyGroup(
         name,
-        figures[0] / seconds,
-        figures[1] / seconds,
-        figures[2] / seconds,
-        share(figures[0] + figures[1], changes()),
-        share(figures[2], allBytes));
+        counts[0] / seconds,
+        counts[1] / seconds,
+        counts[2] / seconds,
+        share(counts[0] + counts[1], changes()),
+        share(counts[2], allBytes));
   }
 
   private boolean notable(long groupChanges, long groupBytes) {

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Adds the most written keys to the findings that writes can explain, which are those about database space and load.
+ * Adds the most written keys to the findings that writes can explain, which are those about
+ * database space and load.
  */
 public final class KeyEvidence {
 
@@ -19,27 +20,25 @@ public final class KeyEvidence {
   private static final String SOURCE = "Watch";
 
   /**
-   * The overhead in bytes that etcd assumes for each stored revision (server/storage/quota.go, kvOverhead).
+   * The overhead in bytes that etcd assumes for each stored revision (server/storage/quota.go,
+   * kvOverhead).
    */
   private static final int PUT_OVERHEAD = 256;
 
   /**
-   * Keys explain database growth if they cause at least half of it. They may take up twice their size, because a value can leave half of its page empty.
+   * Keys explain database growth if they cause at least half of it. They may take up twice their
+   * size, because a value can leave half of its page empty.
    */
-  private static final double LEAST_SHARE = 0.5 / 2;
+  private static final double MIN_SHARE = 0.5 / 2;
 
   private KeyEvidence() {}
 
-  /**
-   * Returns whether key writes can explain a finding with any of these causes.
-   */
+  /** Returns whether key writes can explain a finding with any of these causes. */
   public static boolean explains(Set<Cause> causes) {
     return causes.stream().anyMatch(EXPLAINED::contains);
   }
 
-  /**
-   * Returns whether key writes can explain this finding. They never explain a corrupt database.
-   */
+  /** Returns whether key writes can explain this finding. They never explain a corrupt database. */
   private static boolean explains(Finding finding) {
     return EXPLAINED.contains(finding.cause())
         && (finding.cause() != Cause.ALARM || finding.text().contains("NOSPACE"));
@@ -62,12 +61,13 @@ public final class KeyEvidence {
   public static boolean accountsFor(KeyActivity keys, double growth) {
     return keys.largest(true)
         .map(group -> group.bytesPerSecond() + PUT_OVERHEAD * group.putsPerSecond())
-        .filter(written -> written >= LEAST_SHARE * growth)
+        .filter(written -> written >= MIN_SHARE * growth)
         .isPresent();
   }
 
   /**
-   * Returns the finding with the most written keys added, if writes can explain it and a key group stands out.
+   * Returns the finding with the most written keys added, if writes can explain it and a key group
+   * stands out.
    */
   public static Finding add(Finding finding, KeyActivity keys) {
     boolean byBytes = finding.cause() != Cause.OVERLOAD;
@@ -87,7 +87,8 @@ public final class KeyEvidence {
   }
 
   /**
-   * Returns the finding with added advice to let etcd-probe's user read all keys, if writes can explain the finding.
+   * Returns the finding with added advice to let etcd-probe's user read all keys, if writes can
+   * explain the finding.
    */
   public static Finding addRefusal(Finding finding) {
     return explains(finding)

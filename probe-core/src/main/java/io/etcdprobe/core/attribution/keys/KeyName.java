@@ -9,33 +9,32 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Converts keys to readable names and finds the groups that a key belongs to. A Kubernetes object is named as in kubectl: {@code configmaps/NAMESPACE/NAME}, {@code nodes/NAME}, {@code certificates.cert-manager.io/NAMESPACE/NAME}. Other keys are shown unchanged. A group is a prefix followed by {@code /*}. For a Secret, only the group is shown (see {@link SecretNames}).
+ * Converts keys to readable names and finds the groups that a key belongs to. A Kubernetes object
+ * is named as in kubectl: {@code configmaps/NAMESPACE/NAME}, {@code nodes/NAME}, {@code
+ * certificates.cert-manager.io/NAMESPACE/NAME}. Other keys are shown unchanged. A group is a prefix
+ * followed by {@code /*}. For a Secret, only the group is shown (see {@link SecretNames}).
  */
 public final class KeyName {
 
-  /**
-   * The suffix of a group's name.
-   */
+  /** The suffix of a group's name. */
   static final String ALL = "/*";
 
-  /**
-   * Keys longer than this many bytes are truncated. Kubernetes names are shorter.
-   */
-  static final int LONGEST = 512;
+  /** Keys longer than this many bytes are truncated. Kubernetes names are shorter. */
+  static final int MAX_KEY_BYTES = 512;
+
+  /** The maximum number of path segments in a group's prefix. */
+  private static final int MAX_GROUP_DEPTH = 3;
 
   /**
-   * The maximum number of path segments in a group's prefix.
-   */
-  private static final int DEEPEST = 3;
-
-  /**
-   * The key prefixes that API servers use: the --etcd-prefix of Kubernetes and k3s, and the two prefixes of OpenShift.
+   * The key prefixes that API servers use: the --etcd-prefix of Kubernetes and k3s, and the two
+   * prefixes of OpenShift.
    */
   private static final List<String> API_SERVERS =
       List.of("/registry/", "/kubernetes.io/", "/openshift.io/");
 
   /**
-   * Resources whose storage prefix differs from their name (Kubernetes: pkg/kubeapiserver/default_storage_factory_builder.go, SpecialDefaultResourcePrefixes).
+   * Resources whose storage prefix differs from their name (Kubernetes:
+   * pkg/kubeapiserver/default_storage_factory_builder.go, SpecialDefaultResourcePrefixes).
    */
   private static final Map<String, String> RESOURCES =
       Map.of(
@@ -54,11 +53,9 @@ public final class KeyName {
     return ofPrintable(SecretNames.hideInKey(printable(key)));
   }
 
-  /**
-   * Returns the readable name of a key taken from a log line.
-   */
+  /** Returns the readable name of a key taken from a log line. */
   static String of(String key) {
-    boolean plain = key.length() <= LONGEST && OneLine.isPlain(key);
+    boolean plain = key.length() <= MAX_KEY_BYTES && OneLine.isPlain(key);
     return plain
         ? ofPrintable(SecretNames.hideInKey(key))
         : of(key.getBytes(StandardCharsets.UTF_8));
@@ -96,11 +93,9 @@ public final class KeyName {
             + path.substring(resource);
   }
 
-  /**
-   * Converts a key to text. Unprintable bytes are escaped as in Go, for example \x00.
-   */
+  /** Converts a key to text. Unprintable bytes are escaped as in Go, for example \x00. */
   private static String printable(byte[] key) {
-    int length = Math.min(key.length, LONGEST);
+    int length = Math.min(key.length, MAX_KEY_BYTES);
     while (length < key.length && length > 0 && (key[length] & 0xc0) == 0x80) {
       length--; // do not split a UTF-8 character
     }
@@ -118,14 +113,12 @@ public final class KeyName {
     return length < key.length ? text + "..." : text;
   }
 
-  /**
-   * Returns the groups that contain a key or subgroup, largest first.
-   */
+  /** Returns the groups that contain a key or subgroup, largest first. */
   static List<String> groups(String name) {
     List<String> groups = new ArrayList<>();
     int end = name.endsWith(ALL) ? name.length() - ALL.length() : name.length();
     int slash = name.indexOf('/', 1);
-    while (slash > 0 && slash < end && groups.size() < DEEPEST) {
+    while (slash > 0 && slash < end && groups.size() < MAX_GROUP_DEPTH) {
       groups.add(name.substring(0, slash) + ALL);
       slash = name.indexOf('/', slash + 1);
     }

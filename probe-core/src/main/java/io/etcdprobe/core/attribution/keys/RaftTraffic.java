@@ -5,7 +5,8 @@ import io.etcdprobe.core.watch.member.MetricsReading;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commit rate of a cluster according to a member's metrics. It includes entries that a key watch cannot see.
+ * The commit rate of a cluster according to a member's metrics. It includes entries that a key
+ * watch cannot see.
  *
  * @param entriesPerSecond committed Raft entries per second, 0 or more
  * @param v2WritesPerSecond writes to the v2 store per second, 0 or more
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 public record RaftTraffic(double entriesPerSecond, double v2WritesPerSecond) {
 
   /**
-   * The rate of Raft entries per second that counts as normal background traffic. Each sidecar and each watch commits a few entries to measure latency.
+   * The rate of Raft entries per second that counts as normal background traffic. Each sidecar and
+   * each watch commits a few entries to measure latency.
    */
   private static final double BACKGROUND = 20;
 
@@ -37,7 +39,8 @@ public record RaftTraffic(double entriesPerSecond, double v2WritesPerSecond) {
   }
 
   /**
-   * Returns whether most Raft entries are unexplained, meaning that they are neither key changes seen by the watch nor v2 writes.
+   * Returns whether most Raft entries are unexplained, meaning that they are neither key changes
+   * seen by the watch nor v2 writes.
    */
   public boolean mostlyUnseenBy(KeyActivity watched) {
     double known = watched.putsPerSecond() + watched.deletesPerSecond() + v2WritesPerSecond;

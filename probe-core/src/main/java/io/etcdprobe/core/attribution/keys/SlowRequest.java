@@ -7,19 +7,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the keys and the size of the response or value from a member's log line about a slow request (etcd: server/etcdserver/util.go, {@code warnOfExpensiveRequest} and others).
+ * Parses the keys and the size of the response or value from a member's log line about a slow
+ * request (etcd: server/etcdserver/util.go, {@code warnOfExpensiveRequest} and others).
  */
 public final class SlowRequest {
 
   /**
-   * The maximum number of bytes to parse. The keys are at the start of a request, so the rest of a huge transaction is skipped.
+   * The maximum number of bytes to parse. The keys are at the start of a request, so the rest of a
+   * huge transaction is skipped.
    */
-  private static final int LONGEST = 4096;
+  private static final int MAX_PARSED_BYTES = 4096;
 
-  /**
-   * The maximum number of digits in a valid size or count.
-   */
-  private static final int DIGITS = 12;
+  /** The maximum number of digits in a valid size or count. */
+  private static final int MAX_DIGITS = 12;
 
   private final byte[] line;
   private @Nullable String key;
@@ -29,24 +29,27 @@ public final class SlowRequest {
   private boolean deletes;
   private long valueBytes = -1;
   private long found = -1;
-  private long answerBytes = -1;
+  private long responseBytes = -1;
 
   /**
-   * Creates a parser for the request in a log line. The array must not change while the parser is in use.
+   * Creates a parser for the request in a log line. The array must not change while the parser is
+   * in use.
    */
   public SlowRequest(byte[] line) {
     this.line = line;
   }
 
   /**
-   * Parses the request or the response in protobuf text format, which may be escaped as a JSON string. If a field occurs more than once, the first value is used. Makes a single pass over the bytes, because a long log has millions of these lines.
+   * Parses the request or the response in protobuf text format, which may be escaped as a JSON
+   * string. If a field occurs more than once, the first value is used. Makes a single pass over the
+   * bytes, because a long log has millions of these lines.
    *
    * @param from index of the first byte
    * @param end exclusive end index of the text, or of the JSON object that contains it
    */
   public void read(int from, int end) {
     byte[] bytes = line;
-    int to = Math.min(end, from + LONGEST);
+    int to = Math.min(end, from + MAX_PARSED_BYTES);
     for (int at = from + 1; at < to - 1; at++) {
       if (bytes[at] == ':') {
         if (bytes[at - 1] == '"') {
@@ -73,7 +76,7 @@ public final class SlowRequest {
       return Optional.empty();
     }
     Access reading = rangeEnd == null ? Access.READ : Access.LIST;
-    long size = writes ? valueBytes : found < 0 ? -1 : answerBytes;
+    long size = writes ? valueBytes : found < 0 ? -1 : responseBytes;
     return Optional.of(
         new SlowRequestGroup(
             writes ? Access.WRITE : deletes ? Access.DELETION : reading,
@@ -130,9 +133,7 @@ public final class SlowRequest {
     return escaped ? text.replace("\\\"", "\"").replace("\\\\", "\\") : text;
   }
 
-  /**
-   * Parses a numeric field or the start of a nested message.
-   */
+  /** Parses a numeric field or the start of a nested message. */
   private void other(int colon, int to) {
     if (line[colon - 1] == 't') {
       writes |= named(colon, "put");
@@ -143,13 +144,14 @@ public final class SlowRequest {
       } else if (named(colon, "value_size")) {
         valueBytes = valueBytes < 0 ? number(colon + 1, to) : valueBytes;
       } else {
-        answerBytes = answerBytes < 0 ? number(colon + 1, to) : answerBytes;
+        responseBytes = responseBytes < 0 ? number(colon + 1, to) : responseBytes;
       }
     }
   }
 
   /**
-   * Returns whether the field name before the colon ends with {@code name}. Only the end is compared, because transactions prefix some names with {@code request_}.
+   * Returns whether the field name before the colon ends with {@code name}. Only the end is
+   * compared, because transactions prefix some names with {@code request_}.
    */
   private boolean named(int colon, String name) {
     int from = colon - name.length();
@@ -161,20 +163,19 @@ public final class SlowRequest {
     return true;
   }
 
-  /**
-   * Parses the number that starts at {@code from}. Returns -1 if there is no valid number.
-   */
+  /** Parses the number that starts at {@code from}. Returns -1 if there is no valid number. */
   private long number(int from, int to) {
     long number = 0;
     int at = from;
     for (; at < to && line[at] >= '0' && line[at] <= '9'; at++) {
       number = number * 10 + line[at] - '0';
     }
-    return at > from && at - from <= DIGITS ? number : -1;
+    return at > from && at - from <= MAX_DIGITS ? number : -1;
   }
 
   /**
-   * Describes a key range. A range covers a prefix if its end is that prefix with the last byte incremented.
+   * Describes a key range. A range covers a prefix if its end is that prefix with the last byte
+   * incremented.
    */
   private static String range(String key, String end) {
     int last = end.length() - 1;

@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param keys the key, or a common key prefix followed by {@code /*}
  * @param user the user who sent the requests; null if etcd does not know the user
  * @param count number of requests, 1 or more
- * @param sized number of requests whose log line includes the size of the response or of the written value
+ * @param sized number of requests whose log line includes the size of the response or of the
+ *     written value
  * @param found total number of keys in the responses of the requests that have a size
- * @param bytes total size of the responses or written values of the requests that have a size, in bytes
+ * @param bytes total size of the responses or written values of the requests that have a size, in
+ *     bytes
  * @param overSecond number of requests that took 1s or longer
  */
 public record SlowRequestGroup(
@@ -26,9 +28,7 @@ public record SlowRequestGroup(
     long bytes,
     long overSecond) {
 
-  /**
-   * The operation that a request performs on keys.
-   */
+  /** The operation that a request performs on keys. */
   public enum Access implements Keyed {
     /** Reads one key. */
     READ,
@@ -40,9 +40,7 @@ public record SlowRequestGroup(
     DELETION
   }
 
-  /**
-   * Describes the group, for example {@code 62 lists of pods/* (4100 keys, 31 MB on average)}.
-   */
+  /** Describes the group, for example {@code 62 lists of pods/* (4100 keys, 31 MB on average)}. */
   String text() {
     String number = count == 1 ? access.key() : count + " " + access.key() + "s";
     String size = sized == 0 ? "" : FigureText.bytes((double) bytes / sized);

@@ -12,34 +12,31 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups slow requests by the keys that they read or write, using the same key groups as {@link KeyCounter}. Each request belongs to only one group, so no count is too high.
+ * Groups slow requests by the keys that they read or write, using the same key groups as {@link
+ * KeyCounter}. Each request belongs to only one group, so no count is too high.
  */
 public final class SlowRequests {
 
-  /**
-   * The maximum number of entries. Above this limit, entries are merged into groups.
-   */
-  static final int MOST = 32;
+  /** The maximum number of entries. Above this limit, entries are merged into groups. */
+  static final int MAX_ENTRIES = 32;
 
   /**
-   * When entries are merged, groups below this share of the requests and bytes are dropped. At most 20 groups can reach this share.
+   * When entries are merged, groups below this share of the requests and bytes are dropped. At most
+   * 20 groups can reach this share.
    */
-  private static final double KEPT = 0.1;
+  private static final double MIN_KEPT_SHARE = 0.1;
+
+  /** The minimum share of all requests or bytes that a group needs to be reported. */
+  private static final double MIN_NAMED_SHARE = 0.2;
 
   /**
-   * The minimum share of all requests or bytes that a group needs to be reported.
-   */
-  private static final double NAMED = 0.2;
-
-  /**
-   * The size from which a few concurrent responses keep a member busy. etcd 3.4 took 130ms for a 32 MB response on a machine with two CPUs.
+   * The size from which a few concurrent responses keep a member busy. etcd 3.4 took 130ms for a 32
+   * MB response on a machine with two CPUs.
    */
   private static final long LARGE_BYTES = 10_000_000;
 
-  /**
-   * The maximum number of groups that one sentence names.
-   */
-  private static final int IN_WORDS = 2;
+  /** The maximum number of groups that one sentence names. */
+  private static final int MAX_GROUPS_IN_TEXT = 2;
 
   private static final Comparator<SlowRequestGroup> BY_NAME =
       Comparator.comparing(SlowRequestGroup::access)
@@ -57,17 +54,13 @@ public final class SlowRequests {
    */
   private record Kind(Access access, @Nullable String user, Map<String, long[]> byKeys) {}
 
-  /**
-   * Accumulates request counts and sizes. Not thread-safe.
-   */
+  /** Accumulates request counts and sizes. Not thread-safe. */
   public static final class Sum {
     private final List<Kind> kinds = new ArrayList<>();
     private long count;
     private long bytes;
 
-    /**
-     * Adds the requests to the totals.
-     */
+    /** Adds the requests to the totals. */
     public void add(List<SlowRequestGroup> requests) {
       for (int i = 0, size = requests.size(); i < size; i++) {
         SlowRequestGroup each = requests.get(i);
@@ -83,7 +76,8 @@ public final class SlowRequests {
     }
 
     /**
-     * Finds or creates the entry for the requests' operation and user. A linear search is enough, because a cluster has few users.
+     * Finds or creates the entry for the requests' operation and user. A linear search is enough,
+     * because a cluster has few users.
      */
     private Kind kind(SlowRequestGroup requests) {
       for (int i = 0; i < kinds.size(); i++) {
@@ -96,14 +90,12 @@ public final class SlowRequests {
       return kinds.getLast();
     }
 
-    /**
-     * Returns the requests as a short, unordered list, merging entries if there are too many.
-     */
+    /** Returns the requests as a short, unordered list, merging entries if there are too many. */
     public List<SlowRequestGroup> groups() {
       List<SlowRequestGroup> all = new ArrayList<>();
       for (Kind kind : kinds) {
-        if (all.size() + kind.byKeys.size() > MOST) {
-          return notable(count, KEPT);
+        if (all.size() + kind.byKeys.size() > MAX_ENTRIES) {
+          return notable(count, MIN_KEPT_SHARE);
         }
         kind.byKeys.forEach((keys, sums) -> all.add(requests(kind, keys, sums)));
       }
@@ -111,20 +103,21 @@ public final class SlowRequests {
     }
 
     /**
-     * Returns the smallest groups that have at least the given fraction of the request count or of the bytes.
+     * Returns the smallest groups that have at least the given fraction of the request count or of
+     * the bytes.
      */
-    private List<SlowRequestGroup> notable(long requests, double part) {
+    private List<SlowRequestGroup> notable(long requests, double fraction) {
       Predicate<long[]> notable =
-          sums -> sums[0] >= part * requests || (bytes > 0 && sums[3] >= part * bytes);
+          sums -> sums[0] >= fraction * requests || (bytes > 0 && sums[3] >= fraction * bytes);
       List<SlowRequestGroup> groups = new ArrayList<>();
       for (Kind kind : kinds) {
         // Do not merge list requests, because listing several namespaces is not the same as listing
         // all of them.
-        Map<String, long[]> figures =
+        Map<String, long[]> counts =
             kind.access == Access.LIST
                 ? kind.byKeys
                 : HeavyPrefixes.of(withGroups(kind.byKeys), notable);
-        figures.forEach((keys, sums) -> {
+        counts.forEach((keys, sums) -> {
           if (notable.test(sums)) {
             groups.add(requests(kind, keys, sums));
           }
@@ -137,18 +130,20 @@ public final class SlowRequests {
   private SlowRequests() {}
 
   /**
-   * Returns the groups with a significant share of the requests or bytes, sorted by bytes, largest first.
+   * Returns the groups with a significant share of the requests or bytes, sorted by bytes, largest
+   * first.
    *
    * @param count total number of slow requests, including those whose log line has no key
    */
   public static List<SlowRequestGroup> largest(List<SlowRequestGroup> all, long count) {
     Sum sum = new Sum();
     sum.add(all);
-    return sum.notable(count, NAMED).stream().sorted(LARGEST_FIRST).toList();
+    return sum.notable(count, MIN_NAMED_SHARE).stream().sorted(LARGEST_FIRST).toList();
   }
 
   /**
-   * Counts the list requests that took 1s or longer, in groups whose responses average 10 MB or more.
+   * Counts the list requests that took 1s or longer, in groups whose responses average 10 MB or
+   * more.
    */
   public static long largeLists(List<SlowRequestGroup> all) {
     return all.stream()
@@ -158,12 +153,10 @@ public final class SlowRequests {
         .sum();
   }
 
-  /**
-   * Describes the first groups of the list. Returns an empty string if the list is empty.
-   */
+  /** Describes the first groups of the list. Returns an empty string if the list is empty. */
   public static String text(List<SlowRequestGroup> largest) {
     return largest.stream()
-        .limit(IN_WORDS)
+        .limit(MAX_GROUPS_IN_TEXT)
         .map(SlowRequestGroup::text)
         .collect(Collectors.joining(", "));
   }
@@ -172,14 +165,14 @@ public final class SlowRequests {
    * Returns the counts of the given keys, plus the total counts of each group that contains them.
    */
   private static Map<String, long[]> withGroups(Map<String, long[]> byKeys) {
-    Map<String, long[]> figures = HashMap.newHashMap(2 * byKeys.size());
+    Map<String, long[]> counts = HashMap.newHashMap(2 * byKeys.size());
     byKeys.forEach((keys, own) -> {
-      add(sums(figures, keys), own);
+      add(sums(counts, keys), own);
       for (String group : KeyName.groups(keys)) {
-        add(sums(figures, group), own);
+        add(sums(counts, group), own);
       }
     });
-    return figures;
+    return counts;
   }
 
   private static void add(long[] sums, long[] more) {
@@ -189,10 +182,11 @@ public final class SlowRequests {
   }
 
   /**
-   * Returns the counters for the keys, creating them if needed. They are in the same order as the components of {@link SlowRequestGroup}.
+   * Returns the counters for the keys, creating them if needed. They are in the same order as the
+   * components of {@link SlowRequestGroup}.
    */
-  private static long[] sums(Map<String, long[]> figures, String keys) {
-    return figures.computeIfAbsent(keys, _ -> new long[5]);
+  private static long[] sums(Map<String, long[]> counts, String keys) {
+    return counts.computeIfAbsent(keys, _ -> new long[5]);
   }
 
   private static SlowRequestGroup requests(Kind kind, String keys, long[] sums) {

@@ -6,7 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A report of the keys that a cluster writes, the requests that it serves, and the growth of its databases.
+ * A report of the keys that a cluster writes, the requests that it serves, and the growth of its
+ * databases.
  *
  * @param tool the tool that produced the report
  * @param time end of the measurement, in UTC

@@ -39,9 +39,7 @@ public record Interval(double low, double high) {
     return List.of(low, high);
   }
 
-  /**
-   * Returns whether the upper end is finite.
-   */
+  /** Returns whether the upper end is finite. */
   public boolean bounded() {
     return high != Double.POSITIVE_INFINITY;
   }

@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains to a user why a JSON document does not match a record. Jackson's own messages are unsuitable because they name Java classes.
+ * Explains to a user why a JSON document does not match a record. Jackson's own messages are
+ * unsuitable because they name Java classes.
  */
 public final class JsonErrors {
 
@@ -25,7 +26,8 @@ public final class JsonErrors {
   }
 
   /**
-   * Returns the enum key that this version does not know, or null if the error has a different cause.
+   * Returns the enum key that this version does not know, or null if the error has a different
+   * cause.
    */
   public static @Nullable String unknownConstant(JsonMappingException error) {
     return error instanceof InvalidFormatException invalid

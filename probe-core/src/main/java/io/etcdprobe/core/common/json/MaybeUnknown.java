@@ -6,7 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a record component that uses an empty string, 0, NaN or a given number to mean "unknown". That value is written to JSON as null.
+ * Marks a record component that uses an empty string, 0, NaN or a given number to mean "unknown".
+ * That value is written to JSON as null.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.PARAMETER})

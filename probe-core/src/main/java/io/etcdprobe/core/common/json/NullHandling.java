@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies {@link Nullable} and {@link MaybeUnknown} to record components.
  *
- * <p>Reading fails if a component without these annotations is null or missing. Booleans and maps are exceptions. They default to false and empty, because an earlier version may not have written them. {@link JsonSetter} on a component overrides these rules.
+ * <p>Reading fails if a component without these annotations is null or missing. Booleans and maps
+ * are exceptions. They default to false and empty, because an earlier version may not have written
+ * them. {@link JsonSetter} on a component overrides these rules.
  */
 final class NullHandling extends JacksonAnnotationIntrospector {
 

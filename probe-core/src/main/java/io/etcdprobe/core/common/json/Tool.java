@@ -8,9 +8,7 @@ package io.etcdprobe.core.common.json;
  */
 public record Tool(String name, String version) {
 
-  /**
-   * Returns the description of etcd-probe with the given version.
-   */
+  /** Returns the description of etcd-probe with the given version. */
   public static Tool version(String version) {
     return new Tool("etcd-probe", version);
   }

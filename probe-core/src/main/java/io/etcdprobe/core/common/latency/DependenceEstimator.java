@@ -7,28 +7,25 @@ import java.util.stream.LongStream;
 import org.HdrHistogram.AbstractHistogram;
 
 /**
- * Stores the latencies of each interval, in order to compute at the end of a measurement how much the intervals differ ({@link SampleDependence}). The quantiles needed for this are known only at the end.
+ * Stores the latencies of each interval, in order to compute at the end of a measurement how much
+ * the intervals differ ({@link SampleDependence}). The quantiles needed for this are known only at
+ * the end.
  *
- * <p>At most {@value #MOST} blocks are stored. At that limit, adjacent blocks are merged in pairs, so a longer measurement has longer blocks. Not thread-safe.
+ * <p>At most {@value #MAX_BLOCKS} blocks are stored. At that limit, adjacent blocks are merged in
+ * pairs, so a longer measurement has longer blocks. Not thread-safe.
  */
 public final class DependenceEstimator {
 
-  /**
-   * The maximum number of blocks that are stored.
-   */
-  public static final int MOST = 64;
+  /** The maximum number of blocks that are stored. */
+  public static final int MAX_BLOCKS = 64;
 
-  /**
-   * Each block holds pairs of a latency and its count, sorted by ascending latency.
-   */
+  /** Each block holds pairs of a latency and its count, sorted by ascending latency. */
   private final List<long[]> blocks = new ArrayList<>();
 
   private int intervalsEach = 1;
   private int intervalsInLast = 1;
 
-  /**
-   * Adds the next interval, even if it has no samples.
-   */
+  /** Adds the next interval, even if it has no samples. */
   public void add(AbstractHistogram interval) {
     long[] pairs = pairs(interval);
     if (intervalsInLast < intervalsEach) {
@@ -36,21 +33,19 @@ public final class DependenceEstimator {
       intervalsInLast++;
       return;
     }
-    if (blocks.size() == MOST) {
-      for (int i = 0; i < MOST / 2; i++) {
+    if (blocks.size() == MAX_BLOCKS) {
+      for (int i = 0; i < MAX_BLOCKS / 2; i++) {
         blocks.set(i, merged(blocks.get(2 * i), blocks.get(2 * i + 1)));
       }
-      blocks.subList(MOST / 2, MOST).clear();
+      blocks.subList(MAX_BLOCKS / 2, MAX_BLOCKS).clear();
       intervalsEach *= 2;
     }
     blocks.add(pairs);
     intervalsInLast = 1;
   }
 
-  /**
-   * Estimates how strongly consecutive latencies are correlated over the whole measurement.
-   */
-  public SampleDependence alike(AbstractHistogram whole) {
+  /** Estimates how strongly consecutive latencies are correlated over the whole measurement. */
+  public SampleDependence dependence(AbstractHistogram whole) {
     long[] counts = blocks.stream().mapToLong(pairs -> over(pairs, 0)).toArray();
     return new SampleDependence(
         SampleDependence.of(counts, over(whole, 50)), SampleDependence.of(counts, over(whole, 99)));

@@ -7,13 +7,12 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 import org.HdrHistogram.Histogram;
 
-/**
- * Converts histograms to and from HdrHistogram's V2 compressed encoding in Base64.
- */
+/** Converts histograms to and from HdrHistogram's V2 compressed encoding in Base64. */
 final class EncodedHistogram {
 
   /**
-   * The size of the V2 header: cookie, length of the counts, offset, digits, lowest value, highest value and ratio.
+   * The size of the V2 header: cookie, length of the counts, offset, digits, lowest value, highest
+   * value and ratio.
    */
   private static final int HEADER_BYTES = 40;
 
@@ -28,9 +27,11 @@ final class EncodedHistogram {
   }
 
   /**
-   * Decodes a histogram. The decoder allocates as much memory as the input specifies, so the range is first checked against the range of {@link LatencyRecorder}.
+   * Decodes a histogram. The decoder allocates as much memory as the input specifies, so the range
+   * is first checked against the range of {@link LatencyRecorder}.
    *
-   * @throws IllegalArgumentException if the text is not a valid histogram with that range and precision
+   * @throws IllegalArgumentException if the text is not a valid histogram with that range and
+   *     precision
    */
   static Histogram decode(String text) {
     byte[] bytes = Base64.getDecoder().decode(text);

@@ -5,16 +5,12 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 
-/**
- * Formats times, durations, percentages and sizes for messages.
- */
+/** Formats times, durations, percentages and sizes for messages. */
 public final class FigureText {
 
   private FigureText() {}
 
-  /**
-   * Returns the time of day, such as {@code 03:17:05 UTC}.
-   */
+  /** Returns the time of day, such as {@code 03:17:05 UTC}. */
   public static String time(Instant time) {
     return DateTimeFormatter.ISO_LOCAL_TIME.format(
             time.truncatedTo(ChronoUnit.SECONDS).atOffset(ZoneOffset.UTC))
@@ -33,9 +29,7 @@ public final class FigureText {
     return Math.round(100 * ratio) + "%";
   }
 
-  /**
-   * Formats a size in decimal units (1 kB is 1000 B), as disk vendors do.
-   */
+  /** Formats a size in decimal units (1 kB is 1000 B), as disk vendors do. */
   public static String bytes(double bytes) {
     String[] units = {"B", "kB", "MB", "GB", "TB"};
     double value = bytes;

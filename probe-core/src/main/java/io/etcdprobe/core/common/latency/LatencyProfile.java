@@ -8,7 +8,9 @@ import org.HdrHistogram.Histogram;
 /**
  * The latency distribution and summary statistics of one phase.
  *
- * <p>All values, including {@code max} and {@code mean}, are in nanoseconds with HdrHistogram's precision of three digits. In an empty profile, the count and all statistics are 0. The class is immutable because it keeps its own copy of the histogram.
+ * <p>All values, including {@code max} and {@code mean}, are in nanoseconds with HdrHistogram's
+ * precision of three digits. In an empty profile, the count and all statistics are 0. The class is
+ * immutable because it keeps its own copy of the histogram.
  */
 public final class LatencyProfile {
 
@@ -18,7 +20,8 @@ public final class LatencyProfile {
   private final QuantileInterval p99Interval;
 
   /**
-   * The p99 is cached because every rule evaluation needs it and the histogram has thousands of buckets.
+   * The p99 is cached because every rule evaluation needs it and the histogram has thousands of
+   * buckets.
    */
   private final long p99Nanos;
 
@@ -34,7 +37,8 @@ public final class LatencyProfile {
   /**
    * Creates a profile from a copy of a histogram of nanoseconds.
    *
-   * @param clamped the number of values that were out of range and were recorded as the minimum or maximum
+   * @param clamped the number of values that were out of range and were recorded as the minimum or
+   *     maximum
    */
   public static LatencyProfile of(Histogram histogram, long clamped) {
     return new LatencyProfile(
@@ -45,9 +49,11 @@ public final class LatencyProfile {
   }
 
   /**
-   * Creates a profile for a measurement that may have stopped early because of its result. Copies the histogram, whose values are in nanoseconds.
+   * Creates a profile for a measurement that may have stopped early because of its result. Copies
+   * the histogram, whose values are in nanoseconds.
    *
-   * @param clamped the number of values that were out of range and were recorded as the minimum or maximum
+   * @param clamped the number of values that were out of range and were recorded as the minimum or
+   *     maximum
    * @param alike the number of consecutive samples that count as one independent sample, 1 or more
    */
   public static LatencyProfile watched(Histogram histogram, long clamped, double alike) {
@@ -58,7 +64,8 @@ public final class LatencyProfile {
   /**
    * Restores a profile from its summary.
    *
-   * @throws IllegalArgumentException if the histogram does not have the expected range and precision
+   * @throws IllegalArgumentException if the histogram does not have the expected range and
+   *     precision
    */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static LatencyProfile of(LatencySummary summary) {
@@ -74,9 +81,7 @@ public final class LatencyProfile {
             ends.bounded() ? (long) ends.high() : QuantileInterval.UNBOUNDED));
   }
 
-  /**
-   * Returns the JSON representation.
-   */
+  /** Returns the JSON representation. */
   @JsonValue
   public LatencySummary summary() {
     return new LatencySummary(
@@ -93,37 +98,27 @@ public final class LatencyProfile {
         encoded());
   }
 
-  /**
-   * Returns a profile with no samples.
-   */
+  /** Returns a profile with no samples. */
   public static LatencyProfile empty() {
     return of(LatencyRecorder.emptyHistogram(), 0);
   }
 
-  /**
-   * Returns the number of measured operations.
-   */
+  /** Returns the number of measured operations. */
   public long count() {
     return histogram.getTotalCount();
   }
 
-  /**
-   * Returns the arithmetic mean in nanoseconds, or 0 if the profile is empty.
-   */
+  /** Returns the arithmetic mean in nanoseconds, or 0 if the profile is empty. */
   public double meanNanos() {
     return isEmpty() ? 0 : histogram.getMean();
   }
 
-  /**
-   * Returns the minimum latency in nanoseconds.
-   */
+  /** Returns the minimum latency in nanoseconds. */
   public long minNanos() {
     return isEmpty() ? 0 : histogram.getMinValue();
   }
 
-  /**
-   * Returns the maximum latency in nanoseconds.
-   */
+  /** Returns the maximum latency in nanoseconds. */
   public long maxNanos() {
     return isEmpty() ? 0 : histogram.getMaxValue();
   }
@@ -140,21 +135,21 @@ public final class LatencyProfile {
   }
 
   /**
-   * Returns the number of consecutive samples that count as one independent sample, 1 or more. Returns 1 if it was not estimated.
+   * Returns the number of consecutive samples that count as one independent sample, 1 or more.
+   * Returns 1 if it was not estimated.
    */
   public double alike() {
     return alike;
   }
 
-  /**
-   * Returns the 95% confidence interval of the 99th percentile.
-   */
+  /** Returns the 95% confidence interval of the 99th percentile. */
   public QuantileInterval p99Interval() {
     return p99Interval;
   }
 
   /**
-   * Returns the number of operations that took at least {@code nanos}, within the histogram's precision.
+   * Returns the number of operations that took at least {@code nanos}, within the histogram's
+   * precision.
    */
   public long countAtLeast(long nanos) {
     if (isEmpty() || nanos > histogram.getMaxValue()) {
@@ -163,29 +158,24 @@ public final class LatencyProfile {
     return histogram.getCountBetweenValues(Math.max(0, nanos), LatencyRecorder.MAX_NANOS);
   }
 
-  /**
-   * Returns the number of latencies that were clamped to the range of 1ns to 1h.
-   */
+  /** Returns the number of latencies that were clamped to the range of 1ns to 1h. */
   public long clamped() {
     return clamped;
   }
 
-  /**
-   * Returns whether the profile has no samples.
-   */
+  /** Returns whether the profile has no samples. */
   public boolean isEmpty() {
     return histogram.getTotalCount() == 0;
   }
 
-  /**
-   * Returns a copy of the histogram, with values in nanoseconds.
-   */
+  /** Returns a copy of the histogram, with values in nanoseconds. */
   public Histogram histogram() {
     return histogram.copy();
   }
 
   /**
-   * Returns the histogram in HdrHistogram's V2 compressed encoding, as Base64. Every HdrHistogram tool and port can read this format.
+   * Returns the histogram in HdrHistogram's V2 compressed encoding, as Base64. Every HdrHistogram
+   * tool and port can read this format.
    */
   public String encoded() {
     return EncodedHistogram.encode(histogram);

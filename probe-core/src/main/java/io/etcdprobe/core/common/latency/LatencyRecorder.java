@@ -5,22 +5,23 @@ import org.HdrHistogram.SingleWriterRecorder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the latencies of one phase. The measuring thread writes them, and another thread reads them at intervals.
+ * Records the latencies of one phase. The measuring thread writes them, and another thread reads
+ * them at intervals.
  *
- * <p>{@link #record} is wait-free and allocates nothing. Values from 1ns to 1h are stored with three significant digits (an error of at most 0.1%). A value outside this range is clamped and counted by {@link #clamped}. Without clamping, HdrHistogram would throw an exception, and the worst stall of a run would be lost.
+ * <p>{@link #record} is wait-free and allocates nothing. Values from 1ns to 1h are stored with
+ * three significant digits (an error of at most 0.1%). A value outside this range is clamped and
+ * counted by {@link #clamped}. Without clamping, HdrHistogram would throw an exception, and the
+ * worst stall of a run would be lost.
  *
- * <p>The class supports one writer thread and one reader thread. Only the reader may call {@link #total} and {@link #takeInterval}.
+ * <p>The class supports one writer thread and one reader thread. Only the reader may call {@link
+ * #total} and {@link #takeInterval}.
  */
 public final class LatencyRecorder {
 
-  /**
-   * The highest latency that can be recorded (one hour), in nanoseconds.
-   */
+  /** The highest latency that can be recorded (one hour), in nanoseconds. */
   public static final long MAX_NANOS = 3_600_000_000_000L;
 
-  /**
-   * The number of significant decimal digits in a recorded value.
-   */
+  /** The number of significant decimal digits in a recorded value. */
   public static final int DIGITS = 3;
 
   private final SingleWriterRecorder recorder = new SingleWriterRecorder(1, MAX_NANOS, DIGITS);
@@ -36,7 +37,9 @@ public final class LatencyRecorder {
   /**
    * Records one latency.
    *
-   * @param nanos the latency in nanoseconds. A value below 1 is recorded as 1, and a value above {@link #MAX_NANOS} as that maximum. Both count as clamped, except for 0, which is a normal result of the clock's limited resolution
+   * @param nanos the latency in nanoseconds. A value below 1 is recorded as 1, and a value above
+   *     {@link #MAX_NANOS} as that maximum. Both count as clamped, except for 0, which is a normal
+   *     result of the clock's limited resolution
    */
   public void record(long nanos) {
     if (nanos >= 1 && nanos <= MAX_NANOS) {
@@ -55,14 +58,16 @@ public final class LatencyRecorder {
   }
 
   /**
-   * Returns the number of values that were out of range and were recorded as the minimum or maximum.
+   * Returns the number of values that were out of range and were recorded as the minimum or
+   * maximum.
    */
   public long clamped() {
     return clamped;
   }
 
   /**
-   * Returns the values recorded since the last call, and adds them to {@link #total}. The next call reuses the returned histogram, so copy it if you need to keep it.
+   * Returns the values recorded since the last call, and adds them to {@link #total}. The next call
+   * reuses the returned histogram, so copy it if you need to keep it.
    */
   public Histogram takeInterval() {
     Histogram taken = recorder.getIntervalHistogram(interval);
@@ -72,14 +77,16 @@ public final class LatencyRecorder {
   }
 
   /**
-   * Returns the histogram of all intervals taken so far. The reader thread keeps updating it, so copy it if you need a snapshot.
+   * Returns the histogram of all intervals taken so far. The reader thread keeps updating it, so
+   * copy it if you need a snapshot.
    */
   public Histogram total() {
     return total;
   }
 
   /**
-   * Discards all recorded values at the end of a warm-up. The reader must call this while the writer is idle.
+   * Discards all recorded values at the end of a warm-up. The reader must call this while the
+   * writer is idle.
    */
   public void reset() {
     takeInterval();

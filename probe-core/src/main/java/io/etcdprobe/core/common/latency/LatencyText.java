@@ -36,9 +36,7 @@ public final class LatencyText {
     return digits(value) + UNITS[unit];
   }
 
-  /**
-   * Formats a number with three significant digits and no exponent.
-   */
+  /** Formats a number with three significant digits and no exponent. */
   public static String significant(double value) {
     return digits(value);
   }
@@ -50,7 +48,8 @@ public final class LatencyText {
   }
 
   /**
-   * Formats a duration with at most two units, such as {@code 42s}, {@code 1h2m} or {@code 3d2h}. A negative duration gives 0s.
+   * Formats a duration with at most two units, such as {@code 42s}, {@code 1h2m} or {@code 3d2h}. A
+   * negative duration gives 0s.
    */
   public static String span(Duration duration) {
     long seconds = Math.max(0, duration.toSeconds());

@@ -7,9 +7,13 @@ import java.util.function.LongPredicate;
 import org.HdrHistogram.AbstractHistogram;
 
 /**
- * A confidence interval for a latency quantile. It is based on order statistics, so it makes no assumption about the distribution.
+ * A confidence interval for a latency quantile. It is based on order statistics, so it makes no
+ * assumption about the distribution.
  *
- * <p>With {@code n} independent samples, the number below the true quantile is binomial, so two ranks enclose the quantile with the desired confidence (Conover, "Practical Nonparametric Statistics", 3.2). Consecutive latencies are not fully independent, so the interval is slightly too narrow. For this reason, individual stalls also affect the verdict.
+ * <p>With {@code n} independent samples, the number below the true quantile is binomial, so two
+ * ranks enclose the quantile with the desired confidence (Conover, "Practical Nonparametric
+ * Statistics", 3.2). Consecutive latencies are not fully independent, so the interval is slightly
+ * too narrow. For this reason, individual stalls also affect the verdict.
  *
  * @param quantile the quantile, above 0 and below 1
  * @param confidence two-sided confidence level, above 0 and below 1
@@ -18,28 +22,27 @@ import org.HdrHistogram.AbstractHistogram;
  */
 public record QuantileInterval(double quantile, double confidence, long lowNanos, long highNanos) {
 
-  /**
-   * The upper end of an interval when there are too few samples for an upper bound.
-   */
+  /** The upper end of an interval when there are too few samples for an upper bound. */
   public static final long UNBOUNDED = Long.MAX_VALUE;
 
-  /**
-   * The default confidence level for comparing a measurement with a limit.
-   */
+  /** The default confidence level for comparing a measurement with a limit. */
   public static final double DEFAULT_CONFIDENCE = 0.95;
 
   /**
-   * The probability of a false pass. A pass requires every metric to be within its limit, so the verdict has the same error probability as a single metric.
+   * The probability of a false pass. A pass requires every metric to be within its limit, so the
+   * verdict has the same error probability as a single metric.
    */
   public static final double ERROR_ABOVE = 0.04;
 
   /**
-   * The probability of a false failure for one metric. Any of three metrics can fail the verdict, which adds up to 1%. Together with {@link #ERROR_ABOVE}, the total error is 5%.
+   * The probability of a false failure for one metric. Any of three metrics can fail the verdict,
+   * which adds up to 1%. Together with {@link #ERROR_ABOVE}, the total error is 5%.
    */
   public static final double ERROR_BELOW = 0.01 / 3;
 
   /**
-   * Computes the interval from a histogram of nanoseconds, for a measurement that is evaluated only once. An empty histogram gives 0 to {@link #UNBOUNDED}.
+   * Computes the interval from a histogram of nanoseconds, for a measurement that is evaluated only
+   * once. An empty histogram gives 0 to {@link #UNBOUNDED}.
    */
   public static QuantileInterval of(
       AbstractHistogram histogram, double quantile, double confidence) {
@@ -63,7 +66,10 @@ public record QuantileInterval(double quantile, double confidence, long lowNanos
   }
 
   /**
-   * Computes an interval that stays valid when it is evaluated repeatedly, for example to decide whether to stop measuring ({@link ShareEvidence}). It is wider than the interval for a single evaluation. The upper end is too low with a probability of at most {@link #ERROR_ABOVE}, and the lower end is too high with a probability of at most {@link #ERROR_BELOW}.
+   * Computes an interval that stays valid when it is evaluated repeatedly, for example to decide
+   * whether to stop measuring ({@link ShareEvidence}). It is wider than the interval for a single
+   * evaluation. The upper end is too low with a probability of at most {@link #ERROR_ABOVE}, and
+   * the lower end is too high with a probability of at most {@link #ERROR_BELOW}.
    *
    * @param alike the number of consecutive samples that count as one independent sample, 1 or more
    */
@@ -84,14 +90,15 @@ public record QuantileInterval(double quantile, double confidence, long lowNanos
   }
 
   /**
-   * Returns the largest k from 0 to n such that the condition holds for all values up to k, or -1 if there is none.
+   * Returns the largest k from 0 to n such that the condition holds for all values up to k, or -1
+   * if there is none.
    */
-  private static long most(long n, LongPredicate so) {
+  private static long most(long n, LongPredicate condition) {
     long low = -1;
     long high = n;
     while (low < high) {
       long middle = high - (high - low) / 2;
-      if (so.test(middle)) {
+      if (condition.test(middle)) {
         low = middle;
       } else {
         high = middle - 1;
@@ -105,9 +112,7 @@ public record QuantileInterval(double quantile, double confidence, long lowNanos
     return highNanos != UNBOUNDED;
   }
 
-  /**
-   * Returns both ends in nanoseconds. The upper end is infinite if there are too few samples.
-   */
+  /** Returns both ends in nanoseconds. The upper end is infinite if there are too few samples. */
   public Interval ends() {
     return new Interval(lowNanos, bounded() ? highNanos : Double.POSITIVE_INFINITY);
   }

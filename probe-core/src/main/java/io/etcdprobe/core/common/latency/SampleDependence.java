@@ -6,16 +6,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The number of consecutive samples that carry as much information as one independent sample.
  *
- * <p>Consecutive latencies are correlated, because a disk is slower in some seconds than in others. As a result, the segments of a measurement differ more than they would with independent latencies. Segments of about a tenth of the measurement reveal correlation over shorter periods (batch means; Law and Kelton, Simulation Modeling and Analysis, 9.5.3). Correlation over longer periods is visible only between measurements.
+ * <p>Consecutive latencies are correlated, because a disk is slower in some seconds than in others.
+ * As a result, the segments of a measurement differ more than they would with independent
+ * latencies. Segments of about a tenth of the measurement reveal correlation over shorter periods
+ * (batch means; Law and Kelton, Simulation Modeling and Analysis, 9.5.3). Correlation over longer
+ * periods is visible only between measurements.
  *
  * @param p50 the number for the median, 1 or more; null if the measurement was too short
  * @param p99 the number for the 99th percentile, 1 or more; null if the measurement was too short
  */
 public record SampleDependence(@Nullable Double p50, @Nullable Double p99) {
 
-  /**
-   * The result for a measurement that was too short for an estimate.
-   */
+  /** The result for a measurement that was too short for an estimate. */
   public static final SampleDependence UNKNOWN = new SampleDependence(null, null);
 
   /**
@@ -30,14 +32,16 @@ public record SampleDependence(@Nullable Double p50, @Nullable Double p99) {
   }
 
   /**
-   * The minimum number of segments. Fewer segments make the variance too uncertain, and more make each segment too short.
+   * The minimum number of segments. Fewer segments make the variance too uncertain, and more make
+   * each segment too short.
    */
-  private static final int PIECES = 8;
+  private static final int MIN_SEGMENTS = 8;
 
   /**
-   * The minimum number of blocks. With fewer blocks, a segment would be no longer than the correlation time.
+   * The minimum number of blocks. With fewer blocks, a segment would be no longer than the
+   * correlation time.
    */
-  static final int FEWEST = 20;
+  static final int MIN_BLOCKS = 20;
 
   /**
    * Estimates the dependence for one percentile. Returns null if there is too little data.
@@ -47,22 +51,20 @@ public record SampleDependence(@Nullable Double p50, @Nullable Double p99) {
    */
   static @Nullable Double of(long[] counts, long[] over) {
     double all = Arrays.stream(counts).sum();
-    double part = Arrays.stream(over).sum() / all;
-    double independent = all * part * (1 - part);
-    if (counts.length < FEWEST || !(independent > 0)) {
+    double fraction = Arrays.stream(over).sum() / all;
+    double independent = all * fraction * (1 - fraction);
+    if (counts.length < MIN_BLOCKS || !(independent > 0)) {
       return null;
     }
     double[] surplus = new double[counts.length];
-    Arrays.setAll(surplus, block -> over[block] - part * counts[block]);
-    while (surplus.length / 2 >= PIECES) {
+    Arrays.setAll(surplus, block -> over[block] - fraction * counts[block]);
+    while (surplus.length / 2 >= MIN_SEGMENTS) {
       surplus = joined(surplus);
     }
     return Math.max(1, variance(surplus) / independent);
   }
 
-  /**
-   * Estimates the variance of the total from the differences between its blocks.
-   */
+  /** Estimates the variance of the total from the differences between its blocks. */
   private static double variance(double[] surplus) {
     double squares = 0;
     for (double each : surplus) {

@@ -1,6 +1,4 @@
-/**
- * Latency recorders, latency distributions and confidence intervals for quantiles.
- */
+/** Latency recorders, latency distributions and confidence intervals for quantiles. */
 @NullMarked
 package io.etcdprobe.core.common.latency;
 

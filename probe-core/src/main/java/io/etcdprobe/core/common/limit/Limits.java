@@ -1,9 +1,11 @@
 package io.etcdprobe.core.common.limit;
 
 /**
- * The soft and hard limits of one metric. Crossing the soft limit is a warning, and crossing the hard limit is a failure.
+ * The soft and hard limits of one metric. Crossing the soft limit is a warning, and crossing the
+ * hard limit is a failure.
  *
- * <p>A latency (in nanoseconds) crosses a limit when it is at or above it. A rate (in operations per second) crosses a limit when it is below it.
+ * <p>A latency (in nanoseconds) crosses a limit when it is at or above it. A rate (in operations
+ * per second) crosses a limit when it is below it.
  *
  * @param soft the threshold for a warning
  * @param hard the threshold for a failure
@@ -22,9 +24,7 @@ public record Limits(double soft, double hard) {
     }
   }
 
-  /**
-   * Returns the status of a metric for which higher values are worse.
-   */
+  /** Returns the status of a metric for which higher values are worse. */
   public Status judge(double value) {
     return value >= hard ? Status.CRITICAL : value >= soft ? Status.WARNING : Status.OK;
   }

@@ -7,22 +7,16 @@ import io.etcdprobe.core.common.json.Keyed;
  * worse than an unknown result.
  */
 public enum Status implements Keyed {
-  /**
-   * The value is within the soft limit, with the required confidence.
-   */
+  /** The value is within the soft limit, with the required confidence. */
   OK,
 
   /** There are too few samples, or the value is too close to the limit. */
   UNKNOWN,
 
-  /**
-   * The value has crossed the soft limit.
-   */
+  /** The value has crossed the soft limit. */
   WARNING,
 
-  /**
-   * The value has crossed the hard limit.
-   */
+  /** The value has crossed the hard limit. */
   CRITICAL;
 
   /** Returns the worse of the two, which is the later in this enum. */

@@ -13,16 +13,17 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Parses a private key and checks that it matches the certificate. A PKCS#8 key (PRIVATE KEY) identifies its algorithm, but PKCS#1 (RSA PRIVATE KEY) and SEC 1 (EC PRIVATE KEY) keys do not fully identify it. Those two are wrapped in PKCS#8 with the certificate's algorithm, which the key has to match anyway.
+ * Parses a private key and checks that it matches the certificate. A PKCS#8 key (PRIVATE KEY)
+ * identifies its algorithm, but PKCS#1 (RSA PRIVATE KEY) and SEC 1 (EC PRIVATE KEY) keys do not
+ * fully identify it. Those two are wrapped in PKCS#8 with the certificate's algorithm, which the
+ * key has to match anyway.
  */
 public final class PemKey {
 
   private static final String PKCS8 = "PRIVATE KEY";
   private static final String ENCRYPTED = "ENCRYPTED PRIVATE KEY";
 
-  /**
-   * The DER encoding of the integer 0.
-   */
+  /** The DER encoding of the integer 0. */
   private static final byte[] VERSION_0 = {2, 1, 0};
 
   private static final int DER_OCTETS = 0x04;
@@ -34,7 +35,8 @@ public final class PemKey {
    * Parses the private key in PEM text.
    *
    * @param publicKey the certificate's public key
-   * @throws PemException if the private key is missing, encrypted or damaged, or does not match the public key
+   * @throws PemException if the private key is missing, encrypted or damaged, or does not match the
+   *     public key
    */
   public static PrivateKey read(String text, PublicKey publicKey) throws PemException {
     PemText.Block block = keyBlock(text);
@@ -44,7 +46,7 @@ public final class PemKey {
     byte[] der = block.decode();
     byte[] pkcs8 = block.label().equals(PKCS8) ? der : wrap(der, publicKey);
     PrivateKey key = parse(pkcs8, publicKey);
-    if (!fit(key, publicKey)) {
+    if (!matches(key, publicKey)) {
       throw new PemException("does not match the certificate");
     }
     return key;
@@ -73,10 +75,8 @@ public final class PemKey {
     }
   }
 
-  /**
-   * Returns whether the public key verifies a signature made with the private key.
-   */
-  private static boolean fit(PrivateKey key, PublicKey publicKey) throws PemException {
+  /** Returns whether the public key verifies a signature made with the private key. */
+  private static boolean matches(PrivateKey key, PublicKey publicKey) throws PemException {
     byte[] message = {1, 2, 3};
     try {
       Signature signature = Signature.getInstance(signatureOf(publicKey));
@@ -103,7 +103,8 @@ public final class PemKey {
   }
 
   /**
-   * Wraps a key in a PrivateKeyInfo structure (RFC 5208), which holds version 0, the algorithm and the key.
+   * Wraps a key in a PrivateKeyInfo structure (RFC 5208), which holds version 0, the algorithm and
+   * the key.
    */
   private static byte[] wrap(byte[] key, PublicKey publicKey) {
     byte[] info = publicKey.getEncoded();
@@ -131,17 +132,13 @@ public final class PemKey {
     return element.put(content).array();
   }
 
-  /**
-   * Returns the offset at which the content of a DER element starts.
-   */
+  /** Returns the offset at which the content of a DER element starts. */
   private static int content(byte[] der, int element) {
     int first = der[element + 1] & 0xff;
     return element + 2 + (first < 0x80 ? 0 : first & 0x7f);
   }
 
-  /**
-   * Returns the content length of a DER element, in bytes.
-   */
+  /** Returns the content length of a DER element, in bytes. */
   private static int length(byte[] der, int element) {
     int first = der[element + 1] & 0xff;
     if (first < 0x80) {

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Splits PEM text into blocks (RFC 7468). Text outside the blocks is ignored.
- */
+/** Splits PEM text into blocks (RFC 7468). Text outside the blocks is ignored. */
 public final class PemText {
 
   private static final Pattern BLOCK =
@@ -24,9 +22,7 @@ public final class PemText {
    */
   public record Block(String label, String text) {
 
-    /**
-     * Decodes the Base64 content.
-     */
+    /** Decodes the Base64 content. */
     public byte[] decode() throws PemException {
       try {
         return Base64.getMimeDecoder().decode(text);
@@ -35,18 +31,14 @@ public final class PemText {
       }
     }
 
-    /**
-     * Returns only the label, to keep the content secret.
-     */
+    /** Returns only the label, to keep the content secret. */
     @Override
     public String toString() {
       return label;
     }
   }
 
-  /**
-   * Returns the blocks in order. Throws a PemException if the text has none.
-   */
+  /** Returns the blocks in order. Throws a PemException if the text has none. */
   public static List<Block> blocks(String text) throws PemException {
     List<Block> blocks = new ArrayList<>();
     Matcher matcher = BLOCK.matcher(text);

@@ -5,19 +5,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Detects periodic stalls and predicts the next one. Typical causes are a backup, a scrub, a snapshot or another tenant's cron job.
+ * Detects periodic stalls and predicts the next one. Typical causes are a backup, a scrub, a
+ * snapshot or another tenant's cron job.
  *
- * <p>The first estimate of the period is the median time between stalls. Each stall is assigned to the nearest period number, and a least squares fit then gives the period and the deviations. The stalls are periodic if three conditions hold. There are at least six stalls, all in different periods. At least 70% of the periods have a stall. The root mean square deviation is at most 8% of a period (uniformly random times would give 29%). Stalls that are less than 5% of the median apart count as one event.
+ * <p>The first estimate of the period is the median time between stalls. Each stall is assigned to
+ * the nearest period number, and a least squares fit then gives the period and the deviations. The
+ * stalls are periodic if three conditions hold. There are at least six stalls, all in different
+ * periods. At least 70% of the periods have a stall. The root mean square deviation is at most 8%
+ * of a period (uniformly random times would give 29%). Stalls that are less than 5% of the median
+ * apart count as one event.
  *
  * @param periodNanos the time from one stall to the next, in nanoseconds
- * @param nextNanos the expected time of the next stall, in nanoseconds on the same clock as the stalls
+ * @param nextNanos the expected time of the next stall, in nanoseconds on the same clock as the
+ *     stalls
  * @param count the number of events that the result is based on
  */
 public record Periodicity(long periodNanos, long nextNanos, int count) {
 
-  private static final int ENOUGH = 6;
-  private static final double COVERED = 0.7;
-  private static final double LEFT_OVER = 0.08;
+  private static final int MIN_EVENTS = 6;
+  private static final double MIN_COVERAGE = 0.7;
+  private static final double MAX_DEVIATION = 0.08;
   private static final double ONE_EVENT = 0.05;
 
   /**
@@ -28,7 +35,7 @@ public record Periodicity(long periodNanos, long nextNanos, int count) {
    */
   public static Optional<Periodicity> of(List<Long> timesNanos, long shortestNanos) {
     long[] events = events(timesNanos, shortestNanos);
-    if (events.length < ENOUGH) {
+    if (events.length < MIN_EVENTS) {
       return Optional.empty();
     }
     double period = medianDistance(events);
@@ -43,7 +50,7 @@ public record Periodicity(long periodNanos, long nextNanos, int count) {
         return Optional.empty();
       }
     }
-    if (n < COVERED * (turns[n - 1] + 1)) {
+    if (n < MIN_COVERAGE * (turns[n - 1] + 1)) {
       return Optional.empty();
     }
     double meanTurn = Arrays.stream(turns).average().orElse(0);
@@ -63,7 +70,7 @@ public record Periodicity(long periodNanos, long nextNanos, int count) {
       double left = events[i] - events[0] - meanTime - fitted * (turns[i] - meanTurn);
       squares += left * left;
     }
-    if (Math.sqrt(squares / n) > LEFT_OVER * fitted) {
+    if (Math.sqrt(squares / n) > MAX_DEVIATION * fitted) {
       return Optional.empty();
     }
     double next = meanTime + fitted * (turns[n - 1] + 1 - meanTurn);
@@ -78,9 +85,7 @@ public record Periodicity(long periodNanos, long nextNanos, int count) {
     return apart(times, apart);
   }
 
-  /**
-   * Keeps the first time and each time that is at least {@code nanos} after the previous one.
-   */
+  /** Keeps the first time and each time that is at least {@code nanos} after the previous one. */
   private static long[] apart(List<Long> times, double nanos) {
     long[] kept = new long[times.size()];
     int count = 0;

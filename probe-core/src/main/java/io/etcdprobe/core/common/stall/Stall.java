@@ -7,7 +7,8 @@ import java.time.Instant;
  * A stall of the Raft loop that is longer than a heartbeat interval.
  *
  * @param at when the stall started, in UTC
- * @param nanos the duration in nanoseconds, including the write, the fdatasync and the segment cut if the batch filled a WAL segment
+ * @param nanos the duration in nanoseconds, including the write, the fdatasync and the segment cut
+ *     if the batch filled a WAL segment
  * @param phase the phase that took the longest
  * @param origin the source of the stall
  */

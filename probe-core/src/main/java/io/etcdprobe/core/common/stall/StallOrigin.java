@@ -2,22 +2,20 @@ package io.etcdprobe.core.common.stall;
 
 import io.etcdprobe.core.common.json.Keyed;
 
-/**
- * The source of a stall, determined by checking for pauses at the same time.
- */
+/** The source of a stall, determined by checking for pauses at the same time. */
 public enum StallOrigin implements Keyed {
-  /**
-   * Only the disk stalled, because other threads ran on time.
-   */
+  /** Only the disk stalled, because other threads ran on time. */
   DISK,
 
   /**
-   * The host also failed to run this process (CPU steal, or a starved or paused machine), so etcd would have stalled too.
+   * The host also failed to run this process (CPU steal, or a starved or paused machine), so etcd
+   * would have stalled too.
    */
   HOST,
 
   /**
-   * Only etcd-probe itself was paused, by a garbage collection or by CPU throttling of its cgroup. The disk is not at fault, so the verdict ignores the stall.
+   * Only etcd-probe itself was paused, by a garbage collection or by CPU throttling of its cgroup.
+   * The disk is not at fault, so the verdict ignores the stall.
    */
   PROBE
 }

@@ -1,6 +1,4 @@
-/**
- * Stalls, which are individual long interruptions of etcd's Raft loop.
- */
+/** Stalls, which are individual long interruptions of etcd's Raft loop. */
 @NullMarked
 package io.etcdprobe.core.common.stall;
 

@@ -1,17 +1,22 @@
 package io.etcdprobe.core.common.stat;
 
 /**
- * Estimates the autocorrelation time of a sequence, which is the number of consecutive samples that carry as much information as one independent sample.
+ * Estimates the autocorrelation time of a sequence, which is the number of consecutive samples that
+ * carry as much information as one independent sample.
  *
- * <p>Samples are combined into batches of 1, 2, 4, 8 and so on. For independent samples, the variance of a batch mean is the sample variance divided by the batch length. The autocorrelation time is the factor by which the actual variance is larger. Longer batches reveal longer correlation, but there are fewer of them. The result is the largest value over all lengths with at least {@value #BATCHES} batches, so it tends to underestimate the number of independent samples (batch means on levels; Flyvbjerg and Petersen, Journal of Chemical Physics 91, 1989).
+ * <p>Samples are combined into batches of 1, 2, 4, 8 and so on. For independent samples, the
+ * variance of a batch mean is the sample variance divided by the batch length. The autocorrelation
+ * time is the factor by which the actual variance is larger. Longer batches reveal longer
+ * correlation, but there are fewer of them. The result is the largest value over all lengths with
+ * at least {@value #BATCHES} batches, so it tends to underestimate the number of independent
+ * samples (batch means on levels; Flyvbjerg and Petersen, Journal of Chemical Physics 91, 1989).
  *
- * <p>The algorithm makes one pass and stores a few numbers per level. Adding a sample allocates nothing. Thread-safe.
+ * <p>The algorithm makes one pass and stores a few numbers per level. Adding a sample allocates
+ * nothing. Thread-safe.
  */
 public final class Autocorrelation {
 
-  /**
-   * The minimum number of batches. With fewer, the variance is too uncertain.
-   */
+  /** The minimum number of batches. With fewer, the variance is too uncertain. */
   static final int BATCHES = 16;
 
   private static final int LEVELS = 40;
@@ -41,7 +46,8 @@ public final class Autocorrelation {
   }
 
   /**
-   * Returns the autocorrelation time, in samples. It is 1 if the samples are independent or all equal.
+   * Returns the autocorrelation time, in samples. It is 1 if the samples are independent or all
+   * equal.
    */
   public synchronized double time() {
     double single = variance(0);

@@ -7,9 +7,7 @@ import org.apache.commons.numbers.gamma.RegularizedBeta;
 /** The logarithm of the regularized incomplete beta function, which Commons Numbers lacks. */
 final class Beta {
 
-  /**
-   * Values below this threshold are close to underflow and lose precision.
-   */
+  /** Values below this threshold are close to underflow and lose precision. */
   private static final double TINY = 1e-250;
 
   private Beta() {}

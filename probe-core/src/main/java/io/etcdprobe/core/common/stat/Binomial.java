@@ -36,7 +36,8 @@ public final class Binomial {
   }
 
   /**
-   * Returns the smallest {@code k} whose {@link #cumulative} probability is at least {@code probability}.
+   * Returns the smallest {@code k} whose {@link #cumulative} probability is at least {@code
+   * probability}.
    *
    * @param probability 0 to 1
    */

@@ -5,14 +5,17 @@ import org.apache.commons.statistics.distribution.BetaDistribution;
 /**
  * Computes a confidence interval for the ratio of two rates of rare events.
  *
- * <p>If events occur at random, the number that falls in the second sample is binomial for any given total (Przyborowski and Wilenski, Biometrika 31, 1940). The exact interval of that proportion (Clopper and Pearson, Biometrika 26, 1934) therefore gives an interval for the ratio.
+ * <p>If events occur at random, the number that falls in the second sample is binomial for any
+ * given total (Przyborowski and Wilenski, Biometrika 31, 1940). The exact interval of that
+ * proportion (Clopper and Pearson, Biometrika 26, 1934) therefore gives an interval for the ratio.
  */
 public final class EventRatio {
 
   private EventRatio() {}
 
   /**
-   * Returns the lower confidence bound of the second rate divided by the first, or 0 if the second sample has no events.
+   * Returns the lower confidence bound of the second rate divided by the first, or 0 if the second
+   * sample has no events.
    *
    * @param first the number of events in the first sample, 0 or more; need not be a whole number
    * @param firstTime the observation time of the first sample, in any unit, above 0
@@ -23,8 +26,8 @@ public final class EventRatio {
     if (second <= 0) {
       return 0;
     }
-    double part = BetaDistribution.of(second, first + 1).inverseCumulativeProbability(error);
-    return part / (1 - part) * firstTime / secondTime;
+    double proportion = BetaDistribution.of(second, first + 1).inverseCumulativeProbability(error);
+    return proportion / (1 - proportion) * firstTime / secondTime;
   }
 
   /**

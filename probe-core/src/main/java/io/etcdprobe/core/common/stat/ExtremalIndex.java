@@ -5,7 +5,11 @@ import java.util.Arrays;
 /**
  * Estimates the number of clusters in a series of rare events.
  *
- * <p>Stalls occur in clusters. For a forecast, ten stalls caused by one backup count as one event. The extremal index is the number of clusters per event, and it is 1 for independent events. It is computed only from the gaps between consecutive events (intervals estimator; Ferro and Segers, Journal of the Royal Statistical Society B 65, 2003, 545-556). The longest gaps then separate the clusters, so no gap threshold has to be chosen.
+ * <p>Stalls occur in clusters. For a forecast, ten stalls caused by one backup count as one event.
+ * The extremal index is the number of clusters per event, and it is 1 for independent events. It is
+ * computed only from the gaps between consecutive events (intervals estimator; Ferro and Segers,
+ * Journal of the Royal Statistical Society B 65, 2003, 545-556). The longest gaps then separate the
+ * clusters, so no gap threshold has to be chosen.
  */
 public final class ExtremalIndex {
 
@@ -14,7 +18,8 @@ public final class ExtremalIndex {
   /**
    * Returns the extremal index, which is above 0 and at most 1.
    *
-   * @param between the gaps between consecutive events, in units of the sampling interval; 0 or more
+   * @param between the gaps between consecutive events, in units of the sampling interval; 0 or
+   *     more
    */
   public static double of(double[] between) {
     double longest = Arrays.stream(between).max().orElse(0);
@@ -36,7 +41,8 @@ public final class ExtremalIndex {
   /**
    * Returns the cluster number of each event, ascending from 0.
    *
-   * @param between the gaps between consecutive events, as for {@link #of}. There is one more event than there are gaps
+   * @param between the gaps between consecutive events, as for {@link #of}. There is one more event
+   *     than there are gaps
    */
   public static int[] clusters(double[] between) {
     int separations = (int) Math.floor(of(between) * between.length);

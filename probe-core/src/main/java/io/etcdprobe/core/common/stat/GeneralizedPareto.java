@@ -7,9 +7,14 @@ import java.util.List;
 import org.apache.commons.statistics.distribution.GammaDistribution;
 
 /**
- * Models the distribution of samples above a high threshold. The tail of almost any distribution is close to a generalized Pareto distribution (Pickands; Balkema and de Haan).
+ * Models the distribution of samples above a high threshold. The tail of almost any distribution is
+ * close to a generalized Pareto distribution (Pickands; Balkema and de Haan).
  *
- * <p>The fit uses the quasi-Bayesian method of Zhang and Stephens (Technometrics 51, 2009, 316-325). It averages over a grid of candidates for shape / scale, weighted by their likelihood. It always has a solution and needs no iteration. The grid also gives the uncertainty of the tail. For a given shape / scale, the shape has an inverse gamma distribution, and with the usual prior a candidate has the same weight as its most likely shape.
+ * <p>The fit uses the quasi-Bayesian method of Zhang and Stephens (Technometrics 51, 2009,
+ * 316-325). It averages over a grid of candidates for shape / scale, weighted by their likelihood.
+ * It always has a solution and needs no iteration. The grid also gives the uncertainty of the tail.
+ * For a given shape / scale, the shape has an inverse gamma distribution, and with the usual prior
+ * a candidate has the same weight as its most likely shape.
  */
 public final class GeneralizedPareto {
 
@@ -24,7 +29,8 @@ public final class GeneralizedPareto {
   private static final double NEGLIGIBLE = 1e-4;
 
   /**
-   * The 5% critical value of the Kolmogorov-Smirnov distance, multiplied by the square root of the sample size.
+   * The 5% critical value of the Kolmogorov-Smirnov distance, multiplied by the square root of the
+   * sample size.
    */
   private static final double KOLMOGOROV = 1.36;
 
@@ -64,9 +70,11 @@ public final class GeneralizedPareto {
   /**
    * Fits the distribution to the samples above a threshold.
    *
-   * @param exceedances the amounts by which at least eight samples exceed the threshold, each above 0
+   * @param exceedances the amounts by which at least eight samples exceed the threshold, each above
+   *     0
    * @param independent the equivalent number of independent samples, above 0
-   * @throws IllegalArgumentException if there are too few exceedances, or one is not positive and finite
+   * @throws IllegalArgumentException if there are too few exceedances, or one is not positive and
+   *     finite
    */
   public static GeneralizedPareto fit(double[] exceedances, double independent) {
     double[] sorted = exceedances.clone();
@@ -78,28 +86,26 @@ public final class GeneralizedPareto {
   }
 
   /**
-   * Returns the shape parameter, which is 0 for an exponential tail, positive for a heavier tail, and negative for a tail with a maximum.
+   * Returns the shape parameter, which is 0 for an exponential tail, positive for a heavier tail,
+   * and negative for a tail with a maximum.
    */
   public double shape() {
     return shape;
   }
 
-  /**
-   * Returns the scale parameter, in the unit of the samples.
-   */
+  /** Returns the scale parameter, in the unit of the samples. */
   public double scale() {
     return scale;
   }
 
-  /**
-   * Returns the probability that an exceedance is greater than {@code value}.
-   */
+  /** Returns the probability that an exceedance is greater than {@code value}. */
   public double exceeds(double value) {
     return exceeds(value, shape, scale);
   }
 
   /**
-   * Returns the value that is exceeded with the given probability, which must be above 0 and at most 1.
+   * Returns the value that is exceeded with the given probability, which must be above 0 and at
+   * most 1.
    */
   public double exceededBy(double probability) {
     return Math.abs(shape) < 1e-9
@@ -108,7 +114,9 @@ public final class GeneralizedPareto {
   }
 
   /**
-   * Returns whether the samples contradict the fit, as bimodal samples do. Uses the Kolmogorov-Smirnov test with the critical value for known parameters, so it detects only a severe mismatch.
+   * Returns whether the samples contradict the fit, as bimodal samples do. Uses the
+   * Kolmogorov-Smirnov test with the critical value for known parameters, so it detects only a
+   * severe mismatch.
    */
   public boolean contradicted() {
     double distance = 0;
@@ -120,9 +128,7 @@ public final class GeneralizedPareto {
     return distance * Math.sqrt(effective) > KOLMOGOROV;
   }
 
-  /**
-   * A function of the tail's shape and scale.
-   */
+  /** A function of the tail's shape and scale. */
   @FunctionalInterface
   public interface OfTail {
     /**
@@ -166,7 +172,8 @@ public final class GeneralizedPareto {
   private record Weighted(double value, double weight) {}
 
   /**
-   * Returns the probability that an exceedance is greater than {@code value}, for the given shape and scale.
+   * Returns the probability that an exceedance is greater than {@code value}, for the given shape
+   * and scale.
    */
   public static double exceeds(double value, double shape, double scale) {
     if (value <= 0) {
@@ -179,9 +186,7 @@ public final class GeneralizedPareto {
     return inner <= 0 ? 0 : Math.exp(-Math.log(inner) / shape);
   }
 
-  /**
-   * Returns the most likely shape, given that shape / scale equals {@code -theta}.
-   */
+  /** Returns the most likely shape, given that shape / scale equals {@code -theta}. */
   private double shapeOf(double theta) {
     double sum = 0;
     for (double value : sorted) {

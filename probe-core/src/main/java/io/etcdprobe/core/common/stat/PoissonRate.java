@@ -9,7 +9,8 @@ public final class PoissonRate {
   private PoissonRate() {}
 
   /**
-   * Returns the exact one-sided upper confidence limit for the expected number of events (Garwood 1936). For no events and 95% confidence, it is 2.996 (the rule of three).
+   * Returns the exact one-sided upper confidence limit for the expected number of events (Garwood
+   * 1936). For no events and 95% confidence, it is 2.996 (the rule of three).
    *
    * @param seen the number of observed events, 0 or more
    * @param confidence the confidence level, above 0 and below 1
@@ -19,7 +20,8 @@ public final class PoissonRate {
   }
 
   /**
-   * Returns the probability of at most {@code k} events when the expected number is {@code mean} (0 or more).
+   * Returns the probability of at most {@code k} events when the expected number is {@code mean} (0
+   * or more).
    */
   public static double cumulative(long k, double mean) {
     return RegularizedGamma.Q.value(k + 1.0, mean);

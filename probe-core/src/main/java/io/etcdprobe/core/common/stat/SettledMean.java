@@ -4,9 +4,12 @@ import java.util.Arrays;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * The steady-state mean of a sequence, with a 95% confidence interval. If the values dropped to a lower level, only the values after the drop count.
+ * The steady-state mean of a sequence, with a 95% confidence interval. If the values dropped to a
+ * lower level, only the values after the drop count.
  *
- * <p>The interval uses Student's t-distribution. It is wider than a plain 95% interval because it is evaluated several times. It always includes the last value, because a drop may have just started.
+ * <p>The interval uses Student's t-distribution. It is wider than a plain 95% interval because it
+ * is evaluated several times. It always includes the last value, because a drop may have just
+ * started.
  *
  * @param from index of the first value after the last drop; 0 if there was no drop
  * @param before mean of the values before the drop; NaN if there was no drop
@@ -19,19 +22,19 @@ public record SettledMean(
     int from, double before, double mean, double low, double high, int values) {
 
   /**
-   * The two-sided error probability. The interval is reported as 95%, but it is wider because evaluating it may stop a measurement early.
+   * The two-sided error probability. The interval is reported as 95%, but it is wider because
+   * evaluating it may stop a measurement early.
    */
   private static final double ERROR = 2 * 0.01 / 3;
 
-  /**
-   * The minimum number of values. With fewer, the variance is too uncertain.
-   */
-  private static final int FEWEST = 3;
+  /** The minimum number of values. With fewer, the variance is too uncertain. */
+  private static final int MIN_VALUES = 3;
 
   /**
-   * The minimum factor by which the values must drop. Smaller changes are within the normal noise of a disk.
+   * The minimum factor by which the values must drop. Smaller changes are within the normal noise
+   * of a disk.
    */
-  private static final double FALL = 2;
+  private static final double MIN_DROP_FACTOR = 2;
 
   /**
    * Computes the steady-state mean of a sequence.
@@ -48,7 +51,7 @@ public record SettledMean(
     double before = from == 0 ? Double.NaN : mean(values, begin, from);
     int count = values.length - from;
     double mean = mean(values, from, values.length);
-    if (count < FEWEST) {
+    if (count < MIN_VALUES) {
       return new SettledMean(
           from, before, mean, Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY, count);
     }
@@ -63,14 +66,16 @@ public record SettledMean(
   }
 
   /**
-   * Returns the index of a drop, after which all values are at most half the mean of the earlier values. A single low value is not a drop, because the next value is high again. Returns -1 if there is no drop or too few values follow it.
+   * Returns the index of a drop, after which all values are at most half the mean of the earlier
+   * values. A single low value is not a drop, because the next value is high again. Returns -1 if
+   * there is no drop or too few values follow it.
    */
   private static int fall(double[] values, int begin) {
     double sum = 0;
-    for (int at = begin + 1; at <= values.length - FEWEST; at++) {
+    for (int at = begin + 1; at <= values.length - MIN_VALUES; at++) {
       sum += values[at - 1];
       double highest = Arrays.stream(values, at, values.length).max().orElseThrow();
-      if (highest * FALL <= sum / (at - begin) && highest > 0) {
+      if (highest * MIN_DROP_FACTOR <= sum / (at - begin) && highest > 0) {
         return at;
       }
     }
@@ -89,21 +94,22 @@ public record SettledMean(
    * Returns the factor by which the interval must be widened for a smaller error probability.
    *
    * @param error the error probability, above 0 and below 1
-   * @param values the number of values that the interval is based on, {@value #FEWEST} or more
+   * @param values the number of values that the interval is based on, {@value #MIN_VALUES} or more
    */
   public static double stretch(double error, int values) {
     return distance(error, values) / distance(ERROR, values);
   }
 
   /**
-   * Returns the probability, from 0.5 to 1, that the true mean is on the same side of a limit as the estimate.
+   * Returns the probability, from 0.5 to 1, that the true mean is on the same side of a limit as
+   * the estimate.
    *
    * @param off the distance from the estimate to the limit
    * @param half the distance from the estimate to the end of its interval
    * @param values the number of values that the interval is based on
    */
-  public static double sure(double off, double half, int values) {
-    if (values < FEWEST || !Double.isFinite(half)) {
+  public static double confidence(double off, double half, int values) {
+    if (values < MIN_VALUES || !Double.isFinite(half)) {
       return 0.5;
     }
     return half <= 0

@@ -5,7 +5,10 @@ import org.apache.commons.statistics.distribution.GammaDistribution;
 /**
  * A weighted sum of events, with a confidence interval for its expected value.
  *
- * <p>The events are a Poisson process, and each has a weight. The interval follows Fay and Feuer (Statistics in Medicine 16, 1997, 791-801). It uses a gamma distribution with the sum's mean and variance, and adds one event of the largest weight for the upper end. If all weights are 1, it equals Garwood's exact interval for a count (Biometrika 28, 1936).
+ * <p>The events are a Poisson process, and each has a weight. The interval follows Fay and Feuer
+ * (Statistics in Medicine 16, 1997, 791-801). It uses a gamma distribution with the sum's mean and
+ * variance, and adds one event of the largest weight for the upper end. If all weights are 1, it
+ * equals Garwood's exact interval for a count (Biometrika 28, 1936).
  *
  * @param sum the sum of the weights, 0 or more
  * @param squares the sum of the squared weights
@@ -16,7 +19,8 @@ public record WeightedCount(double sum, double squares, double largest) {
   /**
    * Validates the values.
    *
-   * @throws IllegalArgumentException if a sum is negative or not finite, or the largest weight is not above 0
+   * @throws IllegalArgumentException if a sum is negative or not finite, or the largest weight is
+   *     not above 0
    */
   public WeightedCount {
     if (!(sum >= 0 && squares >= 0 && largest > 0)
@@ -27,9 +31,7 @@ public record WeightedCount(double sum, double squares, double largest) {
     }
   }
 
-  /**
-   * Returns the count of events that each have a weight of 1.
-   */
+  /** Returns the count of events that each have a weight of 1. */
   public static WeightedCount of(long events) {
     return new WeightedCount(events, events, 1);
   }

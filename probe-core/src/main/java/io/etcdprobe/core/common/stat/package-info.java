@@ -1,6 +1,4 @@
-/**
- * The statistical methods for all confidence intervals and tests. Each method cites its source.
- */
+/** The statistical methods for all confidence intervals and tests. Each method cites its source. */
 @NullMarked
 package io.etcdprobe.core.common.stat;
 

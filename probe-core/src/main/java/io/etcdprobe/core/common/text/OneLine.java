@@ -5,20 +5,20 @@ import java.util.regex.Pattern;
 /** Makes text from users, files and the network safe for one line of output. */
 public final class OneLine {
 
-  /**
-   * The number of code points at which {@link #brief} truncates text.
-   */
+  /** The number of code points at which {@link #brief} truncates text. */
   private static final int BRIEF = 160;
 
   private static final Pattern LINE_ENDS = Pattern.compile("(?<!\\s)\\s*[\\r\\n]\\s*");
 
   /**
-   * Matches control and format characters, unpaired surrogates, and Unicode line and paragraph separators.
+   * Matches control and format characters, unpaired surrogates, and Unicode line and paragraph
+   * separators.
    */
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
   /**
-   * Matches the user and password of a URL. The password may contain unescaped slashes and at signs. A URL that was mistaken for a file name has only one slash after its scheme.
+   * Matches the user and password of a URL. The password may contain unescaped slashes and at
+   * signs. A URL that was mistaken for a file name has only one slash after its scheme.
    */
   private static final Pattern USER_INFO =
       Pattern.compile("(?<=\\w)(://?)[^\\s\"/:]{0,256}:[^\\s\"]{0,2048}@");
@@ -26,7 +26,8 @@ public final class OneLine {
   private OneLine() {}
 
   /**
-   * Replaces each line break with a space, each other unprintable character with "?", and the user and password of a URL with "...".
+   * Replaces each line break with a space, each other unprintable character with "?", and the user
+   * and password of a URL with "...".
    */
   public static String of(String text) {
     String line =
@@ -37,7 +38,8 @@ public final class OneLine {
   }
 
   /**
-   * Returns whether the text is printable ASCII without leading or trailing spaces, as most names are.
+   * Returns whether the text is printable ASCII without leading or trailing spaces, as most names
+   * are.
    */
   public static boolean isPlain(String text) {
     for (int i = 0; i < text.length(); i++) {
@@ -49,7 +51,8 @@ public final class OneLine {
   }
 
   /**
-   * Returns the text as one safe line, truncated to a length that suits a name or reason inside a message.
+   * Returns the text as one safe line, truncated to a length that suits a name or reason inside a
+   * message.
    */
   public static String brief(String text) {
     return cut(text, BRIEF);
@@ -58,12 +61,13 @@ public final class OneLine {
   /**
    * Returns the text as one safe line, truncated to the given length.
    *
-   * @param most the maximum number of code points to keep, 1 or more. "..." is appended if the text was longer
+   * @param maxCodePoints the maximum number of code points to keep, 1 or more. "..." is appended if
+   *     the text was longer
    */
-  public static String cut(String text, int most) {
+  public static String cut(String text, int maxCodePoints) {
     String line = of(text);
-    return line.codePointCount(0, line.length()) > most
-        ? line.substring(0, line.offsetByCodePoints(0, most)) + "..."
+    return line.codePointCount(0, line.length()) > maxCodePoints
+        ? line.substring(0, line.offsetByCodePoints(0, maxCodePoints)) + "..."
         : line;
   }
 }

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 public final class SecretNames {
 
   /**
-   * Matches the key prefix of Secrets, including the namespace. Also matches custom resources such as sealedsecrets, whose objects are named like the Secrets that they create.
+   * Matches the key prefix of Secrets, including the namespace. Also matches custom resources such
+   * as sealedsecrets, whose objects are named like the Secrets that they create.
    */
   private static final Pattern SECRETS = Pattern.compile("(?:^|/)[a-z]*secrets/(?:[^/]*/)?");
 
@@ -20,21 +21,18 @@ public final class SecretNames {
    */
   private static final Pattern TOKENS = Pattern.compile("oauth/(?:access|authorize)tokens/");
 
-  /**
-   * Matches a key or a URL path within a sentence.
-   */
+  /** Matches a key or a URL path within a sentence. */
   private static final Pattern PATH = Pattern.compile("[\\w./~-]+");
 
   /**
-   * Matches file paths such as /run/secrets/server.key. They are not hidden, because an error about a file needs the file name.
+   * Matches file paths such as /run/secrets/server.key. They are not hidden, because an error about
+   * a file needs the file name.
    */
   private static final Pattern FILE = Pattern.compile("/(?:etc|run|var)/");
 
   private SecretNames() {}
 
-  /**
-   * Returns the key or key prefix with the name of any Secret or token hidden.
-   */
+  /** Returns the key or key prefix with the name of any Secret or token hidden. */
   public static String hideInKey(String key) {
     return hideTokenInKey(key.contains("secrets/") ? hideAfter(SECRETS, key) : key);
   }
@@ -46,9 +44,7 @@ public final class SecretNames {
     return key.contains("tokens/") ? hideAfter(TOKENS, key) : key;
   }
 
-  /**
-   * Hides the names of Secrets and tokens in all keys that appear in text from a log.
-   */
+  /** Hides the names of Secrets and tokens in all keys that appear in text from a log. */
   public static String hideInText(String text) {
     if (!text.contains("secrets/") && !text.contains("tokens/")) {
       return text;

@@ -2,20 +2,20 @@ package io.etcdprobe.core.common.timing;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 
-/**
- * The timeouts after which etcd's clients start to fail.
- */
+/** The timeouts after which etcd's clients start to fail. */
 public final class ClientDeadlines {
 
   private static final long SECOND = 1_000_000_000L;
 
   /**
-   * kube-controller-manager and kube-scheduler exit if they cannot renew their lease for this long ({@code --leader-elect-renew-deadline}).
+   * kube-controller-manager and kube-scheduler exit if they cannot renew their lease for this long
+   * ({@code --leader-elect-renew-deadline}).
    */
   public static final long LEASE_NANOS = 10 * SECOND;
 
   /**
-   * The interval between lease renewals ({@code --leader-elect-retry-period}). Up to this much of the deadline has already passed when a stall starts.
+   * The interval between lease renewals ({@code --leader-elect-retry-period}). Up to this much of
+   * the deadline has already passed when a stall starts.
    */
   private static final long LEASE_RETRY_NANOS = 2 * SECOND;
 

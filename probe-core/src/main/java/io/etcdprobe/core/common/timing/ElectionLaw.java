@@ -7,21 +7,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * Models the probability that a leader loses its leadership when its Raft loop stalls.
  *
- * <p>The leader sends its messages just before the write that stalls, so its followers receive nothing for about the length of the stall. Follower {@code i} ticks once per heartbeat interval, with its own phase. It campaigns after a random number of ticks {@code R_i}, which is uniform from E to 2E-1, where E is the election timeout in ticks (raft.go, resetRandomizedElectionTimeout). With PreVote and CheckQuorum (etcd's defaults since 3.5), another follower votes only if it has had no message from the leader for E ticks or is already campaigning (raft.go, the lease in Step). A new leader needs a quorum of the cluster without the stalled leader.
+ * <p>The leader sends its messages just before the write that stalls, so its followers receive
+ * nothing for about the length of the stall. Follower {@code i} ticks once per heartbeat interval,
+ * with its own phase. It campaigns after a random number of ticks {@code R_i}, which is uniform
+ * from E to 2E-1, where E is the election timeout in ticks (raft.go,
+ * resetRandomizedElectionTimeout). With PreVote and CheckQuorum (etcd's defaults since 3.5),
+ * another follower votes only if it has had no message from the leader for E ticks or is already
+ * campaigning (raft.go, the lease in Step). A new leader needs a quorum of the cluster without the
+ * stalled leader.
  *
- * <p>The probability is taken over all phases and all {@code R_i}. It is integrated over a fixed low-discrepancy set of points, so results are reproducible. Network delay and the voters' own fdatasync calls are ignored, because they make a leader change slower but not less likely.
+ * <p>The probability is taken over all phases and all {@code R_i}. It is integrated over a fixed
+ * low-discrepancy set of points, so results are reproducible. Network delay and the voters' own
+ * fdatasync calls are ignored, because they make a leader change slower but not less likely.
  */
 public final class ElectionLaw {
 
-  /**
-   * The largest cluster size that the model supports. etcd advises against larger clusters.
-   */
-  public static final int MOST_MEMBERS = 7;
+  /** The largest cluster size that the model supports. etcd advises against larger clusters. */
+  public static final int MAX_MEMBERS = 7;
 
   private static final int POINTS = 20_000;
 
   /**
-   * The number of groups into which the sample points are divided, based on the followers' shortest random timeout.
+   * The number of groups into which the sample points are divided, based on the followers' shortest
+   * random timeout.
    */
   private static final int GROUPS = 32;
 
@@ -36,12 +44,14 @@ public final class ElectionLaw {
   private final int members;
 
   /**
-   * For each sample point, the number of ticks without a leader message until a new leader is elected. Sorted in ascending order.
+   * For each sample point, the number of ticks without a leader message until a new leader is
+   * elected. Sorted in ascending order.
    */
   private final float[] elected;
 
   /**
-   * The timeout group of each sample point. {@code groupSizes} holds the number of points in each group.
+   * The timeout group of each sample point. {@code groupSizes} holds the number of points in each
+   * group.
    */
   private final byte[] groups;
 
@@ -80,7 +90,7 @@ public final class ElectionLaw {
   }
 
   private static ElectionLaw of(ElectionTiming timing, int members) {
-    if (members < 1 || members > MOST_MEMBERS) {
+    if (members < 1 || members > MAX_MEMBERS) {
       throw new IllegalArgumentException(
           "a cluster has 1 to 7 voting members here, not " + members);
     }
@@ -96,7 +106,8 @@ public final class ElectionLaw {
    * Returns the probability that a leader is replaced when its Raft loop stalls for the given time.
    *
    * @param stallNanos the duration of the stall, in nanoseconds
-   * @param members the number of voting members, 1 to {@value #MOST_MEMBERS}. With one or two members, the leader cannot be replaced
+   * @param members the number of voting members, 1 to {@value #MAX_MEMBERS}. With one or two
+   *     members, the leader cannot be replaced
    */
   public static double leadershipLossProbability(
       long stallNanos, ElectionTiming timing, int members) {
@@ -112,10 +123,13 @@ public final class ElectionLaw {
   }
 
   /**
-   * Returns the expected time in nanoseconds during which the cluster commits no writes because the leader's Raft loop stalls. The outage lasts until the stall ends or a new leader is elected. The result is the mean over all phases and random timeouts, and excludes the time for the election messages.
+   * Returns the expected time in nanoseconds during which the cluster commits no writes because the
+   * leader's Raft loop stalls. The outage lasts until the stall ends or a new leader is elected.
+   * The result is the mean over all phases and random timeouts, and excludes the time for the
+   * election messages.
    *
    * @param stallNanos the duration of the stall, in nanoseconds
-   * @param members the number of voting members, 1 to {@value #MOST_MEMBERS}
+   * @param members the number of voting members, 1 to {@value #MAX_MEMBERS}
    */
   public static double outageNanos(long stallNanos, ElectionTiming timing, int members) {
     ElectionLaw law = of(timing, members);
@@ -134,11 +148,16 @@ public final class ElectionLaw {
   /**
    * Returns the expected number of leader changes that randomly timed stalls cause during a period.
    *
-   * <p>A follower picks its random timeout once per term, not once per stall (raft.go, reset). It also picks a new one after a failed campaign, which is rare and ignored here. A leader whose followers picked long timeouts therefore survives many stalls, while an early leader change leads to new timeouts. In the long run, the followers have long timeouts most of the time, so there are fewer leader changes than the probability for a single stall suggests. The timeouts are modeled as a Markov chain that starts with a new pick.
+   * <p>A follower picks its random timeout once per term, not once per stall (raft.go, reset). It
+   * also picks a new one after a failed campaign, which is rare and ignored here. A leader whose
+   * followers picked long timeouts therefore survives many stalls, while an early leader change
+   * leads to new timeouts. In the long run, the followers have long timeouts most of the time, so
+   * there are fewer leader changes than the probability for a single stall suggests. The timeouts
+   * are modeled as a Markov chain that starts with a new pick.
    *
    * @param stallNanos the stall durations in nanoseconds, in any order
    * @param times the average number of stalls of each duration during the period; 0 or more
-   * @param members the number of voting members, 1 to {@value #MOST_MEMBERS}
+   * @param members the number of voting members, 1 to {@value #MAX_MEMBERS}
    */
   public static double losses(
       long[] stallNanos, double[] times, ElectionTiming timing, int members) {
@@ -178,10 +197,11 @@ public final class ElectionLaw {
   }
 
   /**
-   * Returns a function that computes {@link #losses(long[], double[], ElectionTiming, int)} for fixed stall durations. Use it to evaluate many sets of stall counts for a few durations.
+   * Returns a function that computes {@link #losses(long[], double[], ElectionTiming, int)} for
+   * fixed stall durations. Use it to evaluate many sets of stall counts for a few durations.
    *
    * @param stallNanos the stall durations in nanoseconds, in any order
-   * @param members the number of voting members, 1 to {@value #MOST_MEMBERS}
+   * @param members the number of voting members, 1 to {@value #MAX_MEMBERS}
    */
   public static ToDoubleFunction<double[]> lossesByTimes(
       long[] stallNanos, ElectionTiming timing, int members) {
@@ -203,7 +223,8 @@ public final class ElectionLaw {
   }
 
   /**
-   * Returns, for each timeout group, the probability of a leader change within the given number of ticks.
+   * Returns, for each timeout group, the probability of a leader change within the given number of
+   * ticks.
    */
   private double[] lostByGroup(double ticks) {
     double[] lost = new double[GROUPS];
@@ -220,7 +241,8 @@ public final class ElectionLaw {
   }
 
   /**
-   * Returns the number of sample points at which a new leader is elected within the given number of ticks.
+   * Returns the number of sample points at which a new leader is elected within the given number of
+   * ticks.
    */
   private int before(double ticks) {
     int low = 0;

@@ -4,9 +4,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster's heartbeat interval ({@code --heartbeat-interval}) and election timeout ({@code --election-timeout}), which determine how dangerous a stall is.
+ * A cluster's heartbeat interval ({@code --heartbeat-interval}) and election timeout ({@code
+ * --election-timeout}), which determine how dangerous a stall is.
  *
- * <p>Like etcd, this type rejects an election timeout under five heartbeat intervals or over 50s (embed/config.go, Validate). With an election timeout of E ticks, a follower waits a random time of E to 2E-1 ticks (raft.go, resetRandomizedElectionTimeout). The tick in progress when the leader goes silent also counts, so an election is possible after E-1 ticks and certain after 2E-1 ticks.
+ * <p>Like etcd, this type rejects an election timeout under five heartbeat intervals or over 50s
+ * (embed/config.go, Validate). With an election timeout of E ticks, a follower waits a random time
+ * of E to 2E-1 ticks (raft.go, resetRandomizedElectionTimeout). The tick in progress when the
+ * leader goes silent also counts, so an election is possible after E-1 ticks and certain after 2E-1
+ * ticks.
  *
  * @param heartbeat the heartbeat interval in whole milliseconds, at least 1ms
  * @param election the election timeout, from five heartbeat intervals to 50s
@@ -16,9 +21,7 @@ public record ElectionTiming(Duration heartbeat, Duration election) {
   /** etcd's upper limit of the election timeout (embed/config.go, maxElectionMs). */
   public static final Duration MAX_ELECTION = Duration.ofSeconds(50);
 
-  /**
-   * etcd's defaults: a heartbeat interval of 100ms and an election timeout of 1s.
-   */
+  /** etcd's defaults: a heartbeat interval of 100ms and an election timeout of 1s. */
   public static final ElectionTiming DEFAULT =
       new ElectionTiming(Duration.ofMillis(100), Duration.ofMillis(1000));
 
@@ -54,7 +57,8 @@ public record ElectionTiming(Duration heartbeat, Duration election) {
    *
    * @param otherHeartbeat the new heartbeat interval, or null to keep the current one
    * @param otherElection the new election timeout, or null to keep the current one
-   * @throws IllegalArgumentException with a message for the user, if etcd would reject the resulting values
+   * @throws IllegalArgumentException with a message for the user, if etcd would reject the
+   *     resulting values
    */
   public ElectionTiming with(@Nullable Duration otherHeartbeat, @Nullable Duration otherElection) {
     return new ElectionTiming(
@@ -62,36 +66,38 @@ public record ElectionTiming(Duration heartbeat, Duration election) {
         otherElection == null ? election : otherElection);
   }
 
-  /**
-   * Returns the heartbeat interval in nanoseconds.
-   */
+  /** Returns the heartbeat interval in nanoseconds. */
   public long heartbeatNanos() {
     return heartbeat.toNanos();
   }
 
   /**
-   * Returns the election timeout in ticks (at least 5). Like etcd, it rounds down to whole heartbeat intervals.
+   * Returns the election timeout in ticks (at least 5). Like etcd, it rounds down to whole
+   * heartbeat intervals.
    */
   public int electionTicks() {
     return (int) (election.toMillis() / heartbeat.toMillis());
   }
 
   /**
-   * Returns two heartbeat intervals, in nanoseconds. A longer stall always makes a heartbeat late (server/etcdserver/raft.go, TimeoutDetector).
+   * Returns two heartbeat intervals, in nanoseconds. A longer stall always makes a heartbeat late
+   * (server/etcdserver/raft.go, TimeoutDetector).
    */
   public long lateHeartbeatNanos() {
     return 2 * heartbeatNanos();
   }
 
   /**
-   * Returns the shortest leader stall that can trigger an election, in nanoseconds. This is the election timeout minus one heartbeat interval.
+   * Returns the shortest leader stall that can trigger an election, in nanoseconds. This is the
+   * election timeout minus one heartbeat interval.
    */
   public long leadershipAtRiskNanos() {
     return (electionTicks() - 1) * heartbeatNanos();
   }
 
   /**
-   * Returns the shortest leader stall that always triggers an election, in nanoseconds. This is twice the election timeout minus one heartbeat interval.
+   * Returns the shortest leader stall that always triggers an election, in nanoseconds. This is
+   * twice the election timeout minus one heartbeat interval.
    */
   public long leadershipLostNanos() {
     return (2L * electionTicks() - 1) * heartbeatNanos();

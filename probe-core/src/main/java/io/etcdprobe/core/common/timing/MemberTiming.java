@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member's heartbeat interval and election timeout, and the source of these values.
  *
- * <p>A member exposes only its command-line flags over the network. Values from its environment or configuration file are visible only on its machine.
+ * <p>A member exposes only its command-line flags over the network. Values from its environment or
+ * configuration file are visible only on its machine.
  *
  * @param timing the heartbeat interval and election timeout
  * @param origin the source of the values
@@ -21,65 +22,61 @@ public record MemberTiming(ElectionTiming timing, Origin origin) {
    *
    * @param heartbeat the heartbeat interval, in nanoseconds
    * @param election the election timeout, in nanoseconds
-   * @param origin the source of the values: configured (from the settings of this or another member), given (passed to etcd-probe), measured (only the election timeout, approximately), or assumed
+   * @param origin the source of the values: configured (from the settings of this or another
+   *     member), given (passed to etcd-probe), measured (only the election timeout, approximately),
+   *     or assumed
    */
   public record Summary(Duration heartbeat, Duration election, Origin origin) {}
 
-  /**
-   * Restores the timing from its JSON representation.
-   */
+  /** Restores the timing from its JSON representation. */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static MemberTiming of(Summary summary) {
     return new MemberTiming(
         new ElectionTiming(summary.heartbeat(), summary.election()), summary.origin());
   }
 
-  /**
-   * Returns the JSON representation.
-   */
+  /** Returns the JSON representation. */
   @JsonValue
   public Summary summary() {
     return new Summary(timing.heartbeat(), timing.election(), origin);
   }
 
-  /**
-   * The source of the heartbeat interval and election timeout.
-   */
+  /** The source of the heartbeat interval and election timeout. */
   public enum Origin implements Keyed {
     /**
-     * The values come from the configuration of this member or another member of its cluster. etcd's tuning guide requires the same values on all members.
+     * The values come from the configuration of this member or another member of its cluster.
+     * etcd's tuning guide requires the same values on all members.
      */
     CONFIGURED,
-    /**
-     * The values come from the user's options.
-     */
+    /** The values come from the user's options. */
     GIVEN,
     /**
-     * The election timeout was derived from the shortest lease that the members grant. The heartbeat interval is assumed to be a tenth of it.
+     * The election timeout was derived from the shortest lease that the members grant. The
+     * heartbeat interval is assumed to be a tenth of it.
      */
     MEASURED,
-    /**
-     * The values are unknown, so etcd's defaults are assumed.
-     */
+    /** The values are unknown, so etcd's defaults are assumed. */
     ASSUMED
   }
 
-  /**
-   * etcd's defaults, for a member whose timing is unknown.
-   */
+  /** etcd's defaults, for a member whose timing is unknown. */
   public static final MemberTiming ASSUMED =
       new MemberTiming(ElectionTiming.DEFAULT, Origin.ASSUMED);
 
   /**
-   * The largest values that Kubernetes distributions configure. k3s, RKE2 and OpenShift's slower profile use this heartbeat interval. k3s, RKE2 and kubespray use this election timeout.
+   * The largest values that Kubernetes distributions configure. k3s, RKE2 and OpenShift's slower
+   * profile use this heartbeat interval. k3s, RKE2 and kubespray use this election timeout.
    */
   private static final ElectionTiming LONGEST =
       new ElectionTiming(Duration.ofMillis(500), Duration.ofSeconds(5));
 
   /**
-   * Derives a member's timing from the TTL of the shortest lease that it grants. Returns null if etcd cannot have that minimum TTL.
+   * Derives a member's timing from the TTL of the shortest lease that it grants. Returns null if
+   * etcd cannot have that minimum TTL.
    *
-   * <p>The minimum TTL is 1.5 election timeouts, rounded up to seconds (etcdserver/server.go, minTTL). The election timeout is therefore known to within 667ms, and the largest multiple of 500ms in that range is returned.
+   * <p>The minimum TTL is 1.5 election timeouts, rounded up to seconds (etcdserver/server.go,
+   * minTTL). The election timeout is therefore known to within 667ms, and the largest multiple of
+   * 500ms in that range is returned.
    */
   public static @Nullable MemberTiming ofShortestLease(long seconds) {
     if (seconds < 1 || seconds > ElectionTiming.MAX_ELECTION.toSeconds() * 3 / 2) {
@@ -89,29 +86,28 @@ public record MemberTiming(ElectionTiming timing, Origin origin) {
     return new MemberTiming(new ElectionTiming(election.dividedBy(10), election), Origin.MEASURED);
   }
 
-  /**
-   * Returns a timing that comes from a member's configuration.
-   */
+  /** Returns a timing that comes from a member's configuration. */
   public static MemberTiming configured(ElectionTiming timing) {
     return new MemberTiming(timing, Origin.CONFIGURED);
   }
 
-  /**
-   * Returns a timing that the user specified, for members that do not expose their own.
-   */
+  /** Returns a timing that the user specified, for members that do not expose their own. */
   public static MemberTiming given(ElectionTiming timing) {
     return new MemberTiming(timing, Origin.GIVEN);
   }
 
   /**
-   * Returns the duration in nanoseconds from which a leader stall is known to risk an election. This is the election timeout minus one heartbeat interval. If the timing is only assumed, returns the longest election timeout that Kubernetes distributions use.
+   * Returns the duration in nanoseconds from which a leader stall is known to risk an election.
+   * This is the election timeout minus one heartbeat interval. If the timing is only assumed,
+   * returns the longest election timeout that Kubernetes distributions use.
    */
   public long surelyAtRiskNanos() {
     return assumed() ? LONGEST.election().toNanos() : timing.leadershipAtRiskNanos();
   }
 
   /**
-   * Returns an upper limit for the heartbeat interval, in nanoseconds. If the timing is only assumed, returns the longest heartbeat interval that Kubernetes distributions use.
+   * Returns an upper limit for the heartbeat interval, in nanoseconds. If the timing is only
+   * assumed, returns the longest heartbeat interval that Kubernetes distributions use.
    */
   public long surelyHeartbeatNanos() {
     return switch (origin) {
@@ -122,9 +118,7 @@ public record MemberTiming(ElectionTiming timing, Origin origin) {
     };
   }
 
-  /**
-   * Returns whether the real timing is unknown and etcd's defaults are assumed.
-   */
+  /** Returns whether the real timing is unknown and etcd's defaults are assumed. */
   public boolean assumed() {
     return origin == Origin.ASSUMED;
   }

@@ -12,8 +12,6 @@ package io.etcdprobe.core.common.timing;
 @FunctionalInterface
 public interface NanoClock {
 
-  /**
-   * Returns the current tick in nanoseconds. This method is thread-safe and does not allocate.
-   */
+  /** Returns the current tick in nanoseconds. This method is thread-safe and does not allocate. */
   long nanoTime();
 }

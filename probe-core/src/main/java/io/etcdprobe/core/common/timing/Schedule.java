@@ -22,9 +22,7 @@ public record Schedule(long originNanos, double ratePerSecond) {
     }
   }
 
-  /**
-   * Returns the intended start of operation {@code k}, counted from 0.
-   */
+  /** Returns the intended start of operation {@code k}, counted from 0. */
   public long intendedNanos(long k) {
     return originNanos + (long) (k * (1e9 / ratePerSecond));
   }

@@ -16,33 +16,33 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Checks that every pair of runs can be compared, and collects notes on how each run differs from the first.
+ * Checks that every pair of runs can be compared, and collects notes on how each run differs from
+ * the first.
  */
 final class Comparability {
 
   /**
-   * The largest allowed ratio of write rates or write sizes. A disk may behave differently under twice the load.
+   * The largest allowed ratio of write rates or write sizes. A disk may behave differently under
+   * twice the load.
    */
-  private static final double TOO_FAR = 2;
+  private static final double MAX_LOAD_RATIO = 2;
 
   /**
-   * Loads that differ by less than this ratio count as equal, because {@code --like} measures the load again for each run.
+   * Loads that differ by less than this ratio count as equal, because {@code --like} measures the
+   * load again for each run.
    */
-  private static final double ALIKE = 1.1;
+  private static final double SAME_LOAD_RATIO = 1.1;
 
   /**
-   * The ratio of run durations above which the longer run can show effects that the shorter run cannot.
+   * The ratio of run durations above which the longer run can show effects that the shorter run
+   * cannot.
    */
   private static final double MUCH_LONGER = 4;
 
-  /**
-   * The CPU steal ratio at which kube-prometheus warns.
-   */
+  /** The CPU steal ratio at which kube-prometheus warns. */
   private static final double STEAL = 0.1;
 
-  /**
-   * The minimum number of host pauses that can explain a difference between two runs.
-   */
+  /** The minimum number of host pauses that can explain a difference between two runs. */
   private static final int HOST_STALLS = 3;
 
   private static final Set<String> CPU_WARNINGS =
@@ -114,9 +114,9 @@ final class Comparability {
     String difference =
         one.pattern() != other.pattern()
             ? "--pattern " + one.pattern().key() + " and " + other.pattern().key()
-            : apart(perSecond(one), perSecond(other)) > TOO_FAR
+            : ratio(perSecond(one), perSecond(other)) > MAX_LOAD_RATIO
                 ? "--rate " + rate(one) + " and " + rate(other)
-                : apart(one.sizeBytes(), other.sizeBytes()) > TOO_FAR
+                : ratio(one.sizeBytes(), other.sizeBytes()) > MAX_LOAD_RATIO
                     ? "--size " + one.sizeBytes() + " and " + other.sizeBytes()
                     : "";
     if (!difference.isEmpty()) {
@@ -133,10 +133,10 @@ final class Comparability {
   private void noteLoad(int run) {
     WorkloadFacts one = runs.getFirst().workload();
     WorkloadFacts other = runs.get(run).workload();
-    if (apart(perSecond(one), perSecond(other)) > ALIKE) {
+    if (ratio(perSecond(one), perSecond(other)) > SAME_LOAD_RATIO) {
       differ(run, "a --rate of " + rate(one), rate(other), "the load");
     }
-    if (apart(one.sizeBytes(), other.sizeBytes()) > ALIKE) {
+    if (ratio(one.sizeBytes(), other.sizeBytes()) > SAME_LOAD_RATIO) {
       differ(run, "a --size of " + one.sizeBytes(), "" + other.sizeBytes(), "the load");
     }
     if (!one.timing().equals(other.timing())) {
@@ -149,13 +149,14 @@ final class Comparability {
   }
 
   /**
-   * Adds a note if one run is much shorter than the other, unless it stopped early because its verdict was certain.
+   * Adds a note if one run is much shorter than the other, unless it stopped early because its
+   * verdict was certain.
    */
   private void noteLength(int run) {
     WorkloadFacts one = runs.getFirst().workload();
     WorkloadFacts other = runs.get(run).workload();
     WorkloadFacts shorter = one.measuredNanos() < other.measuredNanos() ? one : other;
-    if (apart(one.measuredNanos(), other.measuredNanos()) > MUCH_LONGER && !shorter.decided()) {
+    if (ratio(one.measuredNanos(), other.measuredNanos()) > MUCH_LONGER && !shorter.decided()) {
       notes.add(
           names.get(run)
               + " measured for "
@@ -218,7 +219,8 @@ final class Comparability {
   }
 
   /**
-   * Adds a single note for all runs with busy CPUs, because a node that is busy in one run is usually busy in all.
+   * Adds a single note for all runs with busy CPUs, because a node that is busy in one run is
+   * usually busy in all.
    */
   private void noteBusyHosts() {
     String busy =
@@ -242,16 +244,12 @@ final class Comparability {
             >= HOST_STALLS;
   }
 
-  /**
-   * Returns the larger value divided by the smaller one, which is infinite if exactly one is 0.
-   */
-  private static double apart(double one, double other) {
+  /** Returns the larger value divided by the smaller one, which is infinite if exactly one is 0. */
+  private static double ratio(double one, double other) {
     return one == other ? 1 : Math.max(one, other) / Math.min(one, other);
   }
 
-  /**
-   * Returns the target rate of a run, or 0 for back-to-back writes.
-   */
+  /** Returns the target rate of a run, or 0 for back-to-back writes. */
   private static double perSecond(WorkloadFacts load) {
     return load.ratePerSecond() == null ? 0 : load.ratePerSecond();
   }

@@ -4,43 +4,46 @@ import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.latency.LatencyText;
 
 /**
- * The metrics that runs are compared by, in order of importance for etcd. The first metric with a significant difference decides which run is better. A higher value is always worse.
+ * The metrics that runs are compared by, in order of importance for etcd. The first metric with a
+ * significant difference decides which run is better. A higher value is always worse.
  *
- * <p>Risks to data or leadership come before slowness. Tail latency comes before the median, because etcd's own limits apply to the tail.
+ * <p>Risks to data or leadership come before slowness. Tail latency comes before the median,
+ * because etcd's own limits apply to the tail.
  */
 public enum ComparedQuantity implements Keyed {
   /**
-   * 1 if the disk returned an error or loses acknowledged writes on power failure, otherwise 0. This value is not an estimate.
+   * 1 if the disk returned an error or loses acknowledged writes on power failure, otherwise 0.
+   * This value is not an estimate.
    */
   UNSAFE("unsafe", "data at risk"),
 
   /**
-   * Stalls per minute that are long enough to trigger an election. A group of stalls close together counts as one.
+   * Stalls per minute that are long enough to trigger an election. A group of stalls close together
+   * counts as one.
    */
   LONG_STALLS("long_stalls_per_minute", "long stalls/min"),
 
   /**
-   * Stalls per minute that are longer than the heartbeat interval. A group of stalls close together counts as one.
+   * Stalls per minute that are longer than the heartbeat interval. A group of stalls close together
+   * counts as one.
    */
   STALLS("stalls_per_minute", "stalls/min"),
 
-  /**
-   * The p99 latency of fdatasync(2) on the WAL, in nanoseconds.
-   */
+  /** The p99 latency of fdatasync(2) on the WAL, in nanoseconds. */
   WAL_FSYNC_P99("wal_fsync_p99", "fsync p99"),
 
   /**
-   * The time per back-to-back durable write, in nanoseconds. Unlike the latency of rate-limited writes, it reveals an IOPS cap.
+   * The time per back-to-back durable write, in nanoseconds. Unlike the latency of rate-limited
+   * writes, it reveals an IOPS cap.
    */
   BURST_WRITE("burst_write", "sequential write"),
 
-  /**
-   * The median latency of fdatasync(2) on the WAL, in nanoseconds.
-   */
+  /** The median latency of fdatasync(2) on the WAL, in nanoseconds. */
   WAL_FSYNC_P50("wal_fsync_p50", "fsync p50"),
 
   /**
-   * The median latency of a bbolt commit, in nanoseconds. A run has too few commits to compare their p99.
+   * The median latency of a bbolt commit, in nanoseconds. A run has too few commits to compare
+   * their p99.
    */
   BACKEND_COMMIT_P50("backend_commit_p50", "commit p50");
 
@@ -57,16 +60,12 @@ public enum ComparedQuantity implements Keyed {
     return key;
   }
 
-  /**
-   * Returns the display name.
-   */
+  /** Returns the display name. */
   public String label() {
     return label;
   }
 
-  /**
-   * Formats a value of this metric for display.
-   */
+  /** Formats a value of this metric for display. */
   public String text(double value) {
     return switch (this) {
       case UNSAFE -> value == 0 ? "no" : "yes";

@@ -9,7 +9,8 @@ import java.util.List;
  *
  * @param tool the program that made the comparison
  * @param summary the result in one sentence
- * @param notWorse whether no run is worse than the first (ok, critical or unknown). This determines the exit status of {@code --fail-if worse}
+ * @param notWorse whether no run is worse than the first (ok, critical or unknown). This determines
+ *     the exit status of {@code --fail-if worse}
  * @param runs the runs, in the order given
  * @param pairs the result for every pair of runs
  * @param notes caveats, one sentence each
@@ -29,9 +30,7 @@ public record Comparison(
     notes = List.copyOf(notes);
   }
 
-  /**
-   * Returns the pairs that compare the first run with each other run, in run order.
-   */
+  /** Returns the pairs that compare the first run with each other run, in run order. */
   public List<Pair> withFirst() {
     return withFirst(pairs);
   }
@@ -43,7 +42,9 @@ public record Comparison(
   /**
    * Checks that no run is worse than the first.
    *
-   * @return {@link Status#CRITICAL} if a run is significantly worse, {@link Status#UNKNOWN} if busy CPUs may explain the difference or the runs are too short to detect even a doubled fdatasync p99, and {@link Status#OK} otherwise
+   * @return {@link Status#CRITICAL} if a run is significantly worse, {@link Status#UNKNOWN} if busy
+   *     CPUs may explain the difference or the runs are too short to detect even a doubled
+   *     fdatasync p99, and {@link Status#OK} otherwise
    */
   static Status notWorse(List<ComparedRun> runs, List<Pair> pairs) {
     Status status = Status.OK;

@@ -4,23 +4,27 @@ package io.etcdprobe.core.disk.compare;
  * The difference between two runs in one metric.
  *
  * @param figure the metric
- * @param ratio second / first, with a confidence interval adjusted for multiple comparisons; has no values for {@link ComparedQuantity#UNSAFE}
+ * @param ratio second / first, with a confidence interval adjusted for multiple comparisons; has no
+ *     values for {@link ComparedQuantity#UNSAFE}
  * @param outcome how the second run compares with the first
  */
 public record Difference(ComparedQuantity figure, Ratio ratio, ComparisonOutcome outcome) {
 
   /**
-   * The largest ratio that is ignored. A smaller difference does not affect the choice of a disk, and one disk varies this much from day to day.
+   * The largest ratio that is ignored. A smaller difference does not affect the choice of a disk,
+   * and one disk varies this much from day to day.
    */
   static final double NEGLIGIBLE = 1.05;
 
   /**
-   * The largest ratio that is ignored for bursts. A burst lasts only seconds, and one disk varies this much from minute to minute.
+   * The largest ratio that is ignored for bursts. A burst lasts only seconds, and one disk varies
+   * this much from minute to minute.
    */
   private static final double NEGLIGIBLE_IN_BURST = 1.5;
 
   /**
-   * Classifies a ratio. The difference is significant if the whole confidence interval is more than 5% away from 1, or more than a factor of 1.5 for a burst.
+   * Classifies a ratio. The difference is significant if the whole confidence interval is more than
+   * 5% away from 1, or more than a factor of 1.5 for a burst.
    */
   static Difference of(ComparedQuantity figure, Ratio ratio) {
     double negligible = figure == ComparedQuantity.BURST_WRITE ? NEGLIGIBLE_IN_BURST : NEGLIGIBLE;
@@ -34,9 +38,7 @@ public record Difference(ComparedQuantity figure, Ratio ratio, ComparisonOutcome
                 : ComparisonOutcome.NO_DIFFERENCE);
   }
 
-  /**
-   * Compares two runs by whether they put data at risk, which needs no statistics.
-   */
+  /** Compares two runs by whether they put data at risk, which needs no statistics. */
   static Difference ofFact(boolean first, boolean second) {
     return new Difference(
         ComparedQuantity.UNSAFE,

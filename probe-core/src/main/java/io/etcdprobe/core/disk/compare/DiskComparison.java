@@ -8,7 +8,10 @@ import java.util.List;
 /**
  * Compares every pair of {@code disk} runs by every {@link ComparedQuantity}.
  *
- * <p>The confidence intervals of a comparison have a joint confidence level of 95%. To achieve this, the 5% error is divided among them (Bonferroni's inequality; Dunn, Journal of the American Statistical Association 56, 1961, 52-64). It therefore does not matter which pair the reader looks at, or which run is first.
+ * <p>The confidence intervals of a comparison have a joint confidence level of 95%. To achieve
+ * this, the 5% error is divided among them (Bonferroni's inequality; Dunn, Journal of the American
+ * Statistical Association 56, 1961, 52-64). It therefore does not matter which pair the reader
+ * looks at, or which run is first.
  *
  * <p>The same results always give the same comparison.
  */

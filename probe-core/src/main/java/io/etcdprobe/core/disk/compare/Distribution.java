@@ -6,20 +6,17 @@ import org.HdrHistogram.AbstractHistogram;
 import org.HdrHistogram.HistogramIterationValue;
 
 /**
- * Models the latencies of a run as a continuous distribution that is uniform within each histogram bucket.
+ * Models the latencies of a run as a continuous distribution that is uniform within each histogram
+ * bucket.
  */
 final class Distribution {
 
-  /**
-   * The edges of each non-empty bucket, in nanoseconds and in ascending order.
-   */
+  /** The edges of each non-empty bucket, in nanoseconds and in ascending order. */
   private final double[] from;
 
   private final double[] to;
 
-  /**
-   * The cumulative fraction of samples at the end of each bucket.
-   */
+  /** The cumulative fraction of samples at the end of each bucket. */
   private final double[] upTo;
 
   Distribution(AbstractHistogram histogram) {
@@ -38,17 +35,15 @@ final class Distribution {
     upTo = buckets.stream().mapToDouble(bucket -> bucket[2]).toArray();
   }
 
-  double least() {
+  double min() {
     return Math.max(from[0], 0.5);
   }
 
-  double most() {
+  double max() {
     return to[to.length - 1];
   }
 
-  /**
-   * Returns the fraction of samples above the given latency.
-   */
+  /** Returns the fraction of samples above the given latency. */
   double over(double nanos) {
     int bucket = first(to, nanos);
     if (bucket == to.length) {
@@ -59,9 +54,7 @@ final class Distribution {
     return 1 - before - within * (upTo[bucket] - before);
   }
 
-  /**
-   * Returns the index of the first element greater than {@code value}.
-   */
+  /** Returns the index of the first element greater than {@code value}. */
   private static int first(double[] ascending, double value) {
     int low = 0;
     int high = ascending.length;

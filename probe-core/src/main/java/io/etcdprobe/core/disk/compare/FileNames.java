@@ -2,16 +2,12 @@ package io.etcdprobe.core.disk.compare;
 
 import java.util.List;
 
-/**
- * Shortens file paths while keeping them distinct.
- */
+/** Shortens file paths while keeping them distinct. */
 final class FileNames {
 
   private FileNames() {}
 
-  /**
-   * Removes the leading directories that all paths share.
-   */
+  /** Removes the leading directories that all paths share. */
   static List<String> of(List<String> paths) {
     String shared = paths.getFirst();
     for (String path : paths) {

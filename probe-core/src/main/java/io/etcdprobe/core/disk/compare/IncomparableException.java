@@ -1,7 +1,8 @@
 package io.etcdprobe.core.disk.compare;
 
 /**
- * Signals that runs cannot be compared meaningfully. The message tells the user why, and how to produce comparable runs.
+ * Signals that runs cannot be compared meaningfully. The message tells the user why, and how to
+ * produce comparable runs.
  */
 public final class IncomparableException extends Exception {
 

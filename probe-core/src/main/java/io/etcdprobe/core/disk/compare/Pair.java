@@ -25,9 +25,10 @@ public record Pair(
     List<Difference> differences) {
 
   /**
-   * If the p99 could be this many times higher, calling a run "better" or "not worse" would mean little.
+   * If the p99 could be this many times higher, calling a run "better" or "not worse" would mean
+   * little.
    */
-  private static final double MUCH = 2;
+  private static final double LARGE_P99_RATIO = 2;
 
   /** Copies the list. */
   public Pair {
@@ -46,9 +47,7 @@ public record Pair(
         differences);
   }
 
-  /**
-   * Returns the most important significant difference, or empty if there is none.
-   */
+  /** Returns the most important significant difference, or empty if there is none. */
   Optional<Difference> decisive() {
     return decisive(differences);
   }
@@ -59,15 +58,15 @@ public record Pair(
         .findFirst();
   }
 
-  /**
-   * Returns whether busy CPUs, rather than the disk, may have made the worse run slower.
-   */
+  /** Returns whether busy CPUs, rather than the disk, may have made the worse run slower. */
   boolean isDoubtful(List<ComparedRun> runs) {
     return loser() >= 0 && runs.get(loser()).hostBusy() && decidedBy != ComparedQuantity.UNSAFE;
   }
 
   /**
-   * Returns whether the fdatasync p99 of the better run (or of the second run in a tie) could be twice that of the other run. Returns false if the p99 or a more important metric decided the comparison.
+   * Returns whether the fdatasync p99 of the better run (or of the second run in a tie) could be
+   * twice that of the other run. Returns false if the p99 or a more important metric decided the
+   * comparison.
    */
   boolean leavesTailOpen() {
     if (decidedBy != null && decidedBy.compareTo(ComparedQuantity.WAL_FSYNC_P99) <= 0) {
@@ -77,12 +76,10 @@ public record Pair(
         .filter(difference -> difference.figure() == ComparedQuantity.WAL_FSYNC_P99)
         .map(Difference::ratio)
         .map(ratio -> outcome() == ComparisonOutcome.WORSE ? ratio.inverse() : ratio)
-        .noneMatch(ratio -> ratio.high() < MUCH);
+        .noneMatch(ratio -> ratio.high() < LARGE_P99_RATIO);
   }
 
-  /**
-   * Returns the index of the worse run, or -1 if neither is worse.
-   */
+  /** Returns the index of the worse run, or -1 if neither is worse. */
   int loser() {
     return switch (outcome()) {
       case BETTER -> firstPlace;

@@ -3,11 +3,18 @@ package io.etcdprobe.core.disk.compare;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Computes the confidence interval for the ratio of two quantiles, without assuming a latency distribution.
+ * Computes the confidence interval for the ratio of two quantiles, without assuming a latency
+ * distribution.
  *
- * <p>If the latencies of the second run were r times those of the first, dividing them by r would make the runs equal. Each run would then have a proportional share of the slowest pooled samples (the slowest 1% for the p99, or the slower half for the median). The interval contains every r for which a test does not reject this.
+ * <p>If the latencies of the second run were r times those of the first, dividing them by r would
+ * make the runs equal. Each run would then have a proportional share of the slowest pooled samples
+ * (the slowest 1% for the p99, or the slower half for the median). The interval contains every r
+ * for which a test does not reject this.
  *
- * <p>The test is the median test (Conover, "Practical Nonparametric Statistics", 4.3), which works for any quantile, with Yates's correction for small counts (Supplement to the Journal of the Royal Statistical Society 1, 1934). Unlike separate intervals for each quantile, it can distinguish two runs even if neither has enough samples for an upper limit on its own p99.
+ * <p>The test is the median test (Conover, "Practical Nonparametric Statistics", 4.3), which works
+ * for any quantile, with Yates's correction for small counts (Supplement to the Journal of the
+ * Royal Statistical Society 1, 1934). Unlike separate intervals for each quantile, it can
+ * distinguish two runs even if neither has enough samples for an upper limit on its own p99.
  */
 final class QuantileRatio {
 
@@ -19,7 +26,8 @@ final class QuantileRatio {
   private static final int STEPS = 25;
 
   /**
-   * The degrees of freedom. The effective sample size of a run is estimated from at least eight blocks.
+   * The degrees of freedom. The effective sample size of a run is estimated from at least eight
+   * blocks.
    */
   private static final double DEGREES = 7;
 
@@ -49,7 +57,8 @@ final class QuantileRatio {
   }
 
   /**
-   * Returns the ratio at which the second run exceeds its expected share of slow samples by the given number of standard deviations.
+   * Returns the ratio at which the second run exceeds its expected share of slow samples by the
+   * given number of standard deviations.
    */
   private double end(double deviations) {
     double low = -FARTHEST;
@@ -72,7 +81,8 @@ final class QuantileRatio {
   }
 
   /**
-   * Returns how many standard deviations the second run is above its expected share of slow samples, after its latencies are divided by the ratio. The result decreases as the ratio grows.
+   * Returns how many standard deviations the second run is above its expected share of slow
+   * samples, after its latencies are divided by the ratio. The result decreases as the ratio grows.
    */
   private double surplus(double logRatio) {
     double ratio = Math.exp(logRatio);
@@ -88,13 +98,10 @@ final class QuantileRatio {
         : Math.signum(more) * Math.max(0, Math.abs(more) - 0.5) / Math.sqrt(variance);
   }
 
-  /**
-   * Returns the quantile of the pooled samples of both runs, on the scale of the first run.
-   */
+  /** Returns the quantile of the pooled samples of both runs, on the scale of the first run. */
   private double threshold(double ratio) {
-    double low =
-        Math.log(Math.min(first.latencies().least(), second.latencies().least() / ratio)) - 1;
-    double high = Math.log(Math.max(first.latencies().most(), second.latencies().most() / ratio));
+    double low = Math.log(Math.min(first.latencies().min(), second.latencies().min() / ratio)) - 1;
+    double high = Math.log(Math.max(first.latencies().max(), second.latencies().max() / ratio));
     double all = first.independent() + second.independent();
     for (int i = 0; i < STEPS; i++) {
       double middle = (low + high) / 2;

@@ -20,18 +20,15 @@ public record Ratio(double estimate, double low, double high) {
    * The JSON form of a ratio.
    *
    * @param estimate the ratio of the two values; null if it is undefined, as for two zeros
-   * @param ci95 the confidence interval, adjusted for multiple comparisons; the upper end is null if the samples do not determine it
+   * @param ci95 the confidence interval, adjusted for multiple comparisons; the upper end is null
+   *     if the samples do not determine it
    */
   public record Estimate(@Nullable Double estimate, Interval ci95) {}
 
-  /**
-   * A ratio with no estimate and an unbounded interval.
-   */
+  /** A ratio with no estimate and an unbounded interval. */
   static final Ratio UNKNOWN = new Ratio(Double.NaN, 0, Double.POSITIVE_INFINITY);
 
-  /**
-   * Creates a ratio from its JSON form.
-   */
+  /** Creates a ratio from its JSON form. */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static Ratio of(Estimate written) {
     Double estimate = written.estimate();
@@ -39,30 +36,28 @@ public record Ratio(double estimate, double low, double high) {
         estimate == null ? Double.NaN : estimate, written.ci95().low(), written.ci95().high());
   }
 
-  /**
-   * Returns the JSON form of this ratio.
-   */
+  /** Returns the JSON form of this ratio. */
   @JsonValue
   public Estimate summary() {
     return new Estimate(Double.isFinite(estimate) ? estimate : null, new Interval(low, high));
   }
 
-  /**
-   * Returns the reciprocal, which is the ratio with the two runs swapped.
-   */
+  /** Returns the reciprocal, which is the ratio with the two runs swapped. */
   Ratio inverse() {
     return new Ratio(1 / estimate, 1 / high, 1 / low);
   }
 
   /**
-   * Formats the estimate for display, such as {@code 0.42} or {@code 17.3}, or {@code -} if there is none.
+   * Formats the estimate for display, such as {@code 0.42} or {@code 17.3}, or {@code -} if there
+   * is none.
    */
   public String estimateText() {
     return Double.isFinite(estimate) ? number(estimate) : "-";
   }
 
   /**
-   * Formats the interval for display, such as {@code 0.38 to 0.47}, {@code over 3.1}, {@code under 0.5} or {@code unknown}.
+   * Formats the interval for display, such as {@code 0.38 to 0.47}, {@code over 3.1}, {@code under
+   * 0.5} or {@code unknown}.
    */
   public String intervalText() {
     boolean bounded = Double.isFinite(high);

@@ -17,9 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The metrics of one run, prepared once for comparison with many other runs.
- */
+/** The metrics of one run, prepared once for comparison with many other runs. */
 final class RunFigures {
 
   private static final double MINUTE_NANOS = 60e9;
@@ -27,9 +25,11 @@ final class RunFigures {
   private static final int FAR = 10;
 
   /**
-   * The warning codes for setups that lose acknowledged writes on power failure, regardless of the drive.
+   * The warning codes for setups that lose acknowledged writes on power failure, regardless of the
+   * drive.
    */
-  private static final Set<String> FORGETS = Set.of("tmpfs", "memory-device", "nobarrier");
+  private static final Set<String> NOT_DURABLE_WARNINGS =
+      Set.of("tmpfs", "memory-device", "nobarrier");
 
   private final DiskReport report;
   private final boolean unsafe;
@@ -40,7 +40,8 @@ final class RunFigures {
   RunFigures(DiskReport report) {
     this.report = report;
     unsafe =
-        report.warnings().stream().anyMatch(warning -> FORGETS.contains(warning.code()))
+        report.warnings().stream()
+                .anyMatch(warning -> NOT_DURABLE_WARNINGS.contains(warning.code()))
             || report.verdict().reasons().stream()
                 .anyMatch(reason -> reason.bound() == Bound.IO_ERROR);
     if (report.workload().measuredNanos() > 0) {
@@ -68,12 +69,13 @@ final class RunFigures {
   }
 
   /**
-   * Counts the stalls of at least the given length that etcd-probe did not cause. If a run had very many stalls, its report contains only the longest.
+   * Counts the stalls of at least the given length that etcd-probe did not cause. If a run had very
+   * many stalls, its report contains only the longest.
    */
-  private EventSample stalls(long leastNanos) {
+  private EventSample stalls(long minNanos) {
     List<Spell> spells =
         report.stalls().stream()
-            .filter(stall -> stall.origin() != StallOrigin.PROBE && stall.nanos() >= leastNanos)
+            .filter(stall -> stall.origin() != StallOrigin.PROBE && stall.nanos() >= minNanos)
             .map(stall -> new Spell(nanosSinceStart(stall), stall.nanos()))
             .toList();
     long measured = report.workload().measuredNanos();
@@ -82,20 +84,19 @@ final class RunFigures {
     double kept = report.stalls().size() / (double) Math.max(1, report.stallCount());
     return new EventSample(
         events.length == 0 ? 0 : events[events.length - 1] + 1,
-        measured / MINUTE_NANOS * (kept > 0 && leastNanos == 0 ? Math.min(1, kept) : 1));
+        measured / MINUTE_NANOS * (kept > 0 && minNanos == 0 ? Math.min(1, kept) : 1));
   }
 
   /**
-   * Returns the time from the start of the run to a stall. The file is untrusted, so an extreme timestamp is clamped to the range of a long.
+   * Returns the time from the start of the run to a stall. The file is untrusted, so an extreme
+   * timestamp is clamped to the range of a long.
    */
   private long nanosSinceStart(Stall stall) {
     Duration since = Duration.between(report.start(), stall.at());
     return (long) (since.getSeconds() * 1e9 + since.getNano());
   }
 
-  /**
-   * Returns the value of each metric that the run measured.
-   */
+  /** Returns the value of each metric that the run measured. */
   Map<ComparedQuantity, @Nullable Double> values() {
     Map<ComparedQuantity, @Nullable Double> values = new EnumMap<>(ComparedQuantity.class);
     values.put(ComparedQuantity.UNSAFE, unsafe ? 1.0 : 0);
@@ -108,7 +109,8 @@ final class RunFigures {
   }
 
   /**
-   * Compares another run with this one in one metric. Returns null if either run did not measure it.
+   * Compares another run with this one in one metric. Returns null if either run did not measure
+   * it.
    *
    * @param error the probability that the confidence interval misses the true ratio
    */
@@ -154,7 +156,8 @@ final class RunFigures {
   }
 
   /**
-   * Compares the write rates of two bursts. It combines the worst-case ends of both confidence intervals, which is conservative.
+   * Compares the write rates of two bursts. It combines the worst-case ends of both confidence
+   * intervals, which is conservative.
    */
   private static @Nullable Difference burst(
       @Nullable SequentialIops first, @Nullable SequentialIops second, double error) {

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/**
- * Summarizes a comparison in one sentence.
- */
+/** Summarizes a comparison in one sentence. */
 final class Summary {
 
   private static final String TOO_SHORT =
@@ -30,9 +28,7 @@ final class Summary {
             : "");
   }
 
-  /**
-   * Returns the caveat for a run that is better only in its medians, or an empty string.
-   */
+  /** Returns the caveat for a run that is better only in its medians, or an empty string. */
   private static String tail(Stream<Pair> won) {
     return won.anyMatch(Pair::leavesTailOpen)
         ? "; but the runs are too short to compare the fsync p99"
@@ -79,9 +75,7 @@ final class Summary {
         : ", but not significantly better than " + (runs.size() - 1 - beaten) + " of them";
   }
 
-  /**
-   * Returns the pairs in which the best run beats another run.
-   */
+  /** Returns the pairs in which the best run beats another run. */
   private Stream<Pair> beaten(ComparedRun best) {
     int place = runs.indexOf(best);
     return pairs.stream()

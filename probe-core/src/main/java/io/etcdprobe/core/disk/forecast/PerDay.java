@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * An expected amount per day.
  *
  * @param point the estimate; null if fewer than three events were observed
- * @param ci95 the 95% confidence interval; the upper end is null if the observations do not determine it
+ * @param ci95 the 95% confidence interval; the upper end is null if the observations do not
+ *     determine it
  */
 public record PerDay(@Nullable Double point, Interval ci95) {
 
@@ -30,22 +31,19 @@ public record PerDay(@Nullable Double point, Interval ci95) {
     this(point, new Interval(low, high == null ? Double.POSITIVE_INFINITY : high));
   }
 
-  /**
-   * Returns the lower end of the confidence interval.
-   */
+  /** Returns the lower end of the confidence interval. */
   public double low() {
     return ci95.low();
   }
 
   /**
-   * Returns the upper end of the confidence interval, or null if the observations do not determine it.
+   * Returns the upper end of the confidence interval, or null if the observations do not determine
+   * it.
    */
   public @Nullable Double high() {
     return ci95.bounded() ? (Double) ci95.high() : null;
   }
 
-  /**
-   * The forecast for an event that cannot happen.
-   */
+  /** The forecast for an event that cannot happen. */
   public static final PerDay NEVER = new PerDay(0.0, 0, 0.0);
 }

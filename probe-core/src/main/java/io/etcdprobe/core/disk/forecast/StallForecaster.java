@@ -15,7 +15,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Extrapolates the stalls of a short run to one day.
  *
- * <p>Each stall is weighted by its cost in late heartbeats ({@link HeartbeatLaw}), probability of losing the leadership, and time without writes ({@link ElectionLaw}). Stalls close together form one event ({@link ExtremalIndex}), and the events are modeled as a weighted Poisson process ({@link WeightedCount}). If few stalls were long enough to trigger an election but many were shorter, a fitted distribution estimates the number of longer ones ({@link StallTail}), provided that the fit is reliable.
+ * <p>Each stall is weighted by its cost in late heartbeats ({@link HeartbeatLaw}), probability of
+ * losing the leadership, and time without writes ({@link ElectionLaw}). Stalls close together form
+ * one event ({@link ExtremalIndex}), and the events are modeled as a weighted Poisson process
+ * ({@link WeightedCount}). If few stalls were long enough to trigger an election but many were
+ * shorter, a fitted distribution estimates the number of longer ones ({@link StallTail}), provided
+ * that the fit is reliable.
  *
  * <p>The same history always gives the same forecast.
  */
@@ -27,17 +32,17 @@ public final class StallForecaster {
   private static final double SECOND_NANOS = 1e9;
 
   /**
-   * The minimum number of events for a point estimate. With fewer, there is only a confidence interval.
+   * The minimum number of events for a point estimate. With fewer, there is only a confidence
+   * interval.
    */
   private static final int ENOUGH_FOR_POINT = 3;
 
-  /**
-   * The midpoints of the four quarters of a distribution, used to sample an exponential tail.
-   */
+  /** The midpoints of the four quarters of a distribution, used to sample an exponential tail. */
   private static final double[] BEYOND = {0.125, 0.375, 0.625, 0.875};
 
   /**
-   * A write that starts within this time after a stall is assumed to have waited for the stall to end.
+   * A write that starts within this time after a stall is assumed to have waited for the stall to
+   * end.
    */
   private static final long AT_ONCE_NANOS = 5_000_000;
 
@@ -48,7 +53,8 @@ public final class StallForecaster {
   private final int[] clusters;
 
   /**
-   * The cached result of {@link #losses()}, or NaN until it is computed. The late heartbeat forecast also uses it.
+   * The cached result of {@link #losses()}, or NaN until it is computed. The late heartbeat
+   * forecast also uses it.
    */
   private double losses = Double.NaN;
 
@@ -65,7 +71,7 @@ public final class StallForecaster {
    *
    * @param history all stalls longer than the heartbeat interval
    * @param timing the cluster's timing
-   * @param members the number of voting members, 1 to {@value ElectionLaw#MOST_MEMBERS}
+   * @param members the number of voting members, 1 to {@value ElectionLaw#MAX_MEMBERS}
    * @throws IllegalArgumentException if the observation time is not positive
    */
   public static Forecast of(StallHistory history, ElectionTiming timing, int members) {
@@ -102,7 +108,10 @@ public final class StallForecaster {
   }
 
   /**
-   * Estimates the leadership losses per day from the observed stalls. The upper end assumes the worst case, in which followers choose new random timeouts at every stall. The estimate and the lower end assume that timeouts are kept for a term. The lower end also assumes that no stall is longer than those observed.
+   * Estimates the leadership losses per day from the observed stalls. The upper end assumes the
+   * worst case, in which followers choose new random timeouts at every stall. The estimate and the
+   * lower end assume that timeouts are kept for a term. The lower end also assumes that no stall is
+   * longer than those observed.
    */
   private PerDay seenLosses(WeightedCount losses) {
     PerDay each = perDay(losses, events(spell -> loss(spell.nanos())));
@@ -118,7 +127,8 @@ public final class StallForecaster {
   }
 
   /**
-   * Returns the leadership losses per day if the observed stalls occur {@code factor} times as often and followers keep their timeouts for a term.
+   * Returns the leadership losses per day if the observed stalls occur {@code factor} times as
+   * often and followers keep their timeouts for a term.
    */
   private double kept(double factor) {
     long[] nanos = history.spells().stream().mapToLong(Spell::nanos).toArray();
@@ -128,9 +138,13 @@ public final class StallForecaster {
   }
 
   /**
-   * Returns the leadership losses per day if stalls occur at the observed rate and followers keep their timeouts for a term.
+   * Returns the leadership losses per day if stalls occur at the observed rate and followers keep
+   * their timeouts for a term.
    *
-   * <p>Some sets of timeouts survive every observed stall, so the length of such a term depends on even longer stalls. After n stalls, the next is the longest with probability 1 / (n + 1), and its excess is estimated from the spread of the top quartile. Every other stall falls between two adjacent observed lengths.
+   * <p>Some sets of timeouts survive every observed stall, so the length of such a term depends on
+   * even longer stalls. After n stalls, the next is the longest with probability 1 / (n + 1), and
+   * its excess is estimated from the spread of the top quartile. Every other stall falls between
+   * two adjacent observed lengths.
    */
   private double losses() {
     if (Double.isNaN(losses)) {
@@ -218,9 +232,7 @@ public final class StallForecaster {
     return history.spells().stream().mapToDouble(weight).toArray();
   }
 
-  /**
-   * Returns the number of events. Stalls close together form one event.
-   */
+  /** Returns the number of events. Stalls close together form one event. */
   private int count() {
     return clusters.length == 0 ? 0 : clusters[clusters.length - 1] + 1;
   }
@@ -229,9 +241,7 @@ public final class StallForecaster {
     return events(weights(weight));
   }
 
-  /**
-   * Returns the number of events with a positive weight.
-   */
+  /** Returns the number of events with a positive weight. */
   private long events(double[] weights) {
     return Arrays.stream(byCluster(weights)).filter(weight -> weight > 0).count();
   }
@@ -245,7 +255,8 @@ public final class StallForecaster {
   }
 
   /**
-   * Sums the weights per event. The maximum possible weight of an event is assumed to be at least {@code largest}.
+   * Sums the weights per event. The maximum possible weight of an event is assumed to be at least
+   * {@code largest}.
    */
   private WeightedCount count(double[] weights, double largest) {
     double sum = 0;
@@ -267,7 +278,8 @@ public final class StallForecaster {
   }
 
   /**
-   * Returns the fitted forecast, narrowed to the observed confidence interval, or null if the two contradict each other.
+   * Returns the fitted forecast, narrowed to the observed confidence interval, or null if the two
+   * contradict each other.
    */
   private @Nullable PerDay fitted(StallTail tail, PerDay seen) {
     PerDay fit = tail.perDay(this::loss, days, members);

@@ -21,17 +21,13 @@ public record StallHistory(List<Spell> spells, long exposureNanos, long writes) 
    */
   public record Spell(long startNanos, long nanos) {
 
-    /**
-     * Returns the end of the stall, on the monotonic clock.
-     */
+    /** Returns the end of the stall, on the monotonic clock. */
     public long endNanos() {
       return startNanos + nanos;
     }
   }
 
-  /**
-   * An empty history with no observation time.
-   */
+  /** An empty history with no observation time. */
   public static final StallHistory NONE = new StallHistory(List.of(), 0, 0);
 
   /** Sorts a copy of the list by difference, because ticks may wrap. */
@@ -43,22 +39,19 @@ public record StallHistory(List<Spell> spells, long exposureNanos, long writes) 
             .toList();
   }
 
-  /**
-   * Returns the duration of the longest stall in nanoseconds, or 0 if there was none.
-   */
+  /** Returns the duration of the longest stall in nanoseconds, or 0 if there was none. */
   public long longestNanos() {
     return spells.stream().mapToLong(Spell::nanos).max().orElse(0);
   }
 
-  /**
-   * Returns the number of stalls that lasted at least {@code nanos}.
-   */
+  /** Returns the number of stalls that lasted at least {@code nanos}. */
   public long atLeast(long nanos) {
     return spells.stream().filter(spell -> spell.nanos() >= nanos).count();
   }
 
   /**
-   * Returns the event index of each stall, ascending from 0. Stalls close together form one event ({@link ExtremalIndex}).
+   * Returns the event index of each stall, ascending from 0. Stalls close together form one event
+   * ({@link ExtremalIndex}).
    */
   public int[] events() {
     if (spells.isEmpty()) {

@@ -8,24 +8,22 @@ import java.util.function.LongToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Extrapolates the distribution of stall lengths beyond the longest observed stall.
- */
+/** Extrapolates the distribution of stall lengths beyond the longest observed stall. */
 final class StallTail {
 
   /**
-   * The minimum number of events for a reliable fit. The standard deviation of the shape is (1 + shape) / sqrt(n), which is at least 0.18 for n = 30 (Smith, Biometrika 72, 1985).
+   * The minimum number of events for a reliable fit. The standard deviation of the shape is (1 +
+   * shape) / sqrt(n), which is at least 0.18 for n = 30 (Smith, Biometrika 72, 1985).
    */
   private static final int ENOUGH = 30;
 
   /**
-   * The largest shape parameter to accept. A fit with a heavier tail is unreliable (Vehtari, Gelman and Gabry, Statistics and Computing 27).
+   * The largest shape parameter to accept. A fit with a heavier tail is unreliable (Vehtari, Gelman
+   * and Gabry, Statistics and Computing 27).
    */
   private static final double HEAVIEST = 0.7;
 
-  /**
-   * The forecast extrapolates to at most this multiple of the longest observed stall.
-   */
+  /** The forecast extrapolates to at most this multiple of the longest observed stall. */
   static final int REACH = 3;
 
   /**
@@ -91,7 +89,8 @@ final class StallTail {
   }
 
   /**
-   * Returns the expected number of stalls for each entry of {@link #lengths}, given the total number of stalls.
+   * Returns the expected number of stalls for each entry of {@link #lengths}, given the total
+   * number of stalls.
    */
   private double[] times(double shape, double scale, double stalls) {
     double[] times = new double[STEPS + 1];
@@ -103,7 +102,8 @@ final class StallTail {
   }
 
   /**
-   * Returns stall lengths from the shortest that can lose the leadership to the shortest that always does.
+   * Returns stall lengths from the shortest that can lose the leadership to the shortest that
+   * always does.
    */
   private long[] lengths() {
     long[] lengths = new long[STEPS + 1];
@@ -114,9 +114,7 @@ final class StallTail {
     return lengths;
   }
 
-  /**
-   * Returns the mean probability that a stall loses the leadership.
-   */
+  /** Returns the mean probability that a stall loses the leadership. */
   private double mean(double[] losses, double shape, double scale) {
     double mean = beyond(timing.leadershipLostNanos(), shape, scale);
     for (int i = 0; i < STEPS; i++) {
@@ -134,9 +132,7 @@ final class StallTail {
     return from + (timing.leadershipLostNanos() - from) * step / STEPS;
   }
 
-  /**
-   * Returns the length, in nanoseconds, that one in {@code stalls} stalls exceeds.
-   */
+  /** Returns the length, in nanoseconds, that one in {@code stalls} stalls exceeds. */
   double exceededOnceIn(double stalls) {
     return timing.heartbeatNanos() + fit.exceededBy(1 / Math.max(1, stalls));
   }

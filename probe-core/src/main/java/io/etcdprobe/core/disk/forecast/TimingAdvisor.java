@@ -6,11 +6,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recommends a heartbeat interval and election timeout. Future stalls are unknown, so the recommendation includes a margin. The leader must survive twice the longest observed stall, and also a once-a-month stall if a fitted distribution predicts one. The election timeout is about ten heartbeat intervals or more, as etcd's tuning guide recommends.
+ * Recommends a heartbeat interval and election timeout. Future stalls are unknown, so the
+ * recommendation includes a margin. The leader must survive twice the longest observed stall, and
+ * also a once-a-month stall if a fitted distribution predicts one. The election timeout is about
+ * ten heartbeat intervals or more, as etcd's tuning guide recommends.
  */
 final class TimingAdvisor {
 
-  private static final int ROOM = 2;
+  private static final int SAFETY_FACTOR = 2;
   private static final double MONTH_NANOS = 30 * 86_400e9;
   private static final int HEARTBEATS = 10;
   private static final long ELECTION_STEP_MILLIS = 100;
@@ -29,32 +32,37 @@ final class TimingAdvisor {
       return new TimingAdvice(
           timing, false, "with fewer than 3 members, a stall cannot trigger an election");
     }
-    double bear = bear(history, tail);
+    double stallToTolerate = stallToTolerate(history, tail);
     String seen = "the longest stall in " + watched + " took " + LatencyText.of(longest);
-    if (bear <= timing.leadershipAtRiskNanos()) {
+    if (stallToTolerate <= timing.leadershipAtRiskNanos()) {
       return new TimingAdvice(
-          timing, false, seen + ", and the current timing tolerates " + LatencyText.of(bear));
+          timing,
+          false,
+          seen + ", and the current timing tolerates " + LatencyText.of(stallToTolerate));
     }
-    ElectionTiming advised = carrying(bear, timing);
+    ElectionTiming advised = tolerating(stallToTolerate, timing);
     if (advised == null) {
       return new TimingAdvice(
-          null, true, seen + ", and no timing that etcd accepts tolerates " + LatencyText.of(bear));
+          null,
+          true,
+          seen + ", and no timing that etcd accepts tolerates " + LatencyText.of(stallToTolerate));
     }
     return new TimingAdvice(
         advised,
         true,
         seen
             + "; this timing tolerates "
-            + LatencyText.of(bear)
+            + LatencyText.of(stallToTolerate)
             + ", but replacing a dead leader then takes "
             + LatencyText.of(advised.election().toNanos())
             + " or more");
   }
 
   /**
-   * Returns the shortest timing that tolerates a stall and is no shorter than the current timing, or null if there is none.
+   * Returns the shortest timing that tolerates a stall and is no shorter than the current timing,
+   * or null if there is none.
    */
-  private static @Nullable ElectionTiming carrying(double nanos, ElectionTiming present) {
+  private static @Nullable ElectionTiming tolerating(double nanos, ElectionTiming present) {
     long least = Math.max(present.election().toMillis(), roundedUp(nanos, ELECTION_STEP_MILLIS));
     for (long election = least;
         election <= ElectionTiming.MAX_ELECTION.toMillis();
@@ -72,14 +80,14 @@ final class TimingAdvisor {
     return null;
   }
 
-  private static double bear(StallHistory history, @Nullable StallTail tail) {
+  private static double stallToTolerate(StallHistory history, @Nullable StallTail tail) {
     double longest = history.longestNanos();
     if (tail == null) {
-      return ROOM * longest;
+      return SAFETY_FACTOR * longest;
     }
     double aMonth = history.spells().size() * MONTH_NANOS / history.exposureNanos();
     double rare = Math.min(StallTail.REACH * longest, tail.exceededOnceIn(aMonth));
-    return Math.max(ROOM * longest, rare);
+    return Math.max(SAFETY_FACTOR * longest, rare);
   }
 
   private static long roundedUp(double nanos, long stepMillis) {

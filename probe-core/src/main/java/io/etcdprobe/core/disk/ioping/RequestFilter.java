@@ -9,8 +9,6 @@ package io.etcdprobe.core.disk.ioping;
  */
 public record RequestFilter(long warmup, long minNanos, long maxNanos) {
 
-  /**
-   * The default filter of ioping, which excludes only the first request.
-   */
+  /** The default filter of ioping, which excludes only the first request. */
   public static final RequestFilter DEFAULT = new RequestFilter(1, 0, Long.MAX_VALUE);
 }

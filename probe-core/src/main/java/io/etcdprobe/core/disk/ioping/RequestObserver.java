@@ -6,16 +6,15 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives I/O requests as they complete. It is called between requests, on the thread that issues them.
+ * Receives I/O requests as they complete. It is called between requests, on the thread that issues
+ * them.
  */
 public interface RequestObserver {
 
   /** Called before the first request. */
   void begin(RequestTarget target);
 
-  /**
-   * Receives a completed request. It is not called if the user asked for only the summary.
-   */
+  /** Receives a completed request. It is not called if the user asked for only the summary. */
   void request(Request request);
 
   /**
@@ -26,14 +25,13 @@ public interface RequestObserver {
   void period(RequestStatistics statistics, @Nullable LatencyProfile latencies);
 
   /**
-   * Receives about one second of valid requests of one type. It is called only if intervals were requested.
+   * Receives about one second of valid requests of one type. It is called only if intervals were
+   * requested.
    *
    * @param latencies the latencies in nanoseconds. The histogram is reused, so copy it to keep it
    */
   default void interval(Operation operation, Instant start, Instant end, Histogram latencies) {}
 
-  /**
-   * Signals that no requests will follow for a while.
-   */
+  /** Signals that no requests will follow for a while. */
   void idle();
 }

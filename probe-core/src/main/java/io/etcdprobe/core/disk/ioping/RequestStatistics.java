@@ -1,7 +1,8 @@
 package io.etcdprobe.core.disk.ioping;
 
 /**
- * The statistics of a series of requests. Times are in nanoseconds. The latency values are 0 if no request was valid.
+ * The statistics of a series of requests. Times are in nanoseconds. The latency values are 0 if no
+ * request was valid.
  *
  * @param count the number of requests, valid or not
  * @param valid the number of requests that count in the statistics
@@ -37,9 +38,7 @@ public record RequestStatistics(
     return sumNanos == 0 ? 0 : NANOS_PER_SECOND * valid / sumNanos;
   }
 
-  /**
-   * Returns the requests per second that were actually issued.
-   */
+  /** Returns the requests per second that were actually issued. */
   public double loadIops() {
     return loadNanos == 0 ? 0 : NANOS_PER_SECOND * count / loadNanos;
   }
@@ -51,23 +50,17 @@ public record RequestStatistics(
     return iops() * requestBytes;
   }
 
-  /**
-   * Returns the bytes per second that were actually transferred.
-   */
+  /** Returns the bytes per second that were actually transferred. */
   public double loadSpeed() {
     return loadIops() * requestBytes;
   }
 
-  /**
-   * Returns the total size of the valid requests.
-   */
+  /** Returns the total size of the valid requests. */
   public long bytes() {
     return valid * requestBytes;
   }
 
-  /**
-   * Returns the total size of all requests.
-   */
+  /** Returns the total size of all requests. */
   public long loadBytes() {
     return count * requestBytes;
   }

@@ -3,9 +3,11 @@ package io.etcdprobe.core.disk.ioping;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accumulates the statistics of a series of requests. This class is not thread-safe, and {@link #add} does not allocate.
+ * Accumulates the statistics of a series of requests. This class is not thread-safe, and {@link
+ * #add} does not allocate.
  *
- * <p>A request is labeled {@link Notice#FAST} or {@link Notice#SLOW} only when there are more than five valid requests to compare it with.
+ * <p>A request is labeled {@link Notice#FAST} or {@link Notice#SLOW} only when there are more than
+ * five valid requests to compare it with.
  */
 public final class RequestTally {
 
@@ -35,9 +37,11 @@ public final class RequestTally {
   /**
    * Records a request.
    *
-   * @param index the position of the request in the whole run, from 1. The first requests are the warm-up
+   * @param index the position of the request in the whole run, from 1. The first requests are the
+   *     warm-up
    * @param nanos the latency
-   * @return a label if the request is unusual, otherwise null. Pass it to {@link #counts} to find out whether the request is valid
+   * @return a label if the request is unusual, otherwise null. Pass it to {@link #counts} to find
+   *     out whether the request is valid
    */
   public @Nullable Notice add(long index, long nanos) {
     count++;
@@ -68,16 +72,12 @@ public final class RequestTally {
     return nanos - average > average ? Notice.SLOW : null;
   }
 
-  /**
-   * Returns whether a request with this notice counts in the statistics.
-   */
+  /** Returns whether a request with this notice counts in the statistics. */
   public static boolean counts(@Nullable Notice notice) {
     return notice == null || notice == Notice.FAST || notice == Notice.SLOW;
   }
 
-  /**
-   * Returns the number of valid requests so far.
-   */
+  /** Returns the number of valid requests so far. */
   public long valid() {
     return valid;
   }

@@ -5,11 +5,15 @@ import io.etcdprobe.core.common.limit.Status;
 import java.util.List;
 
 /**
- * Applies a rule of thumb for etcd operators, which says that any ioping request over 10ms means trouble.
+ * Applies a rule of thumb for etcd operators, which says that any ioping request over 10ms means
+ * trouble.
  *
- * <p>A request over the threshold is a failure, unless etcd-probe itself paused. If only warm-up requests are slow, the result is a warning. If all slow requests were pauses of etcd-probe, or no request counts, the result is unknown.
+ * <p>A request over the threshold is a failure, unless etcd-probe itself paused. If only warm-up
+ * requests are slow, the result is a warning. If all slow requests were pauses of etcd-probe, or no
+ * request counts, the result is unknown.
  *
- * <p>If no request was slow, the verdict gives a 95% upper limit on the fraction of slow requests. For {@code n} independent requests, this limit is {@code 1 - 0.05^(1/n)}.
+ * <p>If no request was slow, the verdict gives a 95% upper limit on the fraction of slow requests.
+ * For {@code n} independent requests, this limit is {@code 1 - 0.05^(1/n)}.
  *
  * @param status the outcome
  * @param text a one-line explanation
@@ -21,16 +25,12 @@ import java.util.List;
 public record SpikeVerdict(
     Status status, String text, long thresholdNanos, long requests, long over, List<Spike> spikes) {
 
-  /**
-   * The default threshold, which is the limit for the fdatasync p99 in etcd's FAQ (faq.md).
-   */
+  /** The default threshold, which is the limit for the fdatasync p99 in etcd's FAQ (faq.md). */
   public static final long DEFAULT_THRESHOLD_NANOS = 10_000_000;
 
   private static final double ALPHA = 0.05;
 
-  /**
-   * Copies the list.
-   */
+  /** Copies the list. */
   public SpikeVerdict {
     spikes = List.copyOf(spikes);
   }
@@ -51,12 +51,18 @@ public record SpikeVerdict(
     long own = spikes.stream().filter(spike -> origin(spike, true)).count();
     long onlyWarmup =
         spikes.stream().filter(spike -> spike.warmup() && origin(spike, false)).count();
-    long guilty = over - own - onlyWarmup;
+    long countedSpikes = over - own - onlyWarmup;
     Status status;
     String text;
-    if (guilty > 0) {
+    if (countedSpikes > 0) {
       status = Status.CRITICAL;
-      text = guilty + " of " + requests(requests) + " took over " + limit + ", too slow for etcd";
+      text =
+          countedSpikes
+              + " of "
+              + requests(requests)
+              + " took over "
+              + limit
+              + ", too slow for etcd";
     } else if (onlyWarmup > 0) {
       status = Status.WARNING;
       text = "only the first of " + requests(requests) + " took over " + limit + " (warm-up)";
@@ -74,16 +80,17 @@ public record SpikeVerdict(
               + " took over "
               + limit
               + "; up to "
-              + percent(rarest(counted))
+              + percent(maxSlowFraction(counted))
               + " could still be slower";
     }
     return new SpikeVerdict(status, text, thresholdNanos, requests, over, spikes);
   }
 
   /**
-   * Returns the 95% upper limit on the fraction of slow requests, given that none of {@code n} was slow.
+   * Returns the 95% upper limit on the fraction of slow requests, given that none of {@code n} was
+   * slow.
    */
-  static double rarest(long n) {
+  static double maxSlowFraction(long n) {
     return 1 - Math.pow(ALPHA, 1.0 / n);
   }
 

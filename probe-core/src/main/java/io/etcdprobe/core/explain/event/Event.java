@@ -22,12 +22,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the event type
  * @param member the member whose log or metrics show the event
- * @param about the other member involved, or the key of the cause for {@link EventType#WARNED_OF}; null if there is none
+ * @param about the other member involved, or the key of the cause for {@link EventType#WARNED_OF};
+ *     null if there is none
  * @param time when the event happened; for metrics, the scrapes before and after it
  * @param count the number of occurrences
- * @param durationNanos the lower and upper limit on the duration of the slowest occurrence, in nanoseconds; null if the event has no duration
+ * @param durationNanos the lower and upper limit on the duration of the slowest occurrence, in
+ *     nanoseconds; null if the event has no duration
  * @param origin the log line or metric that shows the event
- * @param requests for slow requests, the data that they read or wrote, if the log states it. Lists the groups with a significant share of the requests or bytes, most bytes first
+ * @param requests for slow requests, the data that they read or wrote, if the log states it. Lists
+ *     the groups with a significant share of the requests or bytes, most bytes first
  */
 @JsonPropertyOrder("text")
 public record Event(
@@ -40,14 +43,10 @@ public record Event(
     Origin origin,
     List<SlowRequestGroup> requests) {
 
-  /**
-   * The request latency that API clients notice.
-   */
-  public static final double FELT_SECONDS = 1;
+  /** The request latency that API clients notice. */
+  public static final double NOTICEABLE_SECONDS = 1;
 
-  /**
-   * Copies the list.
-   */
+  /** Copies the list. */
   public Event {
     requests = List.copyOf(requests);
   }
@@ -79,30 +78,22 @@ public record Event(
       quote = quote == null ? null : SecretNames.hideInText(quote);
     }
 
-    /**
-     * Creates the origin for a log line.
-     */
+    /** Creates the origin for a log line. */
     public static Origin line(String source, long line) {
       return new Origin(source, line, null, null);
     }
 
-    /**
-     * Creates the origin for a metric.
-     */
+    /** Creates the origin for a metric. */
     public static Origin series(String source, String series) {
       return new Origin(source, null, series, null);
     }
 
-    /**
-     * Returns whether the origin is a metric rather than a log line.
-     */
+    /** Returns whether the origin is a metric rather than a log line. */
     public boolean metrics() {
       return series != null;
     }
 
-    /**
-     * Formats the origin as FILE:LINE or as the name of the metric.
-     */
+    /** Formats the origin as FILE:LINE or as the name of the metric. */
     public String text() {
       return series == null ? source + ":" + line : series;
     }
@@ -114,7 +105,8 @@ public record Event(
    * @param peer the other member involved, or empty if there is none
    * @param fromNanos the earliest possible time of the event, since the epoch
    * @param toNanos the latest possible time of the event, since the epoch
-   * @param atLeastSeconds the lower limit on the longest duration, or NaN if the event has no duration
+   * @param atLeastSeconds the lower limit on the longest duration, or NaN if the event has no
+   *     duration
    * @param atMostSeconds the upper limit on the longest duration, or infinity if there is none
    */
   public static Event of(
@@ -141,7 +133,8 @@ public record Event(
   }
 
   /**
-   * Merges events that have the same type, member, peer and kind of source (logs or metrics). The slowest event provides the duration and the origin.
+   * Merges events that have the same type, member, peer and kind of source (logs or metrics). The
+   * slowest event provides the duration and the origin.
    *
    * @return one event per group, in order of first appearance
    */
@@ -154,9 +147,7 @@ public record Event(
     return kinds.values().stream().map(same -> sum(same).summed()).toList();
   }
 
-  /**
-   * Returns a copy with the given groups of slow requests.
-   */
+  /** Returns a copy with the given groups of slow requests. */
   public Event withRequests(List<SlowRequestGroup> read) {
     return new Event(type, member, about, time, count, durationNanos, origin, read);
   }
@@ -172,25 +163,19 @@ public record Event(
     return Optional.ofNullable(origin.error);
   }
 
-  /**
-   * Returns a copy that keeps only the largest groups of slow requests.
-   */
+  /** Returns a copy that keeps only the largest groups of slow requests. */
   public Event summed() {
     return requests.isEmpty() ? this : withRequests(SlowRequests.largest(requests, count));
   }
 
-  /**
-   * Returns a copy with the members renamed.
-   */
+  /** Returns a copy with the members renamed. */
   Event named(UnaryOperator<String> names) {
     String named = about == null || type == EventType.WARNED_OF ? about : names.apply(about);
     return new Event(
         type, names.apply(member), named, time, count, durationNanos, origin, requests);
   }
 
-  /**
-   * Returns whether this event duplicates an event from another log file.
-   */
+  /** Returns whether this event duplicates an event from another log file. */
   boolean copyOf(Event other) {
     return type == other.type
         && count == other.count
@@ -239,45 +224,33 @@ public record Event(
         requests.groups());
   }
 
-  /**
-   * Describes the event in full, without the member's name.
-   */
+  /** Describes the event in full, without the member's name. */
   @JsonProperty(access = READ_ONLY)
   public String text() {
     return EventText.stated(this);
   }
 
-  /**
-   * Returns the other member involved, or an empty string if there is none.
-   */
+  /** Returns the other member involved, or an empty string if there is none. */
   public String peer() {
     return about == null ? "" : about;
   }
 
-  /**
-   * Returns the error text from the log line, or an empty string if there is none.
-   */
+  /** Returns the error text from the log line, or an empty string if there is none. */
   public String quote() {
     return origin.quote == null ? "" : origin.quote;
   }
 
-  /**
-   * Returns the earliest possible time of the event, in nanoseconds since the epoch.
-   */
+  /** Returns the earliest possible time of the event, in nanoseconds since the epoch. */
   public long fromNanos() {
     return time.fromNanos();
   }
 
-  /**
-   * Returns the latest possible time of the event, in nanoseconds since the epoch.
-   */
+  /** Returns the latest possible time of the event, in nanoseconds since the epoch. */
   public long toNanos() {
     return time.toNanos();
   }
 
-  /**
-   * Returns whether the event has one of the given types.
-   */
+  /** Returns whether the event has one of the given types. */
   public boolean is(EventType... types) {
     for (EventType each : types) {
       if (each == type) {
@@ -288,40 +261,39 @@ public record Event(
   }
 
   /**
-   * Returns whether the event is a problem on its own, regardless of the cluster's timing and the length of the log.
+   * Returns whether the event is a problem on its own, regardless of the cluster's timing and the
+   * length of the log.
    */
   public boolean trouble() {
     return switch (type) {
-      case SLOW_REQUEST, SLOW_APPLY -> atLeastSeconds() >= FELT_SECONDS;
+      case SLOW_REQUEST, SLOW_APPLY -> atLeastSeconds() >= NOTICEABLE_SECONDS;
       // Metrics also count individual lost messages, which are not a problem on their own.
       case UNREACHABLE -> !origin.metrics();
       default -> type.anchors();
     };
   }
 
-  /**
-   * Returns whether the event has a duration.
-   */
+  /** Returns whether the event has a duration. */
   public boolean timed() {
     return durationNanos != null;
   }
 
-  /**
-   * Returns the lower limit on the longest duration, or NaN if the event has no duration.
-   */
+  /** Returns the lower limit on the longest duration, or NaN if the event has no duration. */
   public double atLeastSeconds() {
     return durationNanos == null ? Double.NaN : durationNanos.low() / 1e9;
   }
 
   /**
-   * Returns the upper limit on the longest duration, which may be infinite, or NaN if the event has no duration.
+   * Returns the upper limit on the longest duration, which may be infinite, or NaN if the event has
+   * no duration.
    */
   public double atMostSeconds() {
     return durationNanos == null ? Double.NaN : durationNanos.high() / 1e9;
   }
 
   /**
-   * Returns the earliest start of the event. A log line is written when an operation ends, so its duration is subtracted.
+   * Returns the earliest start of the event. A log line is written when an operation ends, so its
+   * duration is subtracted.
    */
   public long begunNanos() {
     return durationNanos != null && !origin.metrics()
@@ -329,9 +301,7 @@ public record Event(
         : fromNanos();
   }
 
-  /**
-   * Returns whether the event may have happened between the two times.
-   */
+  /** Returns whether the event may have happened between the two times. */
   public boolean within(long from, long to) {
     return time.overlaps(from, to);
   }

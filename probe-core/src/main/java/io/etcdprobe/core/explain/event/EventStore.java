@@ -12,30 +12,34 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores events in limited memory, for any length of time and in any input order. Identical events close together are merged into one with their count, first and last time, and longest duration. When the store is full, it merges over wider time spans, starting with the most numerous kind. This class is not thread-safe.
+ * Stores events in limited memory, for any length of time and in any input order. Identical events
+ * close together are merged into one with their count, first and last time, and longest duration.
+ * When the store is full, it merges over wider time spans, starting with the most numerous kind.
+ * This class is not thread-safe.
  */
 public final class EventStore {
 
   /**
-   * The event limit, which is enough for a month of an unhealthy cluster and uses about 25 MB. Each group of slow requests in an event counts as an extra event.
+   * The event limit, which is enough for a month of an unhealthy cluster and uses about 25 MB. Each
+   * group of slow requests in an event counts as an extra event.
    */
   static final int MAX_EVENTS = 100_000;
 
   /**
-   * The limit on distinct kinds, which is more than 20 members can produce. Only garbage input exceeds it.
+   * The limit on distinct kinds, which is more than 20 members can produce. Only garbage input
+   * exceeds it.
    */
   static final int MAX_KINDS = 10_000;
 
   private static final long FINE_NANOS = 100_000_000;
   private static final long COARSE_NANOS = 1_000_000_000;
 
-  /**
-   * The maximum number of events to buffer before merging them.
-   */
+  /** The maximum number of events to buffer before merging them. */
   private static final int BATCH = 1024;
 
   /**
-   * The key for merging events. Logs and metrics are kept separate, because they count the same events.
+   * The key for merging events. Logs and metrics are kept separate, because they count the same
+   * events.
    */
   private record Kind(EventType type, String member, @Nullable String about, boolean metrics) {
 
@@ -47,14 +51,13 @@ public final class EventStore {
     }
   }
 
-  /**
-   * The events of one kind. Events that start in the same time span are merged.
-   */
+  /** The events of one kind. Events that start in the same time span are merged. */
   private final class Joined {
     private final Kind kind;
 
     /**
-     * The most recent events, all from one time span. Merging them together is cheaper than one by one.
+     * The most recent events, all from one time span. Merging them together is cheaper than one by
+     * one.
      */
     private final List<Event> batch = new ArrayList<>();
 
@@ -96,9 +99,7 @@ public final class EventStore {
       kept += by;
     }
 
-    /**
-     * Returns the memory cost of an event, which grows with its groups of slow requests.
-     */
+    /** Returns the memory cost of an event, which grows with its groups of slow requests. */
     private static int size(Event event) {
       return 1 + event.requests().size();
     }
@@ -117,7 +118,8 @@ public final class EventStore {
     }
 
     /**
-     * Returns the next span width, doubled until at most {@code maxSpans} spans remain. Counting spans is much cheaper than merging the events at every intermediate width.
+     * Returns the next span width, doubled until at most {@code maxSpans} spans remain. Counting
+     * spans is much cheaper than merging the events at every intermediate width.
      */
     private long widthFor(int maxSpans) {
       long[] spans = events.keySet().stream().mapToLong(Long::longValue).sorted().toArray();
@@ -129,7 +131,8 @@ public final class EventStore {
     }
 
     /**
-     * Counts the distinct spans that remain after the width is doubled {@code shift} times. The input must be sorted.
+     * Counts the distinct spans that remain after the width is doubled {@code shift} times. The
+     * input must be sorted.
      */
     private static int distinct(long[] spans, int shift) {
       int count = 0;
@@ -142,14 +145,10 @@ public final class EventStore {
 
   private final Map<Kind, Joined> kinds = new LinkedHashMap<>();
 
-  /**
-   * The most recently used group for each event type. Only these groups have a pending batch.
-   */
+  /** The most recently used group for each event type. Only these groups have a pending batch. */
   private final Map<EventType, Joined> latest = new EnumMap<>(EventType.class);
 
-  /**
-   * The cached result of {@link #events}, which is cleared when an event is added.
-   */
+  /** The cached result of {@link #events}, which is cleared when an event is added. */
   private @Nullable List<Event> sorted;
 
   private final int maxEvents;
@@ -165,9 +164,7 @@ public final class EventStore {
     this.maxEvents = maxEvents;
   }
 
-  /**
-   * Returns an empty store with {@code 1 / stores} of the usual memory limit.
-   */
+  /** Returns an empty store with {@code 1 / stores} of the usual memory limit. */
   public static EventStore oneOf(int stores) {
     return new EventStore(MAX_EVENTS / stores);
   }
@@ -209,15 +206,14 @@ public final class EventStore {
     }
   }
 
-  /**
-   * Returns the number of events dropped because there were too many kinds.
-   */
+  /** Returns the number of events dropped because there were too many kinds. */
   public long dropped() {
     return dropped;
   }
 
   /**
-   * Returns a store with the same events and renamed members. An event that appears in several files of one member counts once, because support bundles often contain a log twice.
+   * Returns a store with the same events and renamed members. An event that appears in several
+   * files of one member counts once, because support bundles often contain a log twice.
    *
    * @param names maps a member to its new name, or to an empty string to drop its events
    */
@@ -251,9 +247,7 @@ public final class EventStore {
     return this;
   }
 
-  /**
-   * Returns all events, oldest first.
-   */
+  /** Returns all events, oldest first. */
   public List<Event> events() {
     if (sorted == null) {
       sorted = List.copyOf(sort());

@@ -5,9 +5,7 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Cause;
 import java.util.regex.Pattern;
 
-/**
- * Describes events using the text templates of their {@linkplain EventType types}.
- */
+/** Describes events using the text templates of their {@linkplain EventType types}. */
 public final class EventText {
 
   private static final Pattern PEER_AS_OBJECT = Pattern.compile("(?<!leader|client)\\{peer}");
@@ -15,7 +13,8 @@ public final class EventText {
   private EventText() {}
 
   /**
-   * Describes an event, followed by its error text or the data that its slow requests accessed. An example is {@code exited with an error: crc mismatch}.
+   * Describes an event, followed by its error text or the data that its slow requests accessed. An
+   * example is {@code exited with an error: crc mismatch}.
    */
   public static String stated(Event event) {
     String quote = event.quote();
@@ -24,7 +23,8 @@ public final class EventText {
   }
 
   /**
-   * Describes an event without the member's name, such as {@code had 2 slow fdatasyncs of up to 1s}.
+   * Describes an event without the member's name, such as {@code had 2 slow fdatasyncs of up to
+   * 1s}.
    */
   public static String of(Event event) {
     String peer = event.peer();
@@ -58,7 +58,8 @@ public final class EventText {
   }
 
   /**
-   * Formats the duration of an event. A log line gives an exact value, and a histogram gives a range.
+   * Formats the duration of an event. A log line gives an exact value, and a histogram gives a
+   * range.
    *
    * @param one the prefix for the exact duration of one event
    * @param several the prefix for the longest exact duration of several events

@@ -6,187 +6,115 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.Set;
 
-/**
- * The types of event that a log line, or the change between two scrapes, can show for a member.
- */
+/** The types of event that a log line, or the change between two scrapes, can show for a member. */
 public enum EventType implements Keyed {
-  /**
-   * A WAL fdatasync was slow. etcd logs calls that take over 1s (warnSyncDuration in wal.go).
-   */
+  /** A WAL fdatasync was slow. etcd logs calls that take over 1s (warnSyncDuration in wal.go). */
   SLOW_FDATASYNC(Weight.ANCHOR, "had {n} slow fdatasync{s}{up to}"),
-  /**
-   * A database commit was slow.
-   */
+  /** A database commit was slow. */
   SLOW_COMMIT(Weight.HINT, "had {n} slow database commit{s}{up to}"),
   /**
    * The leader sent a heartbeat more than two heartbeat intervals after the previous one (raft.go).
    */
   LATE_HEARTBEAT(Weight.ANCHOR, "sent {n} heartbeat{s} late{by}"),
-  /**
-   * A request took longer than 100ms.
-   */
+  /** A request took longer than 100ms. */
   SLOW_REQUEST(Weight.FREQUENT, "had {n} slow request{s}{took}"),
-  /**
-   * The member was slow to apply a change to its database.
-   */
+  /** The member was slow to apply a change to its database. */
   SLOW_APPLY(Weight.FREQUENT, "applied {n} change{s} too slowly{took}"),
-  /**
-   * The leader's confirmation of a read was slow or never arrived.
-   */
+  /** The leader's confirmation of a read was slow or never arrived. */
   SLOW_READ_INDEX(Weight.ANCHOR, "waited for the leader to confirm reads{times}"),
-  /**
-   * The member started an election.
-   */
+  /** The member started an election. */
   CAMPAIGN(Weight.LEADERSHIP, "started {n} election{s}"),
-  /**
-   * The member was elected leader.
-   */
+  /** The member was elected leader. */
   BECAME_LEADER(Weight.LEADERSHIP, "became the leader{times}"),
-  /**
-   * The leader asked the member to take over in a planned leadership transfer.
-   */
+  /** The leader asked the member to take over in a planned leadership transfer. */
   HANDED_OVER(Weight.HINT, "was asked by the leader{peer} to take over"),
-  /**
-   * The leader started a leadership transfer, which may still fail.
-   */
+  /** The leader started a leadership transfer, which may still fail. */
   HANDING_OVER(Weight.HINT, "started to hand the leadership to{peer}"),
   /**
-   * The member completed a requested leadership transfer. This event replaces the events of the transfer's election.
+   * The member completed a requested leadership transfer. This event replaces the events of the
+   * transfer's election.
    */
   LEADER_MOVED(Weight.HINT, "moved the leadership to{peer} on request"),
-  /**
-   * The member no longer has a leader.
-   */
+  /** The member no longer has a leader. */
   LEADER_LOST(Weight.LEADERSHIP, "lost its leader{peer}{times}"),
-  /**
-   * The member started to follow a leader.
-   */
+  /** The member started to follow a leader. */
   LEADER_FOUND(Weight.HINT, "follows{peer}"),
-  /**
-   * The leader stepped down because too few members responded.
-   */
+  /** The leader stepped down because too few members responded. */
   QUORUM_INACTIVE(Weight.LEADERSHIP, "stepped down because too few members responded{times}"),
-  /**
-   * The leader stepped down because a peer responded with a higher term.
-   */
+  /** The leader stepped down because a peer responded with a higher term. */
   HIGHER_TERM(Weight.LEADERSHIP, "stepped down because{peer} had a higher term"),
-  /**
-   * The member ignored a peer's vote request because the leader was recently active.
-   */
+  /** The member ignored a peer's vote request because the leader was recently active. */
   VOTE_IGNORED(Weight.ANCHOR, "refused{peer} a vote because the leader was active{times}"),
-  /**
-   * The member is the only voter, so it elects itself whenever it starts.
-   */
+  /** The member is the only voter, so it elects itself whenever it starts. */
   LEADS_ALONE(Weight.HINT, "leads as the only voter{times}"),
-  /**
-   * The member could not publish its addresses after starting, because there was no quorum.
-   */
+  /** The member could not publish its addresses after starting, because there was no quorum. */
   NOT_PUBLISHED(Weight.ANCHOR, "found no quorum after starting{times}"),
-  /**
-   * The member saw a leader change.
-   */
+  /** The member saw a leader change. */
   LEADER_CHANGE(Weight.LEADERSHIP, "saw {n} leader change{s}"),
-  /**
-   * The member had no leader when it was scraped.
-   */
+  /** The member had no leader when it was scraped. */
   NO_LEADER(Weight.LEADERSHIP, "had no leader when it was scraped{times}"),
-  /**
-   * The member dropped a request or failed a health check because it had no leader.
-   */
+  /** The member dropped a request or failed a health check because it had no leader. */
   REQUEST_WITHOUT_LEADER(Weight.ANCHOR, "had no leader for {n} request{s}"),
-  /**
-   * A connection to or from a peer was lost.
-   */
+  /** A connection to or from a peer was lost. */
   STREAM_LOST(Weight.ANCHOR, "lost {n} connection{s} with{peer}"),
-  /**
-   * A peer closed the connection because its process exited or was killed.
-   */
+  /** A peer closed the connection because its process exited or was killed. */
   CONNECTION_CLOSED(Weight.ANCHOR, "had {n} connection{s} closed by{peer}"),
-  /**
-   * The member marked a peer as inactive.
-   */
+  /** The member marked a peer as inactive. */
   PEER_INACTIVE(Weight.ANCHOR, "found{peer} inactive"),
   /**
-   * A peer was inactive in all of the member's scrapes so far, so the time of the disconnect is unknown.
+   * A peer was inactive in all of the member's scrapes so far, so the time of the disconnect is
+   * unknown.
    */
   PEER_OUT(Weight.ANCHOR, "had no connection with{peer}{times}"),
-  /**
-   * The member marked a peer as active again.
-   */
+  /** The member marked a peer as active again. */
   PEER_ACTIVE(Weight.HINT, "found{peer} active again"),
-  /**
-   * The member could not reach a peer.
-   */
+  /** The member could not reach a peer. */
   UNREACHABLE(Weight.FREQUENT, "could not reach{peer}{times}"),
-  /**
-   * A peer's host refused the connection because no process listens on the port.
-   */
+  /** A peer's host refused the connection because no process listens on the port. */
   REFUSED(Weight.ANCHOR, "was refused by the host of{peer}{times}"),
-  /**
-   * The TLS handshake with a peer or an address failed.
-   */
+  /** The TLS handshake with a peer or an address failed. */
   CERTIFICATE_REFUSED(Weight.ANCHOR, "failed the TLS handshake with{peer}{times}"),
-  /**
-   * Clients rejected the member's certificate or did not use TLS.
-   */
+  /** Clients rejected the member's certificate or did not use TLS. */
   DISTRUSTED(Weight.HINT, "failed the TLS handshake with the client{peer}{times}"),
   /** A peer belongs to another cluster. */
   OTHER_CLUSTER(Weight.ANCHOR, "found{peer} in another cluster{times}"),
   /**
-   * The member was removed from the cluster. If the event names a peer, that peer was removed and still sends messages.
+   * The member was removed from the cluster. If the event names a peer, that peer was removed and
+   * still sends messages.
    */
   REMOVED(Weight.ANCHOR, "refused{peer}, which was removed from the cluster{times}"),
-  /**
-   * The member repeatedly rejected a peer because their member lists differ.
-   */
+  /** The member repeatedly rejected a peer because their member lists differ. */
   UNKNOWN_PEER(Weight.ANCHOR, "refused{peer}, which has a different member list{times}"),
   /** A member was added to the cluster. */
   MEMBER_ADDED(Weight.HINT, "learned that{peer} was added to the cluster"),
   /**
-   * The member was added and connected within the usual time. This event replaces the events logged while the cluster waited for it.
+   * The member was added and connected within the usual time. This event replaces the events logged
+   * while the cluster waited for it.
    */
   JOINED(Weight.HINT, "joined the cluster{took} after it was added"),
 
-  /**
-   * The leader dropped heartbeats to a peer that had been inactive for a while.
-   */
+  /** The leader dropped heartbeats to a peer that had been inactive for a while. */
   HEARTBEAT_DROPPED(Weight.ANCHOR, "was the leader and could not send heartbeats to{peer}{times}"),
 
-  /**
-   * The member dropped messages to a peer because the send queue was full.
-   */
+  /** The member dropped messages to a peer because the send queue was full. */
   QUEUE_FULL(Weight.FREQUENT, "dropped messages to{peer}{times}"),
-  /**
-   * The round-trip time to a peer, as measured by etcd, was high.
-   */
+  /** The round-trip time to a peer, as measured by etcd, was high. */
   SLOW_ROUND_TRIP(Weight.HINT, "had slow round trips to{peer}{up to}"),
-  /**
-   * The member sent a database snapshot to a peer.
-   */
+  /** The member sent a database snapshot to a peer. */
   SNAPSHOT_SENT(Weight.HINT, "sent its database to{peer}"),
-  /**
-   * The member could not send a database snapshot to a peer.
-   */
+  /** The member could not send a database snapshot to a peer. */
   SNAPSHOT_FAILED(Weight.ANCHOR, "could not send its database to{peer}{times}"),
-  /**
-   * The member received a database snapshot from the leader.
-   */
+  /** The member received a database snapshot from the leader. */
   SNAPSHOT_RECEIVED(Weight.HINT, "received a database snapshot"),
-  /**
-   * A client took a snapshot of the member's database ({@code etcdctl snapshot save}).
-   */
+  /** A client took a snapshot of the member's database ({@code etcdctl snapshot save}). */
   SNAPSHOT_SAVED(Weight.HINT, "sent a snapshot to a client"),
   /** An API server responded with status 500, because its request to etcd failed. */
   API_REQUEST_FAILED(Weight.CONTROL_PLANE, "failed {n} request{s}"),
   /** A request to an API server reached its deadline, or the client stopped waiting. */
   API_REQUEST_TIMED_OUT(Weight.CONTROL_PLANE, "had {n} request{s} time out"),
-  /**
-   * A request to an API server took at least 1s.
-   */
+  /** A request to an API server took at least 1s. */
   API_REQUEST_SLOW(Weight.CONTROL_PLANE, "had {n} slow request{s}{took}"),
-  /**
-   * An API server logged an error from etcd. A retry of the request may have succeeded.
-   */
+  /** An API server logged an error from etcd. A retry of the request may have succeeded. */
   API_ETCD_ERROR(Weight.CONTROL_PLANE, "logged {n} etcd error{s}"),
   /** A controller could not read or renew its leader election lease. */
   LEASE_REQUEST_FAILED(Weight.CONTROL_PLANE, "had {n} failed lease request{s}"),
@@ -194,126 +122,83 @@ public enum EventType implements Keyed {
   LEASE_LOST(Weight.CONTROL_PLANE, "lost its lease{times}"),
   /** A controller acquired its leader election lease and resumed its work. */
   LEASE_ACQUIRED(Weight.CONTROL_PLANE, "acquired its lease{times}"),
-  /**
-   * The database reached its quota, which raised the NOSPACE alarm.
-   */
+  /** The database reached its quota, which raised the NOSPACE alarm. */
   QUOTA_REACHED(Weight.ANCHOR, "reached its database quota (NOSPACE)"),
-  /**
-   * The member's volume is full.
-   */
+  /** The member's volume is full. */
   VOLUME_FULL(Weight.ANCHOR, "has a full volume (no space left on device)"),
   /**
-   * The volume had no space for the next WAL segment. The member keeps running until the current segment is full, often for hours.
+   * The volume had no space for the next WAL segment. The member keeps running until the current
+   * segment is full, often for hours.
    */
   NO_SEGMENT(Weight.ANCHOR, "had no room for the next WAL segment (64 MB){times}"),
-  /**
-   * The member defragmented its database.
-   */
+  /** The member defragmented its database. */
   DEFRAGMENTATION(Weight.HINT, "defragmented its database{took}"),
-  /**
-   * The member compacted its database.
-   */
+  /** The member compacted its database. */
   COMPACTION(Weight.HINT, "compacted its database{took}"),
-  /**
-   * The member's process started.
-   */
+  /** The member's process started. */
   STARTED(Weight.ANCHOR, "started{times}"),
   /**
-   * The member started from a restored snapshot. This event is dropped if {@link #REVISION_BUMPED} follows.
+   * The member started from a restored snapshot. This event is dropped if {@link #REVISION_BUMPED}
+   * follows.
    */
   RESTORED(Weight.ANCHOR, "was restored without a revision bump"),
-  /**
-   * The restored data is marked as compacted, which {@code --bump-revision} requires.
-   */
+  /** The restored data is marked as compacted, which {@code --bump-revision} requires. */
   REVISION_BUMPED(Weight.HINT, "was restored with a revision bump"),
-  /**
-   * The member found no data at startup and created a new WAL, as every new member does.
-   */
+  /** The member found no data at startup and created a new WAL, as every new member does. */
   STARTED_EMPTY(Weight.HINT, "started without data{times}"),
   /**
    * The member started without data although it had run before, and its peers still had their data.
    */
   DATA_LOST(Weight.ANCHOR, "had run before, but started without data{times}"),
-  /**
-   * The member's process received a signal to stop.
-   */
+  /** The member's process received a signal to stop. */
   STOPPED(Weight.ANCHOR, "was stopped by a signal"),
-  /**
-   * The member's process exited with an error.
-   */
+  /** The member's process exited with an error. */
   DIED(Weight.ANCHOR, "exited with an error{times}"),
-  /**
-   * The member ran out of file descriptors.
-   */
+  /** The member ran out of file descriptors. */
   DESCRIPTORS_EXHAUSTED(Weight.ANCHOR, "ran out of file descriptors{times}"),
-  /**
-   * The member could not resolve a host name from its configuration.
-   */
+  /** The member could not resolve a host name from its configuration. */
   NAME_UNRESOLVED(Weight.ANCHOR, "could not resolve a name{times}"),
-  /**
-   * The member waited more than 10s to open its database file.
-   */
+  /** The member waited more than 10s to open its database file. */
   DATABASE_LOCKED(Weight.ANCHOR, "could not open its database file within 10s{times}"),
-  /**
-   * The member rejected a request to add, promote or remove a member.
-   */
+  /** The member rejected a request to add, promote or remove a member. */
   CHANGE_REFUSED(Weight.HINT, "refused a membership change{times}"),
-  /**
-   * The kernel killed a container on the member's host. The log does not name the process.
-   */
+  /** The kernel killed a container on the member's host. The log does not name the process. */
   CONTAINER_KILLED(Weight.ANCHOR, "had a container killed at its memory limit{times}"),
-  /**
-   * The kernel killed the member's process because it ran out of memory.
-   */
+  /** The kernel killed the member's process because it ran out of memory. */
   OUT_OF_MEMORY(Weight.ANCHOR, "was killed by the kernel for lack of memory"),
   /**
-   * The kernel on the member's host logged a disk or file system error, possibly for storage that etcd does not use.
+   * The kernel on the member's host logged a disk or file system error, possibly for storage that
+   * etcd does not use.
    */
   STORAGE_ERROR(Weight.HINT, "had {n} storage error{s} in the kernel log"),
-  /**
-   * The member's data is unreadable or differs from that of its peers.
-   */
+  /** The member's data is unreadable or differs from that of its peers. */
   DATA_DAMAGED(Weight.ANCHOR, "has damaged data{times}"),
-  /**
-   * The member did not respond to a scrape.
-   */
+  /** The member did not respond to a scrape. */
   UNANSWERED(Weight.ANCHOR, "did not respond to a scrape{times}"),
   /**
-   * The member read a peer's message long after it was sent, because the member or the network was blocked.
+   * The member read a peer's message long after it was sent, because the member or the network was
+   * blocked.
    */
   LATE_MESSAGE(Weight.HINT, "read a request from{peer} late{took} after it was sent"),
-  /**
-   * The clocks of the member and a peer differ by more than 1s.
-   */
+  /** The clocks of the member and a peer differ by more than 1s. */
   CLOCK_DIFFERENCE(Weight.ANCHOR, "had clock skew with{peer}{took}"),
-  /**
-   * The {@code watch} command of etcd-probe raised a warning for the member.
-   */
+  /** The {@code watch} command of etcd-probe raised a warning for the member. */
   WARNED_OF(Weight.ANCHOR, "etcd-probe warned:{peer}{times}");
 
-  /**
-   * The role of an event type in incident detection.
-   */
+  /** The role of an event type in incident detection. */
   private enum Weight {
-    /**
-     * Adds detail to an incident, but does not start one.
-     */
+    /** Adds detail to an incident, but does not start one. */
     HINT,
-    /**
-     * Starts an incident only if it is severe, because a busy cluster has many such events.
-     */
+    /** Starts an incident only if it is severe, because a busy cluster has many such events. */
     FREQUENT,
-    /**
-     * Starts an incident.
-     */
+    /** Starts an incident. */
     ANCHOR,
     /**
-     * Comes from Kubernetes rather than a member. It shows impact, but is never evidence for a cause.
+     * Comes from Kubernetes rather than a member. It shows impact, but is never evidence for a
+     * cause.
      */
     CONTROL_PLANE,
-    /**
-     * Starts an incident in which the leadership was at risk.
-     */
+    /** Starts an incident in which the leadership was at risk. */
     LEADERSHIP
   }
 
@@ -335,10 +220,8 @@ public enum EventType implements Keyed {
               NO_SEGMENT,
               CLOCK_DIFFERENCE));
 
-  /**
-   * Orders event types by their relevance to an incident's timeline, most relevant first.
-   */
-  public static final Comparator<EventType> MOST_TELLING =
+  /** Orders event types by their relevance to an incident's timeline, most relevant first. */
+  public static final Comparator<EventType> MOST_RELEVANT_FIRST =
       Comparator.<EventType, Weight>comparing(type -> type.weight).reversed();
 
   private final Weight weight;
@@ -349,16 +232,12 @@ public enum EventType implements Keyed {
     this.text = text;
   }
 
-  /**
-   * Returns the description template, with placeholders that {@link EventText} fills in.
-   */
+  /** Returns the description template, with placeholders that {@link EventText} fills in. */
   String text() {
     return text;
   }
 
-  /**
-   * Returns whether this type means that the leadership was at risk.
-   */
+  /** Returns whether this type means that the leadership was at risk. */
   public boolean ofLeadership() {
     return weight == Weight.LEADERSHIP;
   }
@@ -368,23 +247,17 @@ public enum EventType implements Keyed {
     return weight == Weight.CONTROL_PLANE;
   }
 
-  /**
-   * Returns whether an event of this type starts an incident on its own.
-   */
+  /** Returns whether an event of this type starts an incident on its own. */
   public boolean anchors() {
     return weight == Weight.ANCHOR || weight == Weight.LEADERSHIP;
   }
 
-  /**
-   * Returns whether an event of this type is a problem even while a cluster is starting.
-   */
+  /** Returns whether an event of this type is a problem even while a cluster is starting. */
   public boolean stated() {
     return STATED.contains(this);
   }
 
-  /**
-   * Returns whether events of this type can be too numerous to store individually.
-   */
+  /** Returns whether events of this type can be too numerous to store individually. */
   boolean frequent() {
     return weight == Weight.FREQUENT
         || this == SLOW_COMMIT

@@ -7,20 +7,20 @@ import io.etcdprobe.core.finding.Cause;
  *
  * @param cause the cause that the error indicates
  * @param meaning a one-sentence explanation, in which {@code %} is a placeholder for the member
- * @param fix the fix, in the format of {@link Cause#advice}; empty if the advice for the cause applies
+ * @param fix the fix, in the format of {@link Cause#advice}; empty if the advice for the cause
+ *     applies
  */
 public record KnownError(Cause cause, String meaning, String fix) {
 
   /**
-   * Returns whether the advice for this error applies to a cause. A certificate error also matches the separate cause for certificates that expired on all members.
+   * Returns whether the advice for this error applies to a cause. A certificate error also matches
+   * the separate cause for certificates that expired on all members.
    */
   public boolean explains(Cause other) {
     return other == cause || (other == Cause.CERTIFICATE_EXPIRY && cause == Cause.CERTIFICATE);
   }
 
-  /**
-   * Returns the meaning of the error and its fix for the given member, in full sentences.
-   */
+  /** Returns the meaning of the error and its fix for the given member, in full sentences. */
   public String advice(String member) {
     return Cause.forMember(meaning, member)
         + " "

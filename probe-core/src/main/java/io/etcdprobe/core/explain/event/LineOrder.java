@@ -1,22 +1,19 @@
 package io.etcdprobe.core.explain.event;
 
 /**
- * Represents the order of log lines that have no timestamps, such as lines pasted into a ticket. Their positions are stored as timestamps in the first hour of 1970, when no cluster was running.
+ * Represents the order of log lines that have no timestamps, such as lines pasted into a ticket.
+ * Their positions are stored as timestamps in the first hour of 1970, when no cluster was running.
  */
 public final class LineOrder {
 
-  /**
-   * The pseudo-timestamp of the first line.
-   */
+  /** The pseudo-timestamp of the first line. */
   public static final long FIRST_NANOS = 1_000_000_000L;
 
   private static final long HOUR_NANOS = 3_600_000_000_000L;
 
   private LineOrder() {}
 
-  /**
-   * Returns whether a value is a line position rather than a real timestamp.
-   */
+  /** Returns whether a value is a line position rather than a real timestamp. */
   public static boolean is(long nanos) {
     return nanos >= 0 && nanos < HOUR_NANOS;
   }

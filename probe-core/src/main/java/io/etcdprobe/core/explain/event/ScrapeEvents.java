@@ -13,13 +13,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts consecutive scrapes of one member into the events that happened between them. A histogram shows only which bucket the slowest event fell into. This class is not thread-safe.
+ * Converts consecutive scrapes of one member into the events that happened between them. A
+ * histogram shows only which bucket the slowest event fell into. This class is not thread-safe.
  */
 public final class ScrapeEvents {
 
-  /**
-   * The metric families that this class reads, in addition to the process start time.
-   */
+  /** The metric families that this class reads, in addition to the process start time. */
   public static final Set<String> FAMILIES =
       Set.of(
           EtcdMetric.SERVER_ID,
@@ -40,9 +39,7 @@ public final class ScrapeEvents {
           EtcdMetric.ACTIVE_PEERS,
           EtcdMetric.DEFRAG);
 
-  /**
-   * Maps each counter to the event that an increase indicates.
-   */
+  /** Maps each counter to the event that an increase indicates. */
   private static final Map<String, EventType> COUNTERS =
       Map.of(
           EtcdMetric.HEARTBEAT_SEND_FAILURES, EventType.LATE_HEARTBEAT,
@@ -50,17 +47,13 @@ public final class ScrapeEvents {
           EtcdMetric.SLOW_APPLY, EventType.SLOW_REQUEST,
           EtcdMetric.SLOW_READ_INDEXES, EventType.SLOW_READ_INDEX);
 
-  /**
-   * Maps each per-peer counter to the event that an increase indicates.
-   */
+  /** Maps each per-peer counter to the event that an increase indicates. */
   private static final Map<String, EventType> PEER_COUNTERS =
       Map.of(
           EtcdMetric.PEER_SENT_FAILURES, EventType.UNREACHABLE,
           EtcdMetric.SNAPSHOT_SENT, EventType.SNAPSHOT_SENT);
 
-  /**
-   * Reports how often the same source scraped other members.
-   */
+  /** Reports how often the same source scraped other members. */
   public interface Others {
 
     /**
@@ -72,24 +65,23 @@ public final class ScrapeEvents {
     long scrapes(long fromNanos, long toNanos);
   }
 
-  /**
-   * A gap longer than this many scrape intervals indicates a failed scrape.
-   */
+  /** A gap longer than this many scrape intervals indicates a failed scrape. */
   private static final double GAP_STEPS = 1.9;
 
   /**
-   * The interval in which etcd records the smoothed round-trip time to a peer twice, once for each of its two probes. While a probe fails, etcd repeats the last value every 5s (rafthttp/probing_status.go).
+   * The interval in which etcd records the smoothed round-trip time to a peer twice, once for each
+   * of its two probes. While a probe fails, etcd repeats the last value every 5s
+   * (rafthttp/probing_status.go).
    */
   private static final long RECORDED_NANOS = 30_000_000_000L;
 
   /**
-   * The disk counts as slow if this many fdatasync calls between two scrapes exceed half the heartbeat interval.
+   * The disk counts as slow if this many fdatasync calls between two scrapes exceed half the
+   * heartbeat interval.
    */
   private static final long SEVERAL = 5;
 
-  /**
-   * The time that a newly added member may take to start.
-   */
+  /** The time that a newly added member may take to start. */
   private static final long JOINING_NANOS = 120_000_000_000L;
 
   private final EventStore events;
@@ -130,7 +122,8 @@ public final class ScrapeEvents {
   /**
    * Processes the next scrape.
    *
-   * @param nanos the time of the scrape since the epoch, which must be later than the previous scrape
+   * @param nanos the time of the scrape since the epoch, which must be later than the previous
+   *     scrape
    */
   public void take(long nanos, MetricsReading reading) {
     MetricsReading earlier = before;
@@ -151,9 +144,7 @@ public final class ScrapeEvents {
     before = reading;
   }
 
-  /**
-   * Returns whether the member missed a scrape while the source kept scraping other members.
-   */
+  /** Returns whether the member missed a scrape while the source kept scraping other members. */
   private boolean unanswered() {
     if (stepNanos <= 0 || time.nanos() <= GAP_STEPS * stepNanos) {
       return false;
@@ -164,9 +155,7 @@ public final class ScrapeEvents {
     return others.scrapes(time.fromNanos(), time.toNanos()) >= expected;
   }
 
-  /**
-   * Adds the events that the member's gauges show in this scrape.
-   */
+  /** Adds the events that the member's gauges show in this scrape. */
   private void state(@Nullable MetricsReading earlier, MetricsReading now) {
     boolean led = earlier != null && earlier.value(EtcdMetric.IS_LEADER) == 1;
     if (now.value(EtcdMetric.IS_LEADER) == 1 && !led) {
@@ -186,9 +175,7 @@ public final class ScrapeEvents {
     }
   }
 
-  /**
-   * Adds the events that happened between two scrapes of the same process.
-   */
+  /** Adds the events that happened between two scrapes of the same process. */
   private void step(MetricsReading earlier, MetricsReading now) {
     slow(EventType.SLOW_FDATASYNC, EtcdMetric.WAL_FSYNC, earlier, now);
     slow(EventType.SLOW_COMMIT, EtcdMetric.BACKEND_COMMIT, earlier, now);
@@ -223,7 +210,9 @@ public final class ScrapeEvents {
   }
 
   /**
-   * Adds events for peers that were never active in any scrape. The gauge is not enough, because it is also 0 for a removed peer and is missing for a peer that was never reached. However, etcd keeps sending messages and probes only to current members.
+   * Adds events for peers that were never active in any scrape. The gauge is not enough, because it
+   * is also 0 for a removed peer and is missing for a peer that was never reached. However, etcd
+   * keeps sending messages and probes only to current members.
    */
   private void outSinceFirstScrape(MetricsReading earlier, MetricsReading now) {
     if (now.byLabel(EtcdMetric.ACTIVE_PEERS).keySet().stream().allMatch(String::isEmpty)) {
@@ -256,7 +245,8 @@ public final class ScrapeEvents {
   }
 
   /**
-   * Adds an event if at least half of the round trips to a peer took longer than half the heartbeat interval.
+   * Adds an event if at least half of the round trips to a peer took longer than half the heartbeat
+   * interval.
    */
   private void roundTrips(String peer, MetricsReading now, MetricsReading earlier) {
     Buckets growth = now.histogramGrowth(EtcdMetric.PEER_RTT, peer, earlier);
@@ -276,7 +266,9 @@ public final class ScrapeEvents {
   }
 
   /**
-   * Returns whether a peer appears to have responded throughout the scrape interval. If not, its round-trip times are stale. The gauge alone is not enough, because it shows a peer as active for minutes after its host disappears.
+   * Returns whether a peer appears to have responded throughout the scrape interval. If not, its
+   * round-trip times are stale. The gauge alone is not enough, because it shows a peer as active
+   * for minutes after its host disappears.
    *
    * @param roundTrips the number of round trips recorded in the interval
    */
@@ -292,9 +284,7 @@ public final class ScrapeEvents {
     return now.growthByLabel(EtcdMetric.PEER_SENT_FAILURES, earlier).getOrDefault(peer, 0.0) == 0;
   }
 
-  /**
-   * Adds an event with the given count, unless the count is below 1 or NaN.
-   */
+  /** Adds an event with the given count, unless the count is below 1 or NaN. */
   private void counted(EventType type, String peer, double count, String family) {
     if (count >= 1) {
       add(type, peer, time, (long) count, Double.NaN, Double.NaN, family);

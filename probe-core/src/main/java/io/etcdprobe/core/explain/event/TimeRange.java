@@ -6,7 +6,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A time range. For log lines without timestamps, it holds line positions instead ({@link LineOrder}).
+ * A time range. For log lines without timestamps, it holds line positions instead ({@link
+ * LineOrder}).
  *
  * @param fromNanos the start, in nanoseconds since the epoch
  * @param toNanos the end, in nanoseconds since the epoch
@@ -23,16 +24,15 @@ public record TimeRange(long fromNanos, long toNanos) {
    */
   public record Moments(@Nullable Instant from, @Nullable Instant to) {}
 
-  /**
-   * Returns the JSON form of this range.
-   */
+  /** Returns the JSON form of this range. */
   @JsonValue
   public Moments summary() {
     return new Moments(moment(fromNanos), moment(toNanos));
   }
 
   /**
-   * Creates a range from its JSON form. Times that are centuries away are clamped to the range of a long.
+   * Creates a range from its JSON form. Times that are centuries away are clamped to the range of a
+   * long.
    */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static TimeRange of(Moments moments) {
@@ -55,30 +55,22 @@ public record TimeRange(long fromNanos, long toNanos) {
         : seconds < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
   }
 
-  /**
-   * Returns the length of the range in nanoseconds.
-   */
+  /** Returns the length of the range in nanoseconds. */
   public double nanos() {
     return (double) toNanos - fromNanos;
   }
 
-  /**
-   * Returns whether this range overlaps the given one, including its endpoints.
-   */
+  /** Returns whether this range overlaps the given one, including its endpoints. */
   public boolean overlaps(long from, long to) {
     return toNanos >= from && fromNanos <= to;
   }
 
-  /**
-   * Returns the smallest range that contains both ranges.
-   */
+  /** Returns the smallest range that contains both ranges. */
   public TimeRange and(TimeRange other) {
     return new TimeRange(Math.min(fromNanos, other.fromNanos), Math.max(toNanos, other.toNanos));
   }
 
-  /**
-   * Returns the intersection with the given range, which must overlap this one.
-   */
+  /** Returns the intersection with the given range, which must overlap this one. */
   public TimeRange between(long from, long to) {
     long end = Math.min(toNanos, to);
     return new TimeRange(Math.min(end, Math.max(fromNanos, from)), end);

@@ -10,17 +10,17 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Counts slow requests by client, member and time. They are not stored as events, because etcd logs most of them in a second line as well. When there are too many sums, the smaller half is dropped, so memory is limited and counts are never too high. This class is not thread-safe.
+ * Counts slow requests by client, member and time. They are not stored as events, because etcd logs
+ * most of them in a second line as well. When there are too many sums, the smaller half is dropped,
+ * so memory is limited and counts are never too high. This class is not thread-safe.
  */
 public final class ClientCounter {
 
   private static final long SLOT_NANOS = 10_000_000_000L;
-  private static final int MOST_SUMS = 20_000;
+  private static final int MAX_SUMS = 20_000;
 
-  /**
-   * The minimum share of all requests, or of all bytes, for a client to be listed.
-   */
-  private static final double NAMED = 0.2;
+  /** The minimum share of all requests, or of all bytes, for a client to be listed. */
+  private static final double MIN_SHARE = 0.2;
 
   private static final Comparator<ClientRequests> LARGEST_FIRST =
       Comparator.comparingLong(ClientRequests::bytes)
@@ -29,9 +29,7 @@ public final class ClientCounter {
           .thenComparing(ClientRequests::address)
           .thenComparing(ClientRequests::member);
 
-  /**
-   * The sums, keyed by time slot and then by client address and member.
-   */
+  /** The sums, keyed by time slot and then by client address and member. */
   private final NavigableMap<Long, Map<Map.Entry<String, String>, ClientRequests>> slots =
       new TreeMap<>();
 
@@ -48,7 +46,7 @@ public final class ClientCounter {
     int before = slot.size();
     merge(slot, requests);
     sums += slot.size() - before;
-    if (sums > MOST_SUMS) {
+    if (sums > MAX_SUMS) {
       dropSmallerHalf();
     }
   }
@@ -69,7 +67,7 @@ public final class ClientCounter {
             .flatMap(
                 slot -> slot.getValue().values().stream().map(sum -> Map.entry(slot.getKey(), sum)))
             .sorted(Map.Entry.comparingByValue(LARGEST_FIRST))
-            .limit(MOST_SUMS / 2)
+            .limit(MAX_SUMS / 2)
             .toList();
     slots.clear();
     sums = 0;
@@ -100,7 +98,8 @@ public final class ClientCounter {
     long count = all.values().stream().mapToLong(ClientRequests::count).sum();
     long bytes = all.values().stream().mapToLong(ClientRequests::bytes).sum();
     return all.values().stream()
-        .filter(sum -> sum.count() >= NAMED * count || (bytes > 0 && sum.bytes() >= NAMED * bytes))
+        .filter(sum ->
+            sum.count() >= MIN_SHARE * count || (bytes > 0 && sum.bytes() >= MIN_SHARE * bytes))
         .sorted(LARGEST_FIRST)
         .toList();
   }

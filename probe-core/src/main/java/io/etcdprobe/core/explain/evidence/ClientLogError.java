@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An error from the log of an etcd client, such as kube-apiserver, kubeadm, k3s or Patroni. It shows only the client's view of a member.
+ * An error from the log of an etcd client, such as kube-apiserver, kubeadm, k3s or Patroni. It
+ * shows only the client's view of a member.
  *
  * @param line the line number, from 1
  * @param address the address that the client could not use; null if the line has none
@@ -30,14 +31,13 @@ public record ClientLogError(long line, @Nullable String address, String error) 
   private static final Pattern DIALLED =
       Pattern.compile("dial tcp(?: (\\S{1,200}?:\\d+))?: (?:connect: )?([^\"\\\\}]{1,200})");
 
-  /**
-   * Matches a gRPC TLS error, such as {@code transport: authentication handshake failed: ...}.
-   */
+  /** Matches a gRPC TLS error, such as {@code transport: authentication handshake failed: ...}. */
   private static final Pattern HANDSHAKE =
       Pattern.compile("transport: (authentication handshake failed[^\"\\\\}]{0,200})");
 
   /**
-   * Matches Go's crypto/x509 error for a server certificate outside its validity period, such as {@code current time NOW is after END}.
+   * Matches Go's crypto/x509 error for a server certificate outside its validity period, such as
+   * {@code current time NOW is after END}.
    */
   private static final Pattern VALIDITY =
       Pattern.compile("x509: certificate has expired.{0,80}? is (after|before) ([\\w:+-]{1,30})");
@@ -50,14 +50,16 @@ public record ClientLogError(long line, @Nullable String address, String error) 
   private static final Pattern CANCELED = Pattern.compile("(operation was|context) canceled");
 
   /**
-   * Matches an error response, such as {@code rpc error: code = Unavailable desc = etcdserver: leader changed}. Programs wrap the description in many different ways.
+   * Matches an error response, such as {@code rpc error: code = Unavailable desc = etcdserver:
+   * leader changed}. Programs wrap the description in many different ways.
    */
-  private static final Pattern ANSWERED =
+  private static final Pattern ERROR_RESPONSE =
       Pattern.compile(
           "(etcdserver: [^\"\\\\}]{1,200})|(?:desc = |etcd status: )(context deadline exceeded)");
 
   /**
-   * Matches an error from urllib3, which Patroni uses, such as {@code HTTPSConnectionPool(host='m1', port=2379): ...}.
+   * Matches an error from urllib3, which Patroni uses, such as {@code
+   * HTTPSConnectionPool(host='m1', port=2379): ...}.
    */
   private static final Pattern POOL =
       Pattern.compile(
@@ -65,18 +67,18 @@ public record ClientLogError(long line, @Nullable String address, String error) 
               + " refused|No route to host|Name or service not known|certificate verify failed)");
 
   /**
-   * Matches the error that k3s and RKE2 log after a server's name or address changes: {@code this server is a not a member of the etcd cluster. Found [m1=https://10.0.0.1:2380], expect: m1=https://...}.
+   * Matches the error that k3s and RKE2 log after a server's name or address changes: {@code this
+   * server is a not a member of the etcd cluster. Found [m1=https://10.0.0.1:2380], expect:
+   * m1=https://...}.
    */
-  private static final Pattern STRANGER =
+  private static final Pattern NOT_A_MEMBER_ERROR =
       Pattern.compile("not a member of the etcd cluster.{1,2000}expect: ([^\\s\"\\\\]{1,200})");
 
   private static final String NO_MEMBER = "etcd has no member of this name and address";
 
   private record Rule(Pattern words, String advice) {}
 
-  /**
-   * The advice for each error. The first matching rule applies.
-   */
+  /** The advice for each error. The first matching rule applies. */
   private static final List<Rule> RULES =
       List.of(
           rule(
@@ -140,7 +142,8 @@ public record ClientLogError(long line, @Nullable String address, String error) 
   }
 
   /**
-   * Parses a log line that does not come from etcd itself. Returns empty if it contains no client error.
+   * Parses a log line that does not come from etcd itself. Returns empty if it contains no client
+   * error.
    *
    * @param line the text, at most a few thousand characters
    * @param number the line number, from 1
@@ -161,11 +164,11 @@ public record ClientLogError(long line, @Nullable String address, String error) 
       String address = pool.group(1) + ":" + pool.group(2);
       return Optional.of(new ClientLogError(number, address, pool.group(3)));
     }
-    Matcher stranger = STRANGER.matcher(line);
+    Matcher stranger = NOT_A_MEMBER_ERROR.matcher(line);
     if (stranger.find()) {
       return Optional.of(new ClientLogError(number, stranger.group(1), NO_MEMBER));
     }
-    Matcher answered = ANSWERED.matcher(line);
+    Matcher answered = ERROR_RESPONSE.matcher(line);
     if (!answered.find()) {
       return Optional.empty();
     }
@@ -212,9 +215,7 @@ public record ClientLogError(long line, @Nullable String address, String error) 
         : "a client could not reach " + where + ": " + error;
   }
 
-  /**
-   * Returns the recommended next steps, in full sentences.
-   */
+  /** Returns the recommended next steps, in full sentences. */
   @JsonProperty(access = READ_ONLY)
   public String advice() {
     String advice =

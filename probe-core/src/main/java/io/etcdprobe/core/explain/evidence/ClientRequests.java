@@ -3,7 +3,8 @@ package io.etcdprobe.core.explain.evidence;
 import io.etcdprobe.core.common.latency.FigureText;
 
 /**
- * The slow requests from one client to one member. The client may have caused the delay or may only have suffered from it.
+ * The slow requests from one client to one member. The client may have caused the delay or may only
+ * have suffered from it.
  *
  * @param address the client's address as the member sees it, without the port
  * @param member the member whose log has the requests
@@ -12,15 +13,14 @@ import io.etcdprobe.core.common.latency.FigureText;
  */
 public record ClientRequests(String address, String member, long count, long bytes) {
 
-  /**
-   * Returns the sum of two entries for the same client and member.
-   */
+  /** Returns the sum of two entries for the same client and member. */
   ClientRequests plus(ClientRequests other) {
     return new ClientRequests(address, member, count + other.count, bytes + other.bytes);
   }
 
   /**
-   * Describes the requests, such as {@code 10.0.0.7 had 62 slow requests at m2 (1.9 GB including responses)}.
+   * Describes the requests, such as {@code 10.0.0.7 had 62 slow requests at m2 (1.9 GB including
+   * responses)}.
    */
   public String text() {
     return address

@@ -24,17 +24,17 @@ public record MemberCoverage(
     List<TimeRange> absences) {
 
   /**
-   * The placeholder name for a line that does not identify its member, in a log that mixes several members.
+   * The placeholder name for a line that does not identify its member, in a log that mixes several
+   * members.
    */
   public static final String UNKNOWN = "unknown member";
 
-  /**
-   * The placeholder name for the only member with a log, if nothing identifies that member.
-   */
+  /** The placeholder name for the only member with a log, if nothing identifies that member. */
   public static final String THIS = "this member";
 
   /**
-   * How long a log is assumed to cover after its last line, because etcd logs nothing while it is idle.
+   * How long a log is assumed to cover after its last line, because etcd logs nothing while it is
+   * idle.
    */
   private static final long QUIET_NANOS = 3_600_000_000_000L;
 
@@ -43,7 +43,8 @@ public record MemberCoverage(
    *
    * @param time the time from the first to the last scrape
    * @param stepNanos the usual scrape interval, in nanoseconds
-   * @param disk whether the scrapes include the fdatasync histogram, which some Prometheus servers drop
+   * @param disk whether the scrapes include the fdatasync histogram, which some Prometheus servers
+   *     drop
    */
   public record Scrapes(TimeRange time, long stepNanos, boolean disk) {
 
@@ -57,23 +58,17 @@ public record MemberCoverage(
     }
   }
 
-  /**
-   * Copies the list.
-   */
+  /** Copies the list. */
   public MemberCoverage {
     absences = List.copyOf(absences);
   }
 
-  /**
-   * Creates the coverage for a member that has only a log.
-   */
+  /** Creates the coverage for a member that has only a log. */
   public static MemberCoverage ofLog(String member, @Nullable String id, long from, long to) {
     return new MemberCoverage(member, id, new TimeRange(from, to), null, List.of());
   }
 
-  /**
-   * Creates the coverage for a member that has only metrics.
-   */
+  /** Creates the coverage for a member that has only metrics. */
   public static MemberCoverage ofMetrics(
       String member, @Nullable String id, long from, long to, long step) {
     return new MemberCoverage(
@@ -81,7 +76,8 @@ public record MemberCoverage(
   }
 
   /**
-   * Returns the members, plus {@link #UNKNOWN} if any event belongs to it. That placeholder counts as covered by both logs and metrics, because no additional source could say more about it.
+   * Returns the members, plus {@link #UNKNOWN} if any event belongs to it. That placeholder counts
+   * as covered by both logs and metrics, because no additional source could say more about it.
    */
   public static List<MemberCoverage> withUnknown(List<MemberCoverage> members, List<Event> events) {
     LongSummaryStatistics times =
@@ -98,16 +94,12 @@ public record MemberCoverage(
     return Stream.concat(members.stream(), Stream.of(unknown)).toList();
   }
 
-  /**
-   * Returns a copy with the periods in which the member's process was not running.
-   */
+  /** Returns a copy with the periods in which the member's process was not running. */
   public MemberCoverage absent(List<TimeRange> times) {
     return new MemberCoverage(member, id, log, metrics, times);
   }
 
-  /**
-   * Returns a copy whose metrics are marked as lacking the fdatasync histogram.
-   */
+  /** Returns a copy whose metrics are marked as lacking the fdatasync histogram. */
   public MemberCoverage withoutDisk() {
     return metrics == null
         ? this
@@ -115,9 +107,7 @@ public record MemberCoverage(
             member, id, log, new Scrapes(metrics.time, metrics.stepNanos, false), absences);
   }
 
-  /**
-   * Merges this coverage with another one for the same member.
-   */
+  /** Merges this coverage with another one for the same member. */
   public MemberCoverage and(MemberCoverage other) {
     return new MemberCoverage(
         member,
@@ -127,9 +117,7 @@ public record MemberCoverage(
         Stream.concat(absences.stream(), other.absences.stream()).toList());
   }
 
-  /**
-   * Returns a copy limited to the given time range.
-   */
+  /** Returns a copy limited to the given time range. */
   public MemberCoverage between(long from, long to) {
     return new MemberCoverage(
         member,
@@ -141,9 +129,7 @@ public record MemberCoverage(
         absences);
   }
 
-  /**
-   * Returns the total time range that the log and metrics cover.
-   */
+  /** Returns the total time range that the log and metrics cover. */
   public TimeRange time() {
     return Stream.concat(Stream.ofNullable(log), Stream.ofNullable(metrics).map(Scrapes::time))
         .reduce(TimeRange::and)
@@ -151,28 +137,26 @@ public record MemberCoverage(
   }
 
   /**
-   * Returns whether the member's log covers a time. The last line may be up to an hour earlier, because etcd logs nothing while it is idle.
+   * Returns whether the member's log covers a time. The last line may be up to an hour earlier,
+   * because etcd logs nothing while it is idle.
    */
   public boolean logs(long at) {
     return log != null && log.fromNanos() <= at && at - QUIET_NANOS <= log.toNanos();
   }
 
-  /**
-   * Returns whether the member's log has a line at or after the given time.
-   */
+  /** Returns whether the member's log has a line at or after the given time. */
   public boolean logsAfter(long at) {
     return log != null && log.toNanos() >= at;
   }
 
-  /**
-   * Returns whether the member's log covers the start of a time range or overlaps the range.
-   */
+  /** Returns whether the member's log covers the start of a time range or overlaps the range. */
   public boolean logs(long from, long to) {
     return logs(from) || (log != null && log.overlaps(from, to));
   }
 
   /**
-   * Returns whether the member's log stops shortly before the given time, and continues only after a restart or not at all.
+   * Returns whether the member's log stops shortly before the given time, and continues only after
+   * a restart or not at all.
    */
   public boolean endsBefore(long at) {
     return logs(at)
@@ -182,7 +166,8 @@ public record MemberCoverage(
   }
 
   /**
-   * Returns whether the member's metrics cover a time range, with a tolerance of one scrape interval at each end.
+   * Returns whether the member's metrics cover a time range, with a tolerance of one scrape
+   * interval at each end.
    */
   public boolean measured(long from, long to) {
     return metrics != null

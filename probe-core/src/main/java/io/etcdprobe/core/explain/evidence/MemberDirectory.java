@@ -15,13 +15,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps each source to its member. One member can have several sources, such as rotated logs, or a log and metrics. This class also translates the member IDs that etcd uses into names.
+ * Maps each source to its member. One member can have several sources, such as rotated logs, or a
+ * log and metrics. This class also translates the member IDs that etcd uses into names.
  */
 public final class MemberDirectory {
 
-  /**
-   * The length of a shortened member ID, which is still enough to tell members apart.
-   */
+  /** The length of a shortened member ID, which is still enough to tell members apart. */
   private static final int SHORT_ID = 8;
 
   private static final String POD = "etcd-";
@@ -82,7 +81,8 @@ public final class MemberDirectory {
   }
 
   /**
-   * Returns the possible names of a member, best first. The order does not depend on the order of the files.
+   * Returns the possible names of a member, best first. The order does not depend on the order of
+   * the files.
    */
   private static Stream<String> aliases(String id, List<SourceSummary> sources, PeerNames peers) {
     List<SourceSummary> own = sources.stream().filter(source -> source.id().equals(id)).toList();
@@ -120,7 +120,8 @@ public final class MemberDirectory {
   }
 
   /**
-   * Returns whether two names refer to the same node. A static pod is named {@code etcd-NODE}, and syslog may omit the domain.
+   * Returns whether two names refer to the same node. A static pod is named {@code etcd-NODE}, and
+   * syslog may omit the domain.
    */
   public static boolean sameNode(String one, String other) {
     String first = one.startsWith(POD) ? one.substring(POD.length()) : one;
@@ -133,7 +134,8 @@ public final class MemberDirectory {
   }
 
   /**
-   * Returns the names that several members share. A replacement member reuses the old name, and a local agent on each host may scrape its member as 127.0.0.1.
+   * Returns the names that several members share. A replacement member reuses the old name, and a
+   * local agent on each host may scrape its member as 127.0.0.1.
    */
   private static Set<String> shared(List<SourceSummary> sources, Map<String, String> byId) {
     Map<String, Set<String>> ids = new HashMap<>();
@@ -148,7 +150,9 @@ public final class MemberDirectory {
   }
 
   /**
-   * Returns the node of each member ID, for members that used the same name at the same time (for example, when all hosts are named localhost). The map is empty unless each member has a distinct node.
+   * Returns the node of each member ID, for members that used the same name at the same time (for
+   * example, when all hosts are named localhost). The map is empty unless each member has a
+   * distinct node.
    */
   private static Map<String, String> byNode(
       String name, List<SourceSummary> sources, Map<String, String> byId) {
@@ -170,15 +174,17 @@ public final class MemberDirectory {
   }
 
   /**
-   * Names a member that has no source of its own. The ID is appended if the name is taken, because a replacement member reuses the old name and address.
+   * Names a member that has no source of its own. The ID is appended if the name is taken, because
+   * a replacement member reuses the old name and address.
    */
   private void unread(String id, String address, PeerNames peers) {
     if (names.containsKey(id)) {
       return;
     }
-    String told = peers.name(id);
-    boolean taken = peers.removed(id) || names.containsValue(told);
-    String name = told.isEmpty() ? brief(id) : taken ? told + " " + brief(id) : told;
+    String loggedName = peers.name(id);
+    boolean taken = peers.removed(id) || names.containsValue(loggedName);
+    String name =
+        loggedName.isEmpty() ? brief(id) : taken ? loggedName + " " + brief(id) : loggedName;
     names.put(id, name);
     if (!peers.removed(id)) {
       others.add(new UnreadMember(name, id, address.isEmpty() ? null : address));
@@ -194,9 +200,7 @@ public final class MemberDirectory {
         : MemberCoverage.ofMetrics(name, id, from, to, source.stepNanos());
   }
 
-  /**
-   * Returns the name of the member with the given key, ID or address.
-   */
+  /** Returns the name of the member with the given key, ID or address. */
   public String name(String keyOrId) {
     String name = names.get(keyOrId);
     return name == null ? brief(keyOrId) : name;
@@ -207,23 +211,17 @@ public final class MemberDirectory {
     return hexadecimal && id.length() > SHORT_ID ? id.substring(0, SHORT_ID) : id;
   }
 
-  /**
-   * Returns the members, in the order of their sources.
-   */
+  /** Returns the members, in the order of their sources. */
   public List<MemberCoverage> members() {
     return List.copyOf(members.values());
   }
 
-  /**
-   * Returns the members that have no source of their own but are mentioned by others.
-   */
+  /** Returns the members that have no source of their own but are mentioned by others. */
   public List<UnreadMember> others() {
     return List.copyOf(others);
   }
 
-  /**
-   * Returns the cluster's timing, or null if no source states it.
-   */
+  /** Returns the cluster's timing, or null if no source states it. */
   public @Nullable ElectionTiming timing() {
     return timing;
   }

@@ -9,22 +9,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Collects the IDs, addresses and names that members log about their peers. etcd's log lines identify peers by ID, but users know them by name.
+ * Collects the IDs, addresses and names that members log about their peers. etcd's log lines
+ * identify peers by ID, but users know them by name.
  */
 public final class PeerNames {
 
-  /**
-   * The maximum number of peers to track. Only garbage input has more.
-   */
-  private static final int MOST = 64;
+  /** The maximum number of peers to track. Only garbage input has more. */
+  private static final int MAX_PEERS = 64;
 
   private final Map<String, String> addresses = new LinkedHashMap<>();
   private final Map<String, String> names = new LinkedHashMap<>();
   private final Set<String> removed = new HashSet<>();
 
-  /**
-   * The keys of the logs that mention each member, by member ID.
-   */
+  /** The keys of the logs that mention each member, by member ID. */
   private final Map<String, Set<String>> writers = new HashMap<>();
 
   private String writer = "";
@@ -51,9 +48,7 @@ public final class PeerNames {
     return ids;
   }
 
-  /**
-   * Adds the peers found in later logs.
-   */
+  /** Adds the peers found in later logs. */
   public void merge(PeerNames later) {
     later.addresses.forEach((id, address) -> {
       for (String log : later.writers.getOrDefault(id, Set.of())) {
@@ -65,9 +60,7 @@ public final class PeerNames {
     later.removed.forEach(this::remove);
   }
 
-  /**
-   * Records that a peer with this ID exists.
-   */
+  /** Records that a peer with this ID exists. */
   public void peer(String id) {
     address(id, "");
   }
@@ -78,33 +71,27 @@ public final class PeerNames {
    * @param url a URL such as {@code https://10.0.0.3:2380}, or empty if unknown
    */
   public void address(String id, String url) {
-    if (!id.isEmpty() && (addresses.size() < MOST || addresses.containsKey(id))) {
-      addresses.merge(id, host(url), (old, told) -> told.isEmpty() ? old : told);
+    if (!id.isEmpty() && (addresses.size() < MAX_PEERS || addresses.containsKey(id))) {
+      addresses.merge(id, host(url), (old, logged) -> logged.isEmpty() ? old : logged);
       writers.computeIfAbsent(id, _ -> new HashSet<>()).add(writer);
     }
   }
 
-  /**
-   * Records that a member was removed from the cluster.
-   */
+  /** Records that a member was removed from the cluster. */
   public void remove(String id) {
-    if (removed.size() < MOST) {
+    if (removed.size() < MAX_PEERS) {
       removed.add(id);
     }
   }
 
-  /**
-   * Returns whether a member was removed from the cluster.
-   */
+  /** Returns whether a member was removed from the cluster. */
   boolean removed(String id) {
     return removed.contains(id);
   }
 
-  /**
-   * Records the name of the member at an address.
-   */
+  /** Records the name of the member at an address. */
   public void name(String name, String url) {
-    if (!name.isEmpty() && names.size() < MOST) {
+    if (!name.isEmpty() && names.size() < MAX_PEERS) {
       names.putIfAbsent(host(url), name);
     }
   }
@@ -118,7 +105,8 @@ public final class PeerNames {
   }
 
   /**
-   * Returns the address for each member ID, including removed members. An unknown address is an empty string.
+   * Returns the address for each member ID, including removed members. An unknown address is an
+   * empty string.
    */
   Map<String, String> addresses() {
     return addresses;
@@ -132,9 +120,7 @@ public final class PeerNames {
     return members > 1 || node.equals("localhost") || node.startsWith("127.") ? "" : node;
   }
 
-  /**
-   * Returns whether any log line shows a member with this node name or address.
-   */
+  /** Returns whether any log line shows a member with this node name or address. */
   public boolean hasMemberOn(String node) {
     return Stream.concat(
             names.values().stream(), addresses.values().stream().map(PeerNames::withoutPort))
@@ -145,9 +131,7 @@ public final class PeerNames {
     return address.replaceFirst(":\\d+$", "");
   }
 
-  /**
-   * Returns the name of the member with this ID, or an empty string if no log line has it.
-   */
+  /** Returns the name of the member with this ID, or an empty string if no log line has it. */
   String name(String id) {
     String address = addresses.getOrDefault(id, "");
     return address.isEmpty() ? "" : names.getOrDefault(address, "");

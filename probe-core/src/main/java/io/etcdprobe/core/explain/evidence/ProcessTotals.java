@@ -15,7 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The counters of a member from a single scrape. They are totals since the process started, so they do not show when anything happened.
+ * The counters of a member from a single scrape. They are totals since the process started, so they
+ * do not show when anything happened.
  *
  * @param member the member's name
  * @param since when the process started; null if unknown
@@ -42,7 +43,8 @@ public record ProcessTotals(
    *
    * @param slow the number of operations that took longer than the threshold
    * @param all the total number of operations
-   * @param overNanos the threshold in nanoseconds, which is the first histogram bucket bound at or above the heartbeat interval
+   * @param overNanos the threshold in nanoseconds, which is the first histogram bucket bound at or
+   *     above the heartbeat interval
    */
   public record Share(long slow, long all, double overNanos) {
 
@@ -57,9 +59,7 @@ public record ProcessTotals(
     }
   }
 
-  /**
-   * Reads the totals from one scrape.
-   */
+  /** Reads the totals from one scrape. */
   public static ProcessTotals of(String member, MetricsReading page, ElectionTiming timing) {
     double limit = timing.heartbeatNanos() / 1e9;
     Long start = whole(page.value(EtcdMetric.PROCESS_START));
@@ -79,7 +79,8 @@ public record ProcessTotals(
   }
 
   /**
-   * Describes the totals, such as {@code 354 of 12000 fdatasyncs took over 128ms; 3 leader changes}.
+   * Describes the totals, such as {@code 354 of 12000 fdatasyncs took over 128ms; 3 leader
+   * changes}.
    */
   @JsonProperty(access = READ_ONLY)
   public String text() {

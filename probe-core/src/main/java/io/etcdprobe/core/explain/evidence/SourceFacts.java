@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param lines the number of lines or scrapes
  * @param understood the number of lines or scrapes that came from etcd
  * @param problem why the source could not be read completely; null if it could
- * @param client an error logged by an etcd client; null if there is none, or if any line comes from etcd itself
+ * @param client an error logged by an etcd client; null if there is none, or if any line comes from
+ *     etcd itself
  * @param error the first error in etcd's log that is not part of an incident; null if there is none
  */
 public record SourceFacts(
@@ -23,42 +24,28 @@ public record SourceFacts(
     @Nullable ClientLogError client,
     @Nullable LoggedError error) {
 
-  /**
-   * The type of a source.
-   */
+  /** The type of a source. */
   public enum Kind implements Keyed {
-    /**
-     * A log file.
-     */
+    /** A log file. */
     LOG,
-    /**
-     * Saved metrics or a Prometheus server.
-     */
+    /** Saved metrics or a Prometheus server. */
     METRICS,
-    /**
-     * Unrecognized input, which is skipped.
-     */
+    /** Unrecognized input, which is skipped. */
     OTHER
   }
 
-  /**
-   * Creates the result for a source without client errors or etcd errors.
-   */
+  /** Creates the result for a source without client errors or etcd errors. */
   public SourceFacts(
       String name, Kind kind, long lines, long understood, @Nullable String problem) {
     this(name, kind, lines, understood, problem, null, null);
   }
 
-  /**
-   * Creates the result for a source that was not read.
-   */
+  /** Creates the result for a source that was not read. */
   public static SourceFacts unread(String name, @Nullable String problem) {
     return new SourceFacts(name, Kind.OTHER, 0, 0, problem);
   }
 
-  /**
-   * Returns whether the source has any data from etcd.
-   */
+  /** Returns whether the source has any data from etcd. */
   public boolean useful() {
     return understood > 0;
   }

@@ -10,15 +10,18 @@ import org.jspecify.annotations.Nullable;
  * The information that one log or metrics source has about its member.
  *
  * @param key the key of the source's events in the {@code EventStore}
- * @param label the pod, node or address that the source comes from; may be empty if the ID or name is known
+ * @param label the pod, node or address that the source comes from; may be empty if the ID or name
+ *     is known
  * @param id the member ID in lowercase hexadecimal; empty if unknown
  * @param name the member's name; empty if unknown
  * @param time the time from the first to the last line or scrape
  * @param stepNanos the usual scrape interval; 0 for a log
  * @param timing the member's timing; null if unknown
  * @param zoned whether the timestamps include a time zone
- * @param present whether the source has data in the requested time range. If not, it is used only to match an ID to a name
- * @param worked whether the source has output in that range that only a member with a leader produces
+ * @param present whether the source has data in the requested time range. If not, it is used only
+ *     to match an ID to a name
+ * @param worked whether the source has output in that range that only a member with a leader
+ *     produces
  * @param absences the periods between the last line of one process and the first line of the next
  */
 public record SourceSummary(
@@ -37,24 +40,21 @@ public record SourceSummary(
   private static final long BEGINS_NANOS = 10 * 60_000_000_000L;
   private static final long ENDS_NANOS = 60 * 60_000_000_000L;
 
-  /**
-   * Copies the list.
-   */
+  /** Copies the list. */
   public SourceSummary {
     absences = List.copyOf(absences);
   }
 
   /**
-   * Returns a copy for an earlier member that this one replaced. The copy is used only to name that member.
+   * Returns a copy for an earlier member that this one replaced. The copy is used only to name that
+   * member.
    */
   public SourceSummary formerly(String formerId) {
     return new SourceSummary(
         key, label, formerId, name, time, stepNanos, timing, zoned, false, false, List.of());
   }
 
-  /**
-   * Returns a copy with a different member ID, name and label.
-   */
+  /** Returns a copy with a different member ID, name and label. */
   public SourceSummary withMember(String memberId, String memberName, String memberLabel) {
     return new SourceSummary(
         key,
@@ -70,15 +70,15 @@ public record SourceSummary(
         absences);
   }
 
-  /**
-   * Returns whether the source is a log rather than metrics.
-   */
+  /** Returns whether the source is a log rather than metrics. */
   public boolean log() {
     return stepNanos == 0;
   }
 
   /**
-   * Returns whether the source covers a time range. Some slack is allowed, because a healthy member of a Kubernetes cluster logs only a compaction every 5 minutes, and an idle member logs even less.
+   * Returns whether the source covers a time range. Some slack is allowed, because a healthy member
+   * of a Kubernetes cluster logs only a compaction every 5 minutes, and an idle member logs even
+   * less.
    *
    * @param from the start, or {@link Long#MIN_VALUE} if there is none
    * @param to the end, or {@link Long#MAX_VALUE} if there is none

@@ -11,9 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record UnreadMember(String name, String id, @Nullable String address) {
 
-  /**
-   * Returns the member's name, followed by its address if known.
-   */
+  /** Returns the member's name, followed by its address if known. */
   public String place() {
     return address == null ? name : name + " (" + address + ")";
   }

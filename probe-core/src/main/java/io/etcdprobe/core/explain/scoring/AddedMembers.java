@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Analyzes the members that were added to the cluster during the time that the sources cover.
- */
+/** Analyzes the members that were added to the cluster during the time that the sources cover. */
 final class AddedMembers {
 
   private AddedMembers() {}

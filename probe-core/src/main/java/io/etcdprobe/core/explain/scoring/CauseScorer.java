@@ -21,9 +21,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Scores the possible explanations of one incident. Each piece of evidence adds to the log odds of the explanations that it fits. An explanation's share is its fraction of the total odds, which include one extra explanation for "not shown by the sources".
+ * Scores the possible explanations of one incident. Each piece of evidence adds to the log odds of
+ * the explanations that it fits. An explanation's share is its fraction of the total odds, which
+ * include one extra explanation for "not shown by the sources".
  *
- * <p>The weights are round numbers that separate strong evidence (a logged fdatasync of 1s or more, or a process exit) from weak evidence (a slow request). They were tuned with scenario runs on real clusters (the lab in {@code examples}).
+ * <p>The weights are round numbers that separate strong evidence (a logged fdatasync of 1s or more,
+ * or a process exit) from weak evidence (a slow request). They were tuned with scenario runs on
+ * real clusters (the lab in {@code examples}).
  */
 final class CauseScorer {
 
@@ -33,22 +37,19 @@ final class CauseScorer {
   private static final double MEDIUM = 2;
   private static final double WEAK = 1;
 
-  /**
-   * The minimum share for an explanation to be shown.
-   */
+  /** The minimum share for an explanation to be shown. */
   private static final double SHOWN = 0.05;
 
   private static final int SUSPECTS = 5;
   private static final int OVERLOAD_REQUESTS = 20;
 
   /**
-   * The minimum number of large lists that indicates overload. A few are normal, because each client lists its watched resources at startup.
+   * The minimum number of large lists that indicates overload. A few are normal, because each
+   * client lists its watched resources at startup.
    */
   private static final int OVERLOAD_LISTS = 5;
 
-  /**
-   * Symptoms that a member can have even when another member is the cause.
-   */
+  /** Symptoms that a member can have even when another member is the cause. */
   private static final Set<Cause> EFFECTS =
       EnumSet.of(
           Cause.NO_LEADER, Cause.LEADER_FLAPPING, Cause.FOLLOWER_LAGGING, Cause.NOT_REACHABLE);
@@ -56,7 +57,7 @@ final class CauseScorer {
   /**
    * Reasons for a process to exit or fail to start. Several of them can be true at the same time.
    */
-  static final Set<Cause> ENDS =
+  static final Set<Cause> EXIT_CAUSES =
       Collections.unmodifiableSet(
           EnumSet.of(
               Cause.MEMBER_DOWN,
@@ -76,17 +77,13 @@ final class CauseScorer {
               Cause.CHANGE_REFUSED,
               Cause.CRASHED));
 
-  /**
-   * Reasons for a running member to be slow.
-   */
+  /** Reasons for a running member to be slow. */
   private static final Set<Cause> STALLS =
       EnumSet.of(Cause.DISK_STALL, Cause.SHARED_STALL, Cause.CPU_STARVED);
 
   private record Explanation(String member, Cause cause) {}
 
-  /**
-   * The evidence for one explanation, and its total weight.
-   */
+  /** The evidence for one explanation, and its total weight. */
   private static final class Case {
     private double odds;
     private final Set<Event> evidence = new LinkedHashSet<>();
@@ -102,7 +99,7 @@ final class CauseScorer {
       volume(member);
       down(member);
       disk(member);
-      processor(member);
+      cpu(member);
       defragmentation(member);
       applying(member);
       waiting(member);
@@ -117,7 +114,8 @@ final class CauseScorer {
   }
 
   /**
-   * Returns a small bonus for repeated events. It is capped, because 100 events are not 100 times stronger evidence.
+   * Returns a small bonus for repeated events. It is capped, because 100 events are not 100 times
+   * stronger evidence.
    */
   private static double several(List<Event> events) {
     return several(IncidentEvidence.count(events));
@@ -137,7 +135,9 @@ final class CauseScorer {
   }
 
   /**
-   * Scores the warnings from {@code watch}, which observes every second what logs and scrapes only suggest. A warning repeats while the problem lasts, so its repetitions count as one piece of evidence.
+   * Scores the warnings from {@code watch}, which observes every second what logs and scrapes only
+   * suggest. A warning repeats while the problem lasts, so its repetitions count as one piece of
+   * evidence.
    */
   private void warned(String member) {
     Map<String, List<Event>> warnings =
@@ -215,13 +215,13 @@ final class CauseScorer {
       add(
           member,
           Cause.DISK_STALL,
-          incident.diskWouldTell(member, late) ? -MEDIUM : MEDIUM + several(late) / 2,
+          incident.slowDiskWouldShow(member, late) ? -MEDIUM : MEDIUM + several(late) / 2,
           late);
     }
     add(member, Cause.DISK_STALL, WEAK / 2, incident.of(member, EventType.SLOW_COMMIT));
   }
 
-  private void processor(String member) {
+  private void cpu(String member) {
     List<Event> late = incident.late(member);
     if (incident.ended(member)) {
       return;
@@ -229,7 +229,7 @@ final class CauseScorer {
     boolean slowDisk = !incident.longEnough(incident.slowSyncs(member), late).isEmpty();
     if (!late.isEmpty()) {
       double weight =
-          slowDisk ? 0 : incident.diskWouldTell(member, late) ? STRONG : WEAK + WEAK / 2;
+          slowDisk ? 0 : incident.slowDiskWouldShow(member, late) ? STRONG : WEAK + WEAK / 2;
       add(member, Cause.CPU_STARVED, weight + several(late) / 2, late);
     }
     if (slowDisk && incident.alsoRoundTrips(member)) {
@@ -242,7 +242,7 @@ final class CauseScorer {
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, incident.unaware(member));
     // A link that drops large packets has the same effect, so this is not strong.
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : MEDIUM + WEAK, incident.acceptedOnly(member));
-    add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, incident.ledOn(member));
+    add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, incident.noticedReplacementLate(member));
     // The process was paused, and its log shows no fdatasync of 1s or more.
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, incident.readLate(member));
     add(member, Cause.CPU_STARVED, WEAK / 2, incident.of(member, EventType.UNANSWERED));
@@ -270,15 +270,16 @@ final class CauseScorer {
   }
 
   /**
-   * Scores slow applies. They depend only on this member, because it applies changes in a single loop after the cluster has committed them.
+   * Scores slow applies. They depend only on this member, because it applies changes in a single
+   * loop after the cluster has committed them.
    */
   private void applying(String member) {
     List<Event> slow =
         IncidentEvents.where(
             incident.of(member, EventType.SLOW_APPLY),
-            event -> event.atLeastSeconds() >= Event.FELT_SECONDS);
+            event -> event.atLeastSeconds() >= Event.NOTICEABLE_SECONDS);
     if (incident.kind() == Kind.SLOW && incident.slowSyncs(member).isEmpty()) {
-      if (incident.diskWouldTell(member, List.of())) {
+      if (incident.slowDiskWouldShow(member, List.of())) {
         add(member, Cause.OVERLOAD, MEDIUM + WEAK, slow);
       } else {
         // A change also waits for a slow database commit, which etcd does not log.
@@ -305,13 +306,14 @@ final class CauseScorer {
     if (members * 2 > incident.coverage().size()) {
       add(Finding.CLUSTER, Cause.OVERLOAD, WEAK, requests);
     }
-    largeAnswers(requests);
+    largeResponses(requests);
   }
 
   /**
-   * Scores many slow multi-megabyte list responses as overload, unless the disk or the process was also slow.
+   * Scores many slow multi-megabyte list responses as overload, unless the disk or the process was
+   * also slow.
    */
-  private void largeAnswers(List<Event> requests) {
+  private void largeResponses(List<Event> requests) {
     long large =
         requests.stream().mapToLong(event -> SlowRequests.largeLists(event.requests())).sum();
     if (large >= OVERLOAD_LISTS
@@ -321,9 +323,7 @@ final class CauseScorer {
     }
   }
 
-  /**
-   * Combines disk stalls that hit several members in the same seconds into one explanation.
-   */
+  /** Combines disk stalls that hit several members in the same seconds into one explanation. */
   private void sharedStorage() {
     List<Event> shared = incident.history().sharedStalls(incident.time());
     Set<String> members = shared.stream().map(Event::member).collect(Collectors.toSet());
@@ -340,7 +340,8 @@ final class CauseScorer {
   }
 
   /**
-   * Combines expired certificates on several members into one explanation. Certificates issued together expire together, which breaks all connections.
+   * Combines expired certificates on several members into one explanation. Certificates issued
+   * together expire together, which breaks all connections.
    */
   private void expiredCertificates() {
     List<Event> expired = StatedCauses.expiredOnSeveral(incident);
@@ -369,7 +370,8 @@ final class CauseScorer {
   }
 
   /**
-   * Replaces the matching explanations with a single cluster-wide one that has the highest of their weights.
+   * Replaces the matching explanations with a single cluster-wide one that has the highest of their
+   * weights.
    */
   private void pool(Cause cause, List<Event> evidence, Predicate<Explanation> replaced) {
     List<Case> parts =
@@ -389,7 +391,8 @@ final class CauseScorer {
   }
 
   /**
-   * Ranks a stalled member above a dead follower, because a dead follower alone does not cause a leader change.
+   * Ranks a stalled member above a dead follower, because a dead follower alone does not cause a
+   * leader change.
    */
   private void rankStallBeforeDeadFollower() {
     boolean stalled =
@@ -406,19 +409,18 @@ final class CauseScorer {
   }
 
   private boolean deadFollower(Explanation key) {
-    return ENDS.contains(key.cause) && incident.absentFollowers().contains(key.member);
+    return EXIT_CAUSES.contains(key.cause) && incident.absentFollowers().contains(key.member);
   }
 
   /**
-   * Returns whether two explanations describe a dead follower and a different, slow member. Both can be true at once.
+   * Returns whether two explanations describe a dead follower and a different, slow member. Both
+   * can be true at once.
    */
   private boolean deadAndSlow(Explanation dead, Explanation slow) {
     return deadFollower(dead) && STALLS.contains(slow.cause) && !dead.member.equals(slow.member);
   }
 
-  /**
-   * Returns the suspects, most likely first.
-   */
+  /** Returns the suspects, most likely first. */
   List<Candidate> suspects() {
     List<Candidate> suspects = new ArrayList<>();
     for (Map.Entry<Explanation, Case> each : cases.entrySet()) {
@@ -441,14 +443,16 @@ final class CauseScorer {
   }
 
   /**
-   * Returns the total odds of the competing explanations. Compatible explanations with strong evidence can both be true, so they do not compete.
+   * Returns the total odds of the competing explanations. Compatible explanations with strong
+   * evidence can both be true, so they do not compete.
    */
   private double rivals(Explanation explanation, Case itself) {
     double rivals = Math.exp(NOTHING);
     for (Map.Entry<Explanation, Case> other : cases.entrySet()) {
       boolean companion =
           (other.getKey().cause == explanation.cause
-                  || (ENDS.contains(other.getKey().cause) && ENDS.contains(explanation.cause))
+                  || (EXIT_CAUSES.contains(other.getKey().cause)
+                      && EXIT_CAUSES.contains(explanation.cause))
                   // A restore is often the response to another problem.
                   || other.getKey().cause == Cause.REVISION_WENT_BACK
                   || explanation.cause == Cause.REVISION_WENT_BACK

@@ -26,12 +26,14 @@ public final class ControlPlaneImpact {
   private static final long BEFORE_NANOS = 20 * SECOND;
 
   /**
-   * An API server takes up to 16s to reconnect, and a lease takes another 15s to move to a new holder.
+   * An API server takes up to 16s to reconnect, and a lease takes another 15s to move to a new
+   * holder.
    */
   private static final long AFTER_NANOS = 45 * SECOND;
 
   /**
-   * The longest gap within one group of errors. An idle API server may log only one error per minute while etcd is down.
+   * The longest gap within one group of errors. An idle API server may log only one error per
+   * minute while etcd is down.
    */
   private static final long GAP_NANOS = 120 * SECOND;
 
@@ -41,7 +43,8 @@ public final class ControlPlaneImpact {
   private ControlPlaneImpact() {}
 
   /**
-   * Returns the incidents with the control plane's events added, oldest first. Serious errors outside all incidents become a new incident with an unknown cause.
+   * Returns the incidents with the control plane's events added, oldest first. Serious errors
+   * outside all incidents become a new incident with an unknown cause.
    *
    * @param incidents the incidents found in etcd's logs and metrics, oldest first
    * @param events the control plane's events, oldest first
@@ -91,7 +94,8 @@ public final class ControlPlaneImpact {
   }
 
   /**
-   * Returns the incident's time range including its stalls, which can last much longer than an election.
+   * Returns the incident's time range including its stalls, which can last much longer than an
+   * election.
    */
   private static TimeRange extent(Incident incident) {
     return incident.course().stream()
@@ -120,7 +124,8 @@ public final class ControlPlaneImpact {
   }
 
   /**
-   * Groups the errors by time. Timeouts and slow requests are ignored, because healthy clusters have them too.
+   * Groups the errors by time. Timeouts and slow requests are ignored, because healthy clusters
+   * have them too.
    */
   private static List<List<Event>> bursts(List<Event> events) {
     List<List<Event>> bursts = new ArrayList<>();
@@ -141,7 +146,8 @@ public final class ControlPlaneImpact {
   }
 
   /**
-   * Returns whether a group of errors is an incident. If etcd's own sources show no incident, a lost lease is not enough, because an API server restart has the same effect.
+   * Returns whether a group of errors is an incident. If etcd's own sources show no incident, a
+   * lost lease is not enough, because an API server restart has the same effect.
    */
   private static boolean serious(List<Event> burst, boolean etcdRead) {
     long failed = count(burst, EventType.API_REQUEST_FAILED);

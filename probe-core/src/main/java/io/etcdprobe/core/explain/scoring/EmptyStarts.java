@@ -11,21 +11,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds members that restarted with an empty data directory. etcd logs no error for this if it cannot reach a quorum at startup.
+ * Finds members that restarted with an empty data directory. etcd logs no error for this if it
+ * cannot reach a quorum at startup.
  *
- * <p>Other starts without data are harmless. A member that was removed and added again has a new ID, so it has not run before. In a rebuilt cluster, no peer has kept its data. A restored member starts with data.
+ * <p>Other starts without data are harmless. A member that was removed and added again has a new
+ * ID, so it has not run before. In a rebuilt cluster, no peer has kept its data. A restored member
+ * starts with data.
  */
 final class EmptyStarts {
 
-  /**
-   * A start without data, and the last time that the member was working before it.
-   */
+  /** A start without data, and the last time that the member was working before it. */
   private record Return(Event start, long workedNanos) {}
 
   private EmptyStarts() {}
 
   /**
-   * Replaces each start that shows data loss with {@link EventType#DATA_LOST}, and removes all other starts without data.
+   * Replaces each start that shows data loss with {@link EventType#DATA_LOST}, and removes all
+   * other starts without data.
    *
    * @param events the events in time order
    */
@@ -63,7 +65,9 @@ final class EmptyStarts {
   }
 
   /**
-   * Returns the timestamped log events, sorted by their latest possible time. Raft's log lines in etcd 3.4 have only whole seconds, so sorting by the earliest time would give a new member a leader before it starts.
+   * Returns the timestamped log events, sorted by their latest possible time. Raft's log lines in
+   * etcd 3.4 have only whole seconds, so sorting by the earliest time would give a new member a
+   * leader before it starts.
    */
   private static List<Event> byLatestTime(List<Event> events) {
     if (events.stream().noneMatch(event -> event.type() == EventType.STARTED_EMPTY)) {

@@ -19,7 +19,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Merges the episodes of one incident, such as the rounds of a crash loop or an election during a slow period. Episodes are judged first and merged only if they have the same culprit, so a long crash loop does not hide another member's problem.
+ * Merges the episodes of one incident, such as the rounds of a crash loop or an election during a
+ * slow period. Episodes are judged first and merged only if they have the same culprit, so a long
+ * crash loop does not hide another member's problem.
  */
 final class Episodes {
 
@@ -65,11 +67,10 @@ final class Episodes {
     return incidents;
   }
 
-  /**
-   * Adds an episode if it continues this incident, and returns whether it was added.
-   */
+  /** Adds an episode if it continues this incident, and returns whether it was added. */
   private boolean take(Incident episode, Cause next) {
-    boolean exits = CauseScorer.ENDS.contains(cause) && CauseScorer.ENDS.contains(next);
+    boolean exits =
+        CauseScorer.EXIT_CAUSES.contains(cause) && CauseScorer.EXIT_CAUSES.contains(next);
     // An episode that contains only the restart does not show why the process exited.
     boolean same =
         next == cause || (exits && (next == Cause.MEMBER_DOWN || cause == Cause.MEMBER_DOWN));
@@ -84,7 +85,8 @@ final class Episodes {
   }
 
   /**
-   * Returns one incident with the events of all episodes and the suspects of the worst episode that shows the cause.
+   * Returns one incident with the events of all episodes and the suspects of the worst episode that
+   * shows the cause.
    */
   private Incident merged() {
     if (parts.size() == 1) {
@@ -103,7 +105,7 @@ final class Episodes {
             .filter(seen::add)
             .sorted(Comparator.comparingLong(Event::fromNanos))
             .toList();
-    List<Event> shown = IncidentJudge.mostTelling(course);
+    List<Event> shown = IncidentJudge.mostRelevant(course);
     return new Incident(
         time,
         parts.stream().map(Incident::kind).max(Comparator.naturalOrder()).orElseThrow(),

@@ -7,16 +7,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Provides context from before and after an incident to help find its cause.
- */
+/** Provides context from before and after an incident to help find its cause. */
 final class EventHistory {
 
   private static final long MINUTE = 60_000_000_000L;
 
-  /**
-   * Connections that drop within this time of an incident may have the same cause.
-   */
+  /** Connections that drop within this time of an incident may have the same cause. */
   private static final long NEARBY_NANOS = 15 * MINUTE;
 
   /** Fewer drops may be a coincidence. */
@@ -47,9 +43,7 @@ final class EventHistory {
                         EventType.PEER_INACTIVE, EventType.CONNECTION_CLOSED, EventType.REFUSED)));
   }
 
-  /**
-   * Returns the disk stalls near an incident for the members that stalled at the same time.
-   */
+  /** Returns the disk stalls near an incident for the members that stalled at the same time. */
   List<Event> sharedStalls(TimeRange incident) {
     return sharedDisks.around(incident);
   }
@@ -60,7 +54,9 @@ final class EventHistory {
   }
 
   /**
-   * Returns a member's repeated connection drops near an incident, if they involve different peers and none of those peers exited. The member is then the only endpoint that the connections have in common.
+   * Returns a member's repeated connection drops near an incident, if they involve different peers
+   * and none of those peers exited. The member is then the only endpoint that the connections have
+   * in common.
    */
   List<Event> repeatedDrops(String member, TimeRange incident) {
     List<Event> own =

@@ -5,16 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/**
- * A time-ordered list of events with fast lookup by time range.
- */
+/** A time-ordered list of events with fast lookup by time range. */
 final class EventTimeline {
 
   private final List<Event> events;
 
-  /**
-   * For each index, the latest end time of all events up to and including that index.
-   */
+  /** For each index, the latest end time of all events up to and including that index. */
   private final long[] ends;
 
   /**
@@ -32,19 +28,18 @@ final class EventTimeline {
     return events;
   }
 
-  /**
-   * Returns the events that may have happened between the two times.
-   */
+  /** Returns the events that may have happened between the two times. */
   List<Event> within(long from, long to) {
     int first = first(ends.length, index -> ends[index] >= from);
-    int behind = first(ends.length, index -> events.get(index).fromNanos() > to);
-    return first >= behind
+    int end = first(ends.length, index -> events.get(index).fromNanos() > to);
+    return first >= end
         ? List.of()
-        : events.subList(first, behind).stream().filter(event -> event.toNanos() >= from).toList();
+        : events.subList(first, end).stream().filter(event -> event.toNanos() >= from).toList();
   }
 
   /**
-   * Returns the first index that meets a condition, or {@code size} if none does. This is a binary search, so the condition must also hold for all later indexes.
+   * Returns the first index that meets a condition, or {@code size} if none does. This is a binary
+   * search, so the condition must also hold for all later indexes.
    */
   static int first(int size, IntPredicate condition) {
     int low = 0;

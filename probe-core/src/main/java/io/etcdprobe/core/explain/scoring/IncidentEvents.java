@@ -19,14 +19,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The events of one incident, indexed by the member that reported them and by the peer that they refer to.
+ * The events of one incident, indexed by the member that reported them and by the peer that they
+ * refer to.
  */
 class IncidentEvents {
 
-  private static final int MOST_MEMBERS = 20;
+  private static final int MAX_MEMBERS = 20;
 
   /**
-   * Events within this time count as simultaneous. etcd closes a silent connection after 5s and retries a peer every 5s.
+   * Events within this time count as simultaneous. etcd closes a silent connection after 5s and
+   * retries a peer every 5s.
    */
   static final long AT_ONCE_NANOS = 10_000_000_000L;
 
@@ -96,16 +98,12 @@ class IncidentEvents {
     return surroundings.kind;
   }
 
-  /**
-   * Returns whether any source shows who was the leader before the incident.
-   */
+  /** Returns whether any source shows who was the leader before the incident. */
   boolean leaderKnown() {
     return !surroundings.leader.isEmpty();
   }
 
-  /**
-   * Returns the events of the given types from all sources.
-   */
+  /** Returns the events of the given types from all sources. */
   List<Event> course(EventType... types) {
     return ofTypes(course, types);
   }
@@ -136,9 +134,7 @@ class IncidentEvents {
     return found;
   }
 
-  /**
-   * Returns the earliest start time of the events, or {@link Long#MAX_VALUE} if there are none.
-   */
+  /** Returns the earliest start time of the events, or {@link Long#MAX_VALUE} if there are none. */
   static long first(List<Event> events) {
     long first = Long.MAX_VALUE;
     for (Event event : events) {
@@ -147,9 +143,7 @@ class IncidentEvents {
     return first;
   }
 
-  /**
-   * Returns the earliest end time of the events, or {@link Long#MAX_VALUE} if there are none.
-   */
+  /** Returns the earliest end time of the events, or {@link Long#MAX_VALUE} if there are none. */
   static long firstEnd(List<Event> events) {
     long first = Long.MAX_VALUE;
     for (Event event : events) {
@@ -158,22 +152,19 @@ class IncidentEvents {
     return first;
   }
 
-  /**
-   * Returns the leader before the incident, or an empty string if unknown.
-   */
+  /** Returns the leader before the incident, or an empty string if unknown. */
   String leader() {
     return surroundings.leader;
   }
 
-  /**
-   * Returns whether a member was the leader before the incident.
-   */
+  /** Returns whether a member was the leader before the incident. */
   boolean led(String member) {
     return member.equals(surroundings.leader);
   }
 
   /**
-   * Returns the members that have sources, plus the peers mentioned most often. The set is capped, because garbage input can mention thousands.
+   * Returns the members that have sources, plus the peers mentioned most often. The set is capped,
+   * because garbage input can mention thousands.
    */
   Set<String> members() {
     return members;
@@ -181,35 +172,29 @@ class IncidentEvents {
 
   private static Set<String> members(List<MemberCoverage> known, Map<String, List<Event>> byPeer) {
     Set<String> members = new LinkedHashSet<>();
-    known.stream().limit(MOST_MEMBERS).forEach(covered -> members.add(covered.member()));
+    known.stream().limit(MAX_MEMBERS).forEach(covered -> members.add(covered.member()));
     byPeer.entrySet().stream()
         .filter(peer -> !peer.getKey().isEmpty())
         .sorted(
             Comparator.comparingInt(
                     (Map.Entry<String, List<Event>> peer) -> -peer.getValue().size())
                 .thenComparing(Map.Entry::getKey))
-        .limit(MOST_MEMBERS)
+        .limit(MAX_MEMBERS)
         .forEach(peer -> members.add(peer.getKey()));
     return Collections.unmodifiableSet(members);
   }
 
-  /**
-   * Returns the events of the given types from a member's own sources.
-   */
+  /** Returns the events of the given types from a member's own sources. */
   List<Event> of(String member, EventType... types) {
     return ofTypes(all(member), types);
   }
 
-  /**
-   * Returns the events of the given types that other members reported about a peer.
-   */
+  /** Returns the events of the given types that other members reported about a peer. */
   List<Event> about(String peer, EventType... types) {
     return ofTypes(byPeer.getOrDefault(peer, List.of()), types);
   }
 
-  /**
-   * Returns the longest duration among the events in seconds, or 0 if none has a duration.
-   */
+  /** Returns the longest duration among the events in seconds, or 0 if none has a duration. */
   static double worst(List<Event> events) {
     double worst = 0;
     for (Event event : events) {
@@ -219,7 +204,8 @@ class IncidentEvents {
   }
 
   /**
-   * Returns the higher of the counts from logs and from metrics, because both count the same events.
+   * Returns the higher of the counts from logs and from metrics, because both count the same
+   * events.
    */
   static long count(List<Event> events) {
     long all = 0;
@@ -231,9 +217,7 @@ class IncidentEvents {
     return Math.max(measured, all - measured);
   }
 
-  /**
-   * Returns the events that started before the incident ended.
-   */
+  /** Returns the events that started before the incident ended. */
   List<Event> inTime(List<Event> events) {
     long end = surroundings.time.toNanos();
     return where(events, event -> event.begunNanos() < end || event.toNanos() <= end);
@@ -243,9 +227,7 @@ class IncidentEvents {
     return other.within(event.fromNanos() - nanos, event.toNanos() + nanos);
   }
 
-  /**
-   * Returns whether all peers in these events were lost within a few seconds of each other.
-   */
+  /** Returns whether all peers in these events were lost within a few seconds of each other. */
   static boolean atOnce(List<Event> lost) {
     if (lost.isEmpty()) {
       return true;
@@ -260,23 +242,17 @@ class IncidentEvents {
     return first.getMax() - first.getMin() <= AT_ONCE_NANOS;
   }
 
-  /**
-   * Returns whether the events come from more than one member.
-   */
+  /** Returns whether the events come from more than one member. */
   static boolean several(List<Event> events) {
     return events.size() > 1 && events.stream().map(Event::member).distinct().count() > 1;
   }
 
-  /**
-   * Returns whether all events of the incident come from this member.
-   */
+  /** Returns whether all events of the incident come from this member. */
   boolean onlySource(String member) {
     return course.stream().allMatch(event -> event.member().equals(member));
   }
 
-  /**
-   * Returns whether the logs of all members cover the incident.
-   */
+  /** Returns whether the logs of all members cover the incident. */
   boolean allLog() {
     return coverage().stream().allMatch(covered -> covered.logs(from));
   }
@@ -289,9 +265,7 @@ class IncidentEvents {
     return covered(member, coverage -> coverage.measured(from, to));
   }
 
-  /**
-   * Returns whether a member's coverage meets a condition.
-   */
+  /** Returns whether a member's coverage meets a condition. */
   boolean covered(String member, Predicate<MemberCoverage> condition) {
     for (MemberCoverage coverage : coverage()) {
       if (coverage.member().equals(member) && condition.test(coverage)) {
@@ -313,37 +287,27 @@ class IncidentEvents {
     return where(events, event -> !event.origin().metrics());
   }
 
-  /**
-   * Returns all events from a member's own sources.
-   */
+  /** Returns all events from a member's own sources. */
   List<Event> all(String member) {
     return byMember.getOrDefault(member, List.of());
   }
 
-  /**
-   * Returns whether too few members were left to elect a leader.
-   */
+  /** Returns whether too few members were left to elect a leader. */
   boolean quorumLost() {
     return surroundings.quorumLost;
   }
 
-  /**
-   * Returns the start of the incident, in nanoseconds since the epoch.
-   */
+  /** Returns the start of the incident, in nanoseconds since the epoch. */
   long began() {
     return surroundings.time.fromNanos();
   }
 
-  /**
-   * Returns the end of the incident, in nanoseconds since the epoch.
-   */
+  /** Returns the end of the incident, in nanoseconds since the epoch. */
   long ended() {
     return surroundings.time.toNanos();
   }
 
-  /**
-   * Returns whether a member was added but showed no sign of life in any source.
-   */
+  /** Returns whether a member was added but showed no sign of life in any source. */
   boolean neverStarted(String member) {
     return surroundings.neverStarted.contains(member);
   }

@@ -8,26 +8,21 @@ import io.etcdprobe.core.watch.fact.SavedSnapshot;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * Extracts facts from the events of one incident, without scoring them.
- */
+/** Extracts facts from the events of one incident, without scoring them. */
 final class IncidentEvidence extends ProcessEvidence {
 
-  /**
-   * This many late heartbeats count as evidence, even if each was only slightly late.
-   */
+  /** This many late heartbeats count as evidence, even if each was only slightly late. */
   static final int MANY_HEARTBEATS = 10;
 
   private static final long UNAWARE_NANOS = 1_000_000_000L;
 
   /**
-   * The minimum number of slow reads that counts as evidence. A single read can be slow because all members were briefly busy.
+   * The minimum number of slow reads that counts as evidence. A single read can be slow because all
+   * members were briefly busy.
    */
   private static final int SEVERAL_READS = 3;
 
-  /**
-   * An upper limit on both the network delay and the clock skew between members.
-   */
+  /** An upper limit on both the network delay and the clock skew between members. */
   private static final long TOGETHER_NANOS = 250_000_000L;
 
   IncidentEvidence(List<Event> course, Surroundings surroundings) {
@@ -35,13 +30,18 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Returns evidence that a replaced leader noticed its replacement late because its process was paused.
+   * Returns evidence that a replaced leader noticed its replacement late because its process was
+   * paused.
    *
-   * <p>A running leader that loses its quorum steps down within one election timeout (Raft's CheckQuorum). A leader with a hung disk learns of its successor immediately, because only the write loop waits for the disk. A leader that learns of it later, just as an fdatasync ends, was therefore also paused.
+   * <p>A running leader that loses its quorum steps down within one election timeout (Raft's
+   * CheckQuorum). A leader with a hung disk learns of its successor immediately, because only the
+   * write loop waits for the disk. A leader that learns of it later, just as an fdatasync ends, was
+   * therefore also paused.
    *
-   * @return the first event in which the leader noticed the change; empty if it noticed in time or nothing shows it
+   * @return the first event in which the leader noticed the change; empty if it noticed in time or
+   *     nothing shows it
    */
-  List<Event> ledOn(String member) {
+  List<Event> noticedReplacementLate(String member) {
     boolean clocksDiffer =
         !of(member, EventType.CLOCK_DIFFERENCE).isEmpty()
             || !about(member, EventType.CLOCK_DIFFERENCE).isEmpty();
@@ -62,9 +62,7 @@ final class IncidentEvidence extends ProcessEvidence {
         .toList();
   }
 
-  /**
-   * Returns the delay after which a member counts as late in noticing an event.
-   */
+  /** Returns the delay after which a member counts as late in noticing an event. */
   private long surelyLate(String member, Event noticed) {
     boolean together =
         of(member, EventType.SLOW_FDATASYNC).stream()
@@ -73,7 +71,10 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Returns the member's late heartbeats that may have caused the incident. It ignores those after the incident, and those from a new leader's metrics, which do not show whether they came before or after its election. It also ignores a few slightly late heartbeats, which cannot trigger an election.
+   * Returns the member's late heartbeats that may have caused the incident. It ignores those after
+   * the incident, and those from a new leader's metrics, which do not show whether they came before
+   * or after its election. It also ignores a few slightly late heartbeats, which cannot trigger an
+   * election.
    */
   List<Event> late(String member) {
     boolean elected = !of(member, EventType.BECAME_LEADER).isEmpty();
@@ -92,17 +93,19 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Returns the member's slow fdatasync calls, except those in progress while the whole process was paused. Such a call looks slow only because the process sees its end after resuming.
+   * Returns the member's slow fdatasync calls, except those in progress while the whole process was
+   * paused. Such a call looks slow only because the process sees its end after resuming.
    */
   List<Event> slowSyncs(String member) {
-    List<Event> goesOn = ledOn(member);
+    List<Event> goesOn = noticedReplacementLate(member);
     return where(
         of(member, EventType.SLOW_FDATASYNC),
         sync -> goesOn.stream().noneMatch(event -> around(event, WAKING_NANOS, sync)));
   }
 
   /**
-   * Returns the snapshots that a client saved, if all of the given disk delays started soon afterward.
+   * Returns the snapshots that a client saved, if all of the given disk delays started soon
+   * afterward.
    */
   List<Event> savedBefore(String member, List<Event> delays) {
     List<Event> saved = of(member, EventType.SNAPSHOT_SAVED);
@@ -117,7 +120,9 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Returns the disk delays that are long enough to explain the incident. The heartbeat loop waits for at most two consecutive fdatasync calls, and the leadership is lost only if the delays add up to about an election timeout.
+   * Returns the disk delays that are long enough to explain the incident. The heartbeat loop waits
+   * for at most two consecutive fdatasync calls, and the leadership is lost only if the delays add
+   * up to about an election timeout.
    */
   List<Event> longEnough(List<Event> delays, List<Event> late) {
     double each = worst(late) / 2;
@@ -129,7 +134,9 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Returns the disk delays that could have caused a leader change, which are those during the member's leadership. A follower's disk matters only if the leader is unknown or needed that follower for its quorum.
+   * Returns the disk delays that could have caused a leader change, which are those during the
+   * member's leadership. A follower's disk matters only if the leader is unknown or needed that
+   * follower for its quorum.
    */
   List<Event> whileItLed(String member, List<Event> delays) {
     if (kind() != Kind.LEADERSHIP || !leaderKnown() || led(member) || neededByLeader(member)) {
@@ -140,21 +147,24 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Returns whether the sources would show a slow fdatasync that delayed these heartbeats. etcd logs every call over 1s, and metrics count all calls.
+   * Returns whether the sources would show a slow fdatasync that delayed these heartbeats. etcd
+   * logs every call over 1s, and metrics count all calls.
    */
-  boolean diskWouldTell(String member, List<Event> late) {
+  boolean slowDiskWouldShow(String member, List<Event> late) {
     return (logs(member) && worst(late) >= 1) || (measured(member) && !diskUnmeasured(member));
   }
 
   /**
-   * Returns whether the member's metrics lack the fdatasync histogram, so that they cannot show a slow disk.
+   * Returns whether the member's metrics lack the fdatasync histogram, so that they cannot show a
+   * slow disk.
    */
   private boolean diskUnmeasured(String member) {
     return covered(member, coverage -> coverage.metrics() != null && !coverage.metrics().disk());
   }
 
   /**
-   * Returns whether enough members were running for a quorum. If so, a member that found no quorum was partitioned.
+   * Returns whether enough members were running for a quorum. If so, a member that found no quorum
+   * was partitioned.
    */
   boolean quorumRan() {
     long ended = coverage().stream().filter(covered -> ended(covered.member())).count();
@@ -162,14 +172,18 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Returns whether the member's round trips to several peers were slow. This points to CPU starvation, which delays everything, whereas a slow disk delays only the write loop.
+   * Returns whether the member's round trips to several peers were slow. This points to CPU
+   * starvation, which delays everything, whereas a slow disk delays only the write loop.
    */
   boolean alsoRoundTrips(String member) {
     return of(member, EventType.SLOW_ROUND_TRIP).stream().map(Event::peer).distinct().count() > 1;
   }
 
   /**
-   * Returns the events in which other members lost a leader that stopped responding without a transfer. The list is empty if another member still heard from the leader. It is also empty if the leader has no sources that could show a slow disk, because only those can reveal the reason.
+   * Returns the events in which other members lost a leader that stopped responding without a
+   * transfer. The list is empty if another member still heard from the leader. It is also empty if
+   * the leader has no sources that could show a slow disk, because only those can reveal the
+   * reason.
    */
   List<Event> silent(String member) {
     if (diskUnmeasured(member) && !logs(member)) {
@@ -190,9 +204,13 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Returns the events in which others lost a member that logged nothing about it at the time. This requires several members, or the leader, which is the only member in contact with every follower.
+   * Returns the events in which others lost a member that logged nothing about it at the time. This
+   * requires several members, or the leader, which is the only member in contact with every
+   * follower.
    *
-   * <p>A partitioned member notices the loss as soon as the others do, and steps down or campaigns. A paused member notices nothing until it resumes. For a member that never resumes, see {@link #gone}.
+   * <p>A partitioned member notices the loss as soon as the others do, and steps down or campaigns.
+   * A paused member notices nothing until it resumes. For a member that never resumes, see {@link
+   * #gone}.
    */
   List<Event> unaware(String member) {
     List<Event> lostBy = lostBy(member);
@@ -231,7 +249,8 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Returns a follower's slow reads from a time when the leader's own log shows no delays. The follower itself, or its link to the leader, was then slow.
+   * Returns a follower's slow reads from a time when the leader's own log shows no delays. The
+   * follower itself, or its link to the leader, was then slow.
    */
   List<Event> waitedAlone(String member) {
     boolean leaderWell =
@@ -249,30 +268,34 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * Removes the events from periods in which the member was paused, as its late heartbeats show. A paused member is unreachable and reports lost peers when it resumes. A network fault does not make heartbeats late, because etcd measures them when it sends them and not when they arrive.
+   * Removes the events from periods in which the member was paused, as its late heartbeats show. A
+   * paused member is unreachable and reports lost peers when it resumes. A network fault does not
+   * make heartbeats late, because etcd measures them when it sends them and not when they arrive.
    */
   List<Event> whileItRan(String member, List<Event> events) {
-    List<Event> standstills =
+    List<Event> pauses =
         where(
             logged(of(member, EventType.LATE_HEARTBEAT)),
             late -> late.atLeastSeconds() * 1e9 >= timing().leadershipAtRiskNanos());
     return where(
         events,
         event ->
-            standstills.stream()
+            pauses.stream()
                 .noneMatch(
                     still -> event.within(still.begunNanos(), still.toNanos() + WAKING_NANOS)));
   }
 
   /**
-   * Returns the requests that the member read late because it was paused. It excludes requests that the sender's network link delayed.
+   * Returns the requests that the member read late because it was paused. It excludes requests that
+   * the sender's network link delayed.
    */
   List<Event> readLate(String member) {
     return where(of(member, EventType.LATE_MESSAGE), event -> !held(event.peer()));
   }
 
   /**
-   * Returns whether a sender's network link delayed its requests. This is the case if several members read them late, or if a leader read them late while its own heartbeats were on time.
+   * Returns whether a sender's network link delayed its requests. This is the case if several
+   * members read them late, or if a leader read them late while its own heartbeats were on time.
    */
   boolean held(String sender) {
     List<Event> late = about(sender, EventType.LATE_MESSAGE);
@@ -289,9 +312,7 @@ final class IncidentEvidence extends ProcessEvidence {
                         .isEmpty());
   }
 
-  /**
-   * Returns whether every lost connection involves this member.
-   */
+  /** Returns whether every lost connection involves this member. */
   boolean othersAreTogether(String member) {
     return course(EventType.STREAM_LOST, EventType.PEER_INACTIVE).stream()
         .allMatch(event -> event.member().equals(member) || event.peer().equals(member));

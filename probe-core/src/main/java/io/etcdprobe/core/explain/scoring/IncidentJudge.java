@@ -31,19 +31,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the incidents in the events of a cluster. An incident is a period in which the leadership was at risk, or in which members were slow or absent. Symptoms close together belong to the same incident.
+ * Finds the incidents in the events of a cluster. An incident is a period in which the leadership
+ * was at risk, or in which members were slow or absent. Symptoms close together belong to the same
+ * incident.
  */
 public final class IncidentJudge {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /**
-   * Elections within this time of each other belong to the same incident.
-   */
+  /** Elections within this time of each other belong to the same incident. */
   private static final long LEADERSHIP_GAP_NANOS = 30 * SECOND;
 
   /**
-   * How far before an election to look for its cause. The cause may also be logged this long afterward.
+   * How far before an election to look for its cause. The cause may also be logged this long
+   * afterward.
    */
   private static final long BEFORE_NANOS = 20 * SECOND;
 
@@ -51,25 +52,19 @@ public final class IncidentJudge {
 
   private static final long LONGEST_SYNC_NANOS = 600 * SECOND;
 
-  /**
-   * Signs of slowness within this time of each other belong to the same incident.
-   */
+  /** Signs of slowness within this time of each other belong to the same incident. */
   static final long SLOW_GAP_NANOS = 60 * SECOND;
 
-  /**
-   * Members that start within this time of each other count as a cluster startup.
-   */
-  private static final long BIRTH_NANOS = 30 * SECOND;
+  /** Members that start within this time of each other count as a cluster startup. */
+  private static final long STARTUP_NANOS = 30 * SECOND;
 
-  /**
-   * The time after the first election in which members are still connecting to each other.
-   */
+  /** The time after the first election in which members are still connecting to each other. */
   private static final long SETTLED_NANOS = 2 * SECOND;
 
   /**
    * The maximum number of events in an incident's timeline, which is more than anyone will read.
    */
-  private static final int LONGEST_COURSE = 400;
+  private static final int MAX_TIMELINE_EVENTS = 400;
 
   private final ElectionTiming timing;
   private final boolean excerpt;
@@ -78,7 +73,8 @@ public final class IncidentJudge {
    * Creates a judge for one cluster.
    *
    * @param timing the cluster's timing
-   * @param excerpt whether the sources are only a few lines about a problem, in which case mild symptoms count too
+   * @param excerpt whether the sources are only a few lines about a problem, in which case mild
+   *     symptoms count too
    */
   public IncidentJudge(ElectionTiming timing, boolean excerpt) {
     this.timing = timing;
@@ -113,8 +109,8 @@ public final class IncidentJudge {
     events.removeAll(excerpt ? Set.of() : SlownessFilter.strayHandshakes(events));
     Set<String> neverStarted = AddedMembers.neverStarted(events, members);
     events.removeAll(new Restores(events, controlPlane, members, voters.size()).harmless());
-    events.removeAll(births(new EventTimeline(events), members));
-    events.removeAll(lonely(new EventTimeline(events)));
+    events.removeAll(startupEvents(new EventTimeline(events), members));
+    events.removeAll(singleVoterElections(new EventTimeline(events)));
     EventTimeline timeline = new EventTimeline(events);
     List<LeaderOutage> outages = new LeaderOutages(timeline, members, voters).find();
     List<Incident> incidents = new ArrayList<>();
@@ -162,8 +158,8 @@ public final class IncidentJudge {
     List<Event> slow =
         timed(
             events.stream()
-                .filter(event -> !taken.contains(event) && signs.contain(event))
-                .filter(event -> !goesOn(atStake, event) && !waitedForDisk(syncs, event))
+                .filter(event -> !taken.contains(event) && signs.isSymptom(event))
+                .filter(event -> !wasStillWaiting(atStake, event) && !waitedForDisk(syncs, event))
                 .toList());
     for (TimeRange span : spans(slow, List.of(), SLOW_GAP_NANOS)) {
       // Look beyond the span, because a client's snapshot completes before the disk has written it,
@@ -210,7 +206,8 @@ public final class IncidentJudge {
   }
 
   /**
-   * Extends the last election over the events that soon follow it, if no source shows a leader afterward.
+   * Extends the last election over the events that soon follow it, if no source shows a leader
+   * afterward.
    */
   private static void undecided(List<TimeRange> atStake, List<Event> events) {
     if (atStake.isEmpty()) {
@@ -237,7 +234,7 @@ public final class IncidentJudge {
   /**
    * Returns whether the event is only a request that was still waiting after a leadership incident.
    */
-  private static boolean goesOn(List<TimeRange> atStake, Event event) {
+  private static boolean wasStillWaiting(List<TimeRange> atStake, Event event) {
     int next =
         EventTimeline.first(atStake.size(), i -> atStake.get(i).toNanos() >= event.fromNanos());
     return SlownessFilter.ofRequests(event)
@@ -245,9 +242,7 @@ public final class IncidentJudge {
         && event.toNanos() < atStake.get(next - 1).toNanos() + SLOW_GAP_NANOS;
   }
 
-  /**
-   * Returns whether a request waited for an fdatasync that belongs to another incident.
-   */
+  /** Returns whether a request waited for an fdatasync that belongs to another incident. */
   private static boolean waitedForDisk(Map<String, List<TimeRange>> syncs, Event event) {
     List<TimeRange> times = syncs.getOrDefault(event.member(), List.of());
     int next = EventTimeline.first(times.size(), i -> times.get(i).toNanos() >= event.fromNanos());
@@ -256,9 +251,7 @@ public final class IncidentJudge {
         && times.get(next).fromNanos() <= event.toNanos();
   }
 
-  /**
-   * The known members and the leadership history of the cluster.
-   */
+  /** The known members and the leadership history of the cluster. */
   private record Cluster(
       LeadershipHistory leaders,
       List<MemberCoverage> members,
@@ -269,9 +262,7 @@ public final class IncidentJudge {
       Joins joins,
       EventHistory history) {
 
-    /**
-     * Returns the longest period without a leader in an incident, or null if there is none.
-     */
+    /** Returns the longest period without a leader in an incident, or null if there is none. */
     @Nullable LeaderOutage outage(TimeRange span) {
       int first =
           EventTimeline.first(
@@ -284,7 +275,8 @@ public final class IncidentJudge {
   }
 
   /**
-   * Returns the time ranges of the events and outages, merging those that are at most {@code gap} apart.
+   * Returns the time ranges of the events and outages, merging those that are at most {@code gap}
+   * apart.
    */
   private static List<TimeRange> spans(List<Event> anchors, List<LeaderOutage> outages, long gap) {
     List<TimeRange> parts = new ArrayList<>();
@@ -297,9 +289,7 @@ public final class IncidentJudge {
     return joined(parts, gap);
   }
 
-  /**
-   * Sorts the time ranges and merges those that are at most {@code gap} apart.
-   */
+  /** Sorts the time ranges and merges those that are at most {@code gap} apart. */
   private static List<TimeRange> joined(List<TimeRange> parts, long gap) {
     parts.sort(Comparator.comparingLong(TimeRange::fromNanos));
     List<TimeRange> spans = new ArrayList<>();
@@ -315,7 +305,8 @@ public final class IncidentJudge {
   }
 
   /**
-   * Removes events from metrics that a log also shows. The log is more precise, because metrics show only the scrape interval.
+   * Removes events from metrics that a log also shows. The log is more precise, because metrics
+   * show only the scrape interval.
    */
   private static List<Event> timed(List<Event> events) {
     NavigableSet<Long> logged = new TreeSet<>();
@@ -330,10 +321,12 @@ public final class IncidentJudge {
   }
 
   /**
-   * Returns the events of a normal cluster startup, which is not an incident. In a startup, most members start at about the same time with no earlier events, and one is elected. Losing that first leader soon afterward is still an incident.
+   * Returns the events of a normal cluster startup, which is not an incident. In a startup, most
+   * members start at about the same time with no earlier events, and one is elected. Losing that
+   * first leader soon afterward is still an incident.
    */
-  private static Set<Event> births(EventTimeline timeline, List<MemberCoverage> members) {
-    Set<Event> births = Collections.newSetFromMap(new IdentityHashMap<>());
+  private static Set<Event> startupEvents(EventTimeline timeline, List<MemberCoverage> members) {
+    Set<Event> startupEvents = Collections.newSetFromMap(new IdentityHashMap<>());
     Set<String> begun = new HashSet<>();
     List<Event> starts =
         timeline.all().stream()
@@ -345,12 +338,12 @@ public final class IncidentJudge {
             .filter(from -> !LineOrder.is(from))
             .min()
             .orElse(Long.MAX_VALUE);
-    for (TimeRange span : spans(starts, List.of(), BIRTH_NANOS)) {
+    for (TimeRange span : spans(starts, List.of(), STARTUP_NANOS)) {
       // Members that were connected before are not a new cluster, however short their logs are.
       boolean ranBefore =
-          timeline.within(span.fromNanos() - BIRTH_NANOS, span.fromNanos()).stream()
+          timeline.within(span.fromNanos() - STARTUP_NANOS, span.fromNanos()).stream()
               .anyMatch(event -> event.is(EventType.CONNECTION_CLOSED));
-      if (first < span.fromNanos() - BIRTH_NANOS || ranBefore) {
+      if (first < span.fromNanos() - STARTUP_NANOS || ranBefore) {
         break;
       }
       long started =
@@ -366,18 +359,18 @@ public final class IncidentJudge {
               .filter(member ->
                   member
                       .time()
-                      .overlaps(span.fromNanos() - BIRTH_NANOS, span.toNanos() + BIRTH_NANOS))
+                      .overlaps(span.fromNanos() - STARTUP_NANOS, span.toNanos() + STARTUP_NANOS))
               .count();
       boolean restored =
-          timeline.within(span.fromNanos(), span.toNanos() + BIRTH_NANOS).stream()
+          timeline.within(span.fromNanos(), span.toNanos() + STARTUP_NANOS).stream()
               .anyMatch(event -> event.is(EventType.RESTORED));
       if (started * 2 > covered && !restored) {
         long elected =
-            timeline.within(span.toNanos(), span.toNanos() + BIRTH_NANOS).stream()
+            timeline.within(span.toNanos(), span.toNanos() + STARTUP_NANOS).stream()
                 .filter(event -> event.type() == EventType.LEADER_FOUND)
                 .mapToLong(Event::toNanos)
                 .min()
-                .orElse(span.toNanos() + BIRTH_NANOS);
+                .orElse(span.toNanos() + STARTUP_NANOS);
         long settled =
             timeline.within(elected, elected + SETTLED_NANOS).stream()
                 .filter(
@@ -387,25 +380,26 @@ public final class IncidentJudge {
                 .orElse(elected + SETTLED_NANOS);
         timeline.within(span.fromNanos() - SECOND, settled).stream()
             .filter(event -> event.toNanos() <= settled && !event.type().stated())
-            .forEach(births::add);
+            .forEach(startupEvents::add);
       }
     }
-    return births;
+    return startupEvents;
   }
 
   /**
-   * Returns the election events of members that are the only voter. These elections are part of a normal start and not a failure.
+   * Returns the election events of members that are the only voter. These elections are part of a
+   * normal start and not a failure.
    */
-  private static Set<Event> lonely(EventTimeline timeline) {
-    Set<Event> lonely = Collections.newSetFromMap(new IdentityHashMap<>());
+  private static Set<Event> singleVoterElections(EventTimeline timeline) {
+    Set<Event> singleVoterElections = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Event alone : timeline.all()) {
       if (alone.type() == EventType.LEADS_ALONE) {
-        timeline.within(alone.fromNanos() - BIRTH_NANOS, alone.toNanos() + SECOND).stream()
+        timeline.within(alone.fromNanos() - STARTUP_NANOS, alone.toNanos() + SECOND).stream()
             .filter(event -> event.type().ofLeadership() && event.member().equals(alone.member()))
-            .forEach(lonely::add);
+            .forEach(singleVoterElections::add);
       }
     }
-    return lonely;
+    return singleVoterElections;
   }
 
   private Incident incident(TimeRange span, List<Event> course, Cluster cluster, Kind kind) {
@@ -430,7 +424,7 @@ public final class IncidentJudge {
       elections = 1;
     }
     List<Candidate> suspects = new CauseScorer(evidence).suspects();
-    List<Event> shown = mostTelling(course);
+    List<Event> shown = mostRelevant(course);
     return new Incident(
         span,
         kind,
@@ -445,7 +439,8 @@ public final class IncidentJudge {
   }
 
   /**
-   * Moves the members whose exits broke the quorum to the front. Another member's problem in the same minute matters less, because fixing it does not restore the cluster.
+   * Moves the members whose exits broke the quorum to the front. Another member's problem in the
+   * same minute matters less, because fixing it does not restore the cluster.
    */
   private static List<Suspect> downFirst(List<Suspect> suspects, @Nullable LeaderOutage outage) {
     if (outage == null || !outage.quorumLost()) {
@@ -453,19 +448,21 @@ public final class IncidentJudge {
     }
     List<Suspect> down =
         suspects.stream()
-            .filter(each -> each.confidence() != null && CauseScorer.ENDS.contains(each.cause()))
+            .filter(
+                each -> each.confidence() != null && CauseScorer.EXIT_CAUSES.contains(each.cause()))
             .filter(each -> outage.out().contains(each.member()))
             .toList();
     // Keep the order if the first suspect also exited, because it may be the reason why the others
     // are missing.
     return down.size() < outage.out().size()
-            || CauseScorer.ENDS.contains(suspects.getFirst().cause())
+            || CauseScorer.EXIT_CAUSES.contains(suspects.getFirst().cause())
         ? suspects
         : Stream.concat(down.stream(), suspects.stream()).distinct().toList();
   }
 
   /**
-   * Moves a member that needs a repair ahead of one that was only down and has restarted, because the advice is about the first suspect.
+   * Moves a member that needs a repair ahead of one that was only down and has restarted, because
+   * the advice is about the first suspect.
    */
   private static List<Suspect> brokenFirst(List<Suspect> suspects, IncidentEvidence evidence) {
     if (suspects.isEmpty()
@@ -485,10 +482,8 @@ public final class IncidentJudge {
     return suspect.cause() == Cause.MEMBER_DOWN || suspect.cause() == Cause.STOPPED;
   }
 
-  /**
-   * Returns the most relevant events that fit into an incident's timeline, in time order.
-   */
-  static List<Event> mostTelling(List<Event> all) {
+  /** Returns the most relevant events that fit into an incident's timeline, in time order. */
+  static List<Event> mostRelevant(List<Event> all) {
     List<Event> leadership = all.stream().filter(event -> event.type().ofLeadership()).toList();
     Set<Event> vague =
         new HashSet<>(IncidentEvents.where(leadership, event -> event.origin().metrics()));
@@ -496,13 +491,13 @@ public final class IncidentJudge {
       timed(leadership).forEach(vague::remove);
     }
     List<Event> course = all.stream().filter(event -> !vague.contains(event)).toList();
-    if (course.size() <= LONGEST_COURSE) {
+    if (course.size() <= MAX_TIMELINE_EVENTS) {
       return course;
     }
     Set<Event> kept =
         course.stream()
-            .sorted(Comparator.comparing(Event::type, EventType.MOST_TELLING))
-            .limit(LONGEST_COURSE)
+            .sorted(Comparator.comparing(Event::type, EventType.MOST_RELEVANT_FIRST))
+            .limit(MAX_TIMELINE_EVENTS)
             .collect(Collectors.toSet());
     return course.stream().filter(kept::contains).toList();
   }

@@ -17,7 +17,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds the members that joined the cluster. A member is added before it starts, so its peers cannot reach it for a while. The first member of a cluster also has no quorum until the second one runs. Both situations are normal if they end soon.
+ * Finds the members that joined the cluster. A member is added before it starts, so its peers
+ * cannot reach it for a while. The first member of a cluster also has no quorum until the second
+ * one runs. Both situations are normal if they end soon.
  */
 final class Joins {
 
@@ -27,28 +29,21 @@ final class Joins {
   private static final long ORDINARY_NANOS = 120 * SECOND;
 
   /**
-   * The time that the second member may take to connect. It is shorter, because the cluster has no quorum until then.
+   * The time that the second member may take to connect. It is shorter, because the cluster has no
+   * quorum until then.
    */
   private static final long SECOND_MEMBER_NANOS = 30 * SECOND;
 
-  /**
-   * Peers probe each other every 5s, so they may still log errors shortly after connecting.
-   */
+  /** Peers probe each other every 5s, so they may still log errors shortly after connecting. */
   private static final long SETTLED_NANOS = 10 * SECOND;
 
-  /**
-   * For this long after startup, a member replays earlier member additions in its log.
-   */
+  /** For this long after startup, a member replays earlier member additions in its log. */
   private static final long REPLAY_NANOS = 10 * SECOND;
 
-  /**
-   * The event that added each new member, in time order.
-   */
+  /** The event that added each new member, in time order. */
   private final Map<String, Event> added = new LinkedHashMap<>();
 
-  /**
-   * The time at which each new member first connected, since the epoch.
-   */
+  /** The time at which each new member first connected, since the epoch. */
   private final Map<String, Long> connected = new HashMap<>();
 
   private final List<Event> events;
@@ -105,7 +100,8 @@ final class Joins {
   }
 
   /**
-   * Returns the events in time order, with one {@link EventType#JOINED} replacing the events of each normal join.
+   * Returns the events in time order, with one {@link EventType#JOINED} replacing the events of
+   * each normal join.
    *
    * @param voters the number of members that the sources mention
    */
@@ -144,7 +140,8 @@ final class Joins {
   }
 
   /**
-   * Returns when the first leader was found after the new member connected, or {@code Long.MAX_VALUE} if none was.
+   * Returns when the first leader was found after the new member connected, or {@code
+   * Long.MAX_VALUE} if none was.
    */
   private static long elected(List<Event> during, long connected) {
     return IncidentEvents.firstEnd(

@@ -23,28 +23,24 @@ import java.util.stream.Collectors;
 record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<String> voters) {
 
   /**
-   * The time within which all members notice that their leader is gone, allowing for some clock skew.
+   * The time within which all members notice that their leader is gone, allowing for some clock
+   * skew.
    */
   private static final long TOGETHER_NANOS = 10_000_000_000L;
 
   /**
-   * The minimum time without a leader that can indicate a lost quorum. A faster election shows that there was one.
+   * The minimum time without a leader that can indicate a lost quorum. A faster election shows that
+   * there was one.
    */
   private static final long QUORUM_MISSED_NANOS = 2_000_000_000L;
 
-  /**
-   * The largest realistic cluster size. A higher count comes from garbage input.
-   */
-  private static final int MOST_VOTERS = 9;
+  /** The largest realistic cluster size. A higher count comes from garbage input. */
+  private static final int MAX_VOTERS = 9;
 
-  /**
-   * A period in which one member had no leader.
-   */
+  /** A period in which one member had no leader. */
   private record Loss(String member, String leader, long from, long to, boolean ended) {}
 
-  /**
-   * Returns the outages, oldest first.
-   */
+  /** Returns the outages, oldest first. */
   List<LeaderOutage> find() {
     List<Loss> losses = losses();
     Map<String, List<Loss>> byMember = losses.stream().collect(Collectors.groupingBy(Loss::member));
@@ -68,7 +64,8 @@ record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<S
   }
 
   /**
-   * Returns the periods in which individual members had no leader. Lines with equal timestamps, as in logs with whole seconds, keep their file order.
+   * Returns the periods in which individual members had no leader. Lines with equal timestamps, as
+   * in logs with whole seconds, keep their file order.
    */
   private List<Loss> losses() {
     List<Event> ordered =
@@ -125,9 +122,7 @@ record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<S
         .orElse(lost.toNanos());
   }
 
-  /**
-   * Returns whether another member, whose log covers that time, kept following the same leader.
-   */
+  /** Returns whether another member, whose log covers that time, kept following the same leader. */
   private boolean alone(Loss loss, Map<String, List<Loss>> byMember) {
     return members.stream()
         .filter(other -> !other.member().equals(loss.member))
@@ -146,7 +141,8 @@ record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<S
   }
 
   /**
-   * Returns whether a member's process exited shortly before or during the period, so that it had no leader either.
+   * Returns whether a member's process exited shortly before or during the period, so that it had
+   * no leader either.
    */
   private boolean ended(String member, Loss loss) {
     return timeline.within(loss.from - TOGETHER_NANOS, loss.to).stream()
@@ -195,7 +191,8 @@ record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<S
   }
 
   /**
-   * Returns the peers that a member lost, if no part of the split cluster had a quorum. Peers that refused connections are down, but other lost peers may still form a quorum among themselves.
+   * Returns the peers that a member lost, if no part of the split cluster had a quorum. Peers that
+   * refused connections are down, but other lost peers may still form a quorum among themselves.
    */
   private List<String> out(Loss loss, long to) {
     Set<String> lost = new LinkedHashSet<>();
@@ -223,7 +220,7 @@ record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<S
     int quorum = voters.size() / 2 + 1;
     boolean gone =
         voters.size() > 2
-            && voters.size() <= MOST_VOTERS
+            && voters.size() <= MAX_VOTERS
             && voters.size() - lost.size() < quorum
             && lost.size() - down.size() < quorum;
     return gone ? List.copyOf(lost) : List.of();

@@ -10,19 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The sequence of leaders, as far as the sources show it.
- */
+/** The sequence of leaders, as far as the sources show it. */
 final class LeadershipHistory {
 
-  /**
-   * The leadership events, sorted by end time.
-   */
-  private final List<Event> told;
+  /** The leadership events, sorted by end time. */
+  private final List<Event> leadershipEvents;
 
-  /**
-   * The leader after each leadership event.
-   */
+  /** The leader after each leadership event. */
   private final String[] after;
 
   private final long gapNanos;
@@ -34,17 +28,17 @@ final class LeadershipHistory {
    */
   LeadershipHistory(List<Event> events, long gapNanos) {
     this.gapNanos = gapNanos;
-    this.told =
+    this.leadershipEvents =
         events.stream()
             .filter(event -> event.type().ofLeadership() || event.type() == EventType.LEADER_FOUND)
             .sorted(
                 Comparator.comparingLong(Event::toNanos)
-                    .thenComparing(Event::type, EventType.MOST_TELLING))
+                    .thenComparing(Event::type, EventType.MOST_RELEVANT_FIRST))
             .toList();
-    this.after = new String[told.size()];
+    this.after = new String[leadershipEvents.size()];
     String leader = "";
     for (int i = 0; i < after.length; i++) {
-      Event event = told.get(i);
+      Event event = leadershipEvents.get(i);
       leader =
           switch (event.type()) {
             case BECAME_LEADER -> event.member();
@@ -55,13 +49,12 @@ final class LeadershipHistory {
     }
   }
 
-  /**
-   * Returns the leader at the start of an incident, or an empty string if unknown.
-   */
+  /** Returns the leader at the start of an incident, or an empty string if unknown. */
   String before(long at) {
-    int next = EventTimeline.first(after.length, index -> told.get(index).toNanos() >= at);
+    int next =
+        EventTimeline.first(after.length, index -> leadershipEvents.get(index).toNanos() >= at);
     int first = next;
-    while (first < after.length && !told.get(first).type().ofLeadership()) {
+    while (first < after.length && !leadershipEvents.get(first).type().ofLeadership()) {
       first++;
     }
     String leader = first == 0 ? "" : after[first - 1];
@@ -69,11 +62,14 @@ final class LeadershipHistory {
   }
 
   /**
-   * Returns the leader that members reported losing during the incident, or an empty string if there is none.
+   * Returns the leader that members reported losing during the incident, or an empty string if
+   * there is none.
    */
   private String lost(int next, long at) {
-    for (int i = next; i < after.length && told.get(i).fromNanos() <= at + gapNanos; i++) {
-      Event event = told.get(i);
+    for (int i = next;
+        i < after.length && leadershipEvents.get(i).fromNanos() <= at + gapNanos;
+        i++) {
+      Event event = leadershipEvents.get(i);
       if (event.type() == EventType.LEADER_LOST && !event.peer().isEmpty()) {
         return event.peer();
       }

@@ -26,23 +26,18 @@ import org.jspecify.annotations.Nullable;
  */
 record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, long from, long to) {
 
-  /**
-   * The placeholder for a leader that no log line names.
-   */
+  /** The placeholder for a leader that no log line names. */
   private static final String THE_LEADER = "the leader";
 
-  /**
-   * The maximum number of logs to ask for, because users will not fetch more at once.
-   */
-  private static final int MOST_LOGS = 2;
+  /** The maximum number of logs to ask for, because users will not fetch more at once. */
+  private static final int MAX_LOGS = 2;
 
-  /**
-   * Suspects whose shares differ by less than this count as equally likely.
-   */
+  /** Suspects whose shares differ by less than this count as equally likely. */
   private static final double ALIKE = 0.01;
 
   /**
-   * The causes that metrics can tell apart. Logs state the other causes directly, so metrics add nothing for them.
+   * The causes that metrics can tell apart. Logs state the other causes directly, so metrics add
+   * nothing for them.
    */
   private static final Set<Cause> SLOWNESS =
       Collections.unmodifiableSet(
@@ -77,7 +72,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
           .map(Candidate::member)
           .filter(this::unread)
           .distinct()
-          .limit(MOST_LOGS)
+          .limit(MAX_LOGS)
           .map(member -> identityOf(member, course).orElse(logOf(member)))
           .toList();
     }
@@ -85,7 +80,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
     if (!named) {
       concerned(course, leader).stream()
           .filter(this::unread)
-          .limit(MOST_LOGS)
+          .limit(MAX_LOGS)
           .forEach(member -> missing.add(logOf(member)));
       if (missing.isEmpty()
           && course.stream().anyMatch(event -> event.is(EventType.NOT_PUBLISHED))) {
@@ -155,7 +150,8 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
   }
 
   /**
-   * Asks the user for the name of a member ID, if one of the logs that were read may belong to that member. Such a log has no ID of its own and does not mention the member as a peer.
+   * Asks the user for the name of a member ID, if one of the logs that were read may belong to that
+   * member. Such a log has no ID of its own and does not mention the member as a peer.
    */
   private Optional<String> identityOf(String member, List<Event> course) {
     if (others.stream()
@@ -190,9 +186,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
     return "the log of " + place + " from that minute";
   }
 
-  /**
-   * Adds a sentence that names the members that match {@code lacks}, if there are any.
-   */
+  /** Adds a sentence that names the members that match {@code lacks}, if there are any. */
   private void add(List<String> missing, String sentence, Predicate<MemberCoverage> lacks) {
     String names =
         members.stream()

@@ -3,21 +3,17 @@ package io.etcdprobe.core.explain.scoring;
 import io.etcdprobe.core.explain.Incident.Kind;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.scoring.StatedCauses.Taker;
+import io.etcdprobe.core.explain.scoring.StatedCauses.EvidenceSink;
 import io.etcdprobe.core.finding.Cause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Scores the evidence that a member's network link was down, slow or lossy.
- */
-record PathCauses(IncidentEvidence incident, Taker taker) {
+/** Scores the evidence that a member's network link was down, slow or lossy. */
+record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
 
-  /**
-   * The event types that show a member losing a peer.
-   */
+  /** The event types that show a member losing a peer. */
   private static final EventType[] LOST = {
     EventType.STREAM_LOST, EventType.PEER_INACTIVE, EventType.UNREACHABLE
   };
@@ -26,10 +22,8 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
   private static final double MEDIUM = 2;
   private static final double WEAK = 1;
 
-  /**
-   * Adds the network evidence of an incident for every member.
-   */
-  static void weigh(IncidentEvidence incident, Taker taker) {
+  /** Adds the network evidence of an incident for every member. */
+  static void weigh(IncidentEvidence incident, EvidenceSink taker) {
     PathCauses causes = new PathCauses(incident, taker);
     incident.members().forEach(causes::path);
   }
@@ -55,9 +49,7 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
     taker.add(member, Cause.NETWORK_SLOW, (lasting ? MEDIUM : WEAK / 2) * pairs.size(), slow);
   }
 
-  /**
-   * Scores the evidence that a running member was partitioned from the others.
-   */
+  /** Scores the evidence that a running member was partitioned from the others. */
   private void cut(String member) {
     List<Event> lostBy =
         IncidentEvents.where(
@@ -132,7 +124,8 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Scores repeated connection drops to different peers, which point to the member's own network link.
+   * Scores repeated connection drops to different peers, which point to the member's own network
+   * link.
    */
   private void repeatedDrops(String member) {
     if (incident.kind() == Kind.SLOW
@@ -148,7 +141,8 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Returns whether a leaderless member's peers may simply be down. This is the case if no other member has events and the member never had a connection to lose.
+   * Returns whether a leaderless member's peers may simply be down. This is the case if no other
+   * member has events and the member never had a connection to lose.
    *
    * @param lost the peers that the member could not reach
    */
@@ -161,7 +155,9 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Scores the evidence from a member without a leader. A leader that reaches too few members steps down, and a member that reaches no leader campaigns without getting a response. If all connections stayed up, the link is lossy or slow rather than down.
+   * Scores the evidence from a member without a leader. A leader that reaches too few members steps
+   * down, and a member that reaches no leader campaigns without getting a response. If all
+   * connections stayed up, the link is lossy or slow rather than down.
    *
    * @param connected whether no connection was lost
    * @param keptPeers whether only some peers were lost, in which case those peers may be at fault

@@ -14,16 +14,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds leadership transfers that were requested. Raft performs a transfer as an election, so its log lines would otherwise start an incident.
+ * Finds leadership transfers that were requested. Raft performs a transfer as an election, so its
+ * log lines would otherwise start an incident.
  *
- * <p>A leader that shuts down also transfers its leadership. Its absence is an incident, but the transfer does not count as an election.
+ * <p>A leader that shuts down also transfers its leadership. Its absence is an incident, but the
+ * transfer does not count as an election.
  */
 final class PlannedMoves {
 
   private static final long SECOND = 1_000_000_000L;
 
   /**
-   * All sources report the same transfer within this time. Some sources have only whole seconds, or use polling.
+   * All sources report the same transfer within this time. Some sources have only whole seconds, or
+   * use polling.
    */
   private static final long SAME_NANOS = 2 * SECOND;
 
@@ -35,9 +38,7 @@ final class PlannedMoves {
   private final Set<Event> replaced = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<Event> moves = new ArrayList<>();
 
-  /**
-   * The most recent transfer away from each member.
-   */
+  /** The most recent transfer away from each member. */
   private final Map<String, Event> latest = new HashMap<>();
 
   private PlannedMoves(List<Event> events, List<MemberCoverage> members) {
@@ -46,7 +47,8 @@ final class PlannedMoves {
   }
 
   /**
-   * Returns the events with one {@link EventType#LEADER_MOVED} replacing the events of each requested transfer.
+   * Returns the events with one {@link EventType#LEADER_MOVED} replacing the events of each
+   * requested transfer.
    *
    * @param events the events sorted by start time, as is the result
    */
@@ -100,7 +102,8 @@ final class PlannedMoves {
   }
 
   /**
-   * Returns whether the transfer did not succeed in time, so that a regular election chose the leader.
+   * Returns whether the transfer did not succeed in time, so that a regular election chose the
+   * leader.
    */
   private static boolean contested(List<Event> during, String to) {
     List<Event> campaigns = IncidentEvents.where(during, event -> event.is(EventType.CAMPAIGN));
@@ -112,7 +115,9 @@ final class PlannedMoves {
   }
 
   /**
-   * Returns whether the leader's own log shows that its transfer worked. A leader gives up its term for a vote request only during a transfer. If the target's log is available, that log is used instead.
+   * Returns whether the leader's own log shows that its transfer worked. A leader gives up its term
+   * for a vote request only during a transfer. If the target's log is available, that log is used
+   * instead.
    */
   private boolean votedAtOnce(Event start, List<Event> during) {
     boolean targetAsked =

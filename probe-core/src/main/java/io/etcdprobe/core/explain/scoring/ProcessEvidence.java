@@ -16,19 +16,16 @@ import org.jspecify.annotations.Nullable;
  */
 class ProcessEvidence extends IncidentEvents {
 
-  /**
-   * A process that resumes after a pause notices what it missed within this time.
-   */
+  /** A process that resumes after a pause notices what it missed within this time. */
   static final long WAKING_NANOS = 1_000_000_000L;
 
   /**
-   * A leader that is asked to stop transfers its leadership first, and closes its connections within this time.
+   * A leader that is asked to stop transfers its leadership first, and closes its connections
+   * within this time.
    */
   private static final long HANDOVER_NANOS = 1_000_000_000L;
 
-  /**
-   * Running members reconnect to each other within this time.
-   */
+  /** Running members reconnect to each other within this time. */
   private static final long AWAY_NANOS = 5_000_000_000L;
 
   private final Map<String, Boolean> exited = new HashMap<>();
@@ -38,9 +35,7 @@ class ProcessEvidence extends IncidentEvents {
     super(course, surroundings);
   }
 
-  /**
-   * Returns whether the member's process exited before or during the incident.
-   */
+  /** Returns whether the member's process exited before or during the incident. */
   boolean ended(String member) {
     return exited.computeIfAbsent(member, this::showsExit);
   }
@@ -53,7 +48,8 @@ class ProcessEvidence extends IncidentEvents {
   }
 
   /**
-   * Returns the events in which peers lost a member whose log stops at that time, or continues only after a restart. A host that loses power writes no final log line.
+   * Returns the events in which peers lost a member whose log stops at that time, or continues only
+   * after a restart. A host that loses power writes no final log line.
    */
   List<Event> gone(String member) {
     List<Event> lostBy = inTime(lostBy(member));
@@ -103,9 +99,7 @@ class ProcessEvidence extends IncidentEvents {
         && voters() - absent.size() == voters() / 2 + 1;
   }
 
-  /**
-   * Returns the log events in which other members lost this member.
-   */
+  /** Returns the log events in which other members lost this member. */
   List<Event> lostBy(String member) {
     return logged(
         about(
@@ -117,7 +111,8 @@ class ProcessEvidence extends IncidentEvents {
   }
 
   /**
-   * Returns the member's own exit and start events. Events are ignored if the member had a leader again before the incident began.
+   * Returns the member's own exit and start events. Events are ignored if the member had a leader
+   * again before the incident began.
    */
   List<Event> own(String member, EventType... types) {
     List<Event> led = of(member, EventType.LEADER_FOUND, EventType.BECAME_LEADER);
@@ -129,14 +124,18 @@ class ProcessEvidence extends IncidentEvents {
   }
 
   /**
-   * Returns the events in which the member's host refused connections because no process was listening.
+   * Returns the events in which the member's host refused connections because no process was
+   * listening.
    */
   List<Event> refused(String member) {
     return where(inTime(about(member, EventType.REFUSED)), this::lasted);
   }
 
   /**
-   * Returns the events in which peers saw the member close its connections, which indicates that its process exited. A process that exits on its own closes them cleanly. If all peers of one member abort their connections at once, either that member was paused until they gave up or they all died.
+   * Returns the events in which peers saw the member close its connections, which indicates that
+   * its process exited. A process that exits on its own closes them cleanly. If all peers of one
+   * member abort their connections at once, either that member was paused until they gave up or
+   * they all died.
    */
   List<Event> closedBy(String member) {
     boolean ran =
@@ -166,15 +165,14 @@ class ProcessEvidence extends IncidentEvents {
             other -> !other.peer().equals(closed.peer()) && around(closed, WAKING_NANOS, other));
   }
 
-  /**
-   * Returns the events of the given types that have the same member and peer as {@code event}.
-   */
+  /** Returns the events of the given types that have the same member and peer as {@code event}. */
   private Stream<Event> same(Event event, EventType... types) {
     return of(event.member(), types).stream().filter(other -> other.peer().equals(event.peer()));
   }
 
   /**
-   * Returns whether the peer was still unreachable after the time that a paused member needs to reconnect.
+   * Returns whether the peer was still unreachable after the time that a paused member needs to
+   * reconnect.
    */
   private boolean stayedAway(Event closed) {
     return same(closed, EventType.UNREACHABLE, EventType.REFUSED)
@@ -182,16 +180,15 @@ class ProcessEvidence extends IncidentEvents {
   }
 
   /**
-   * Returns whether the peer was lost earlier. If so, it has returned and is only closing stale connections.
+   * Returns whether the peer was lost earlier. If so, it has returned and is only closing stale
+   * connections.
    */
   private boolean wasLost(Event closed) {
     return same(closed, EventType.STREAM_LOST, EventType.PEER_INACTIVE)
         .anyMatch(lost -> lost.toNanos() < closed.fromNanos() - WAKING_NANOS);
   }
 
-  /**
-   * Returns whether the peer was still missing when the incident began.
-   */
+  /** Returns whether the peer was still missing when the incident began. */
   private boolean lasted(Event lost) {
     return same(lost, EventType.PEER_ACTIVE)
         .noneMatch(back -> back.fromNanos() > lost.toNanos() && back.toNanos() < began());

@@ -13,19 +13,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which explanations of an incident are reported as causes, and with which {@link Confidence}.
+ * Decides which explanations of an incident are reported as causes, and with which {@link
+ * Confidence}.
  *
  * @param candidates the explanations, highest weight first
  */
 record Ranking(List<Candidate> candidates) {
 
-  /**
-   * Another explanation counts as close if it has at least this fraction of the weight.
-   */
+  /** Another explanation counts as close if it has at least this fraction of the weight. */
   private static final double CLOSE = 0.25;
 
   /**
-   * Returns the suspects, with the culprit first if there is one. The weights of one member's causes are added, because the member can be clear even when the cause is not. No culprit is named if any event comes from an unknown member.
+   * Returns the suspects, with the culprit first if there is one. The weights of one member's
+   * causes are added, because the member can be clear even when the cause is not. No culprit is
+   * named if any event comes from an unknown member.
    */
   List<Suspect> suspects(List<Event> course) {
     Candidate best =

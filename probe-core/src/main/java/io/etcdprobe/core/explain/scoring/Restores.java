@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides which restores from a snapshot moved the cluster's revision back. A restore is harmless if the revision was bumped, if a single member was restored and catches up with its leader, or if the snapshot seeds a new cluster.
+ * Decides which restores from a snapshot moved the cluster's revision back. A restore is harmless
+ * if the revision was bumped, if a single member was restored and catches up with its leader, or if
+ * the snapshot seeds a new cluster.
  *
  * @param events the members' events, oldest first
  * @param controlPlane the events of API servers and controllers
@@ -22,18 +24,15 @@ record Restores(
     List<Event> events, List<Event> controlPlane, List<MemberCoverage> members, int voters) {
 
   /**
-   * The longest gap within one restore. It is long because operators restore members by hand, one at a time.
+   * The longest gap within one restore. It is long because operators restore members by hand, one
+   * at a time.
    */
   private static final long GAP_NANOS = 600_000_000_000L;
 
-  /**
-   * The maximum time between a process's first log line and its startup message.
-   */
+  /** The maximum time between a process's first log line and its startup message. */
   private static final long OPENING_NANOS = 10_000_000_000L;
 
-  /**
-   * The maximum time between a restore and its revision bump, which etcd logs on the next line.
-   */
+  /** The maximum time between a restore and its revision bump, which etcd logs on the next line. */
   private static final long BUMP_NANOS = 1_000_000_000L;
 
   /** Returns the {@link EventType#RESTORED} events that don't show that the revision went back. */
@@ -75,7 +74,8 @@ record Restores(
   }
 
   /**
-   * Returns whether the restored members form a majority, or the first leader that they found was also restored.
+   * Returns whether the restored members form a majority, or the first leader that they found was
+   * also restored.
    */
   private boolean tookOver(List<Event> restore) {
     Set<String> restored = restore.stream().map(Event::member).collect(Collectors.toSet());

@@ -77,7 +77,9 @@ final class SharedDisks {
   }
 
   /**
-   * Returns the stalls near an incident for the members that stalled together. The list is empty if less than a third of all stalls were simultaneous, because a disk that stalls constantly overlaps with others by chance.
+   * Returns the stalls near an incident for the members that stalled together. The list is empty if
+   * less than a third of all stalls were simultaneous, because a disk that stalls constantly
+   * overlaps with others by chance.
    */
   List<Event> around(TimeRange incident) {
     List<Event> all =

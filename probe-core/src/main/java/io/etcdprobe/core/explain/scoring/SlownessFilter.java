@@ -12,15 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Selects the events that start an incident even though the leadership was not at risk.
- */
+/** Selects the events that start an incident even though the leadership was not at risk. */
 final class SlownessFilter {
 
   private static final double LONG_DEFRAGMENTATION_SECONDS = 5;
 
   /**
-   * The duration at which a compaction counts as slow. Kubernetes compacts every five minutes, which normally takes well under 1s.
+   * The duration at which a compaction counts as slow. Kubernetes compacts every five minutes,
+   * which normally takes well under 1s.
    */
   static final double LONG_COMPACTION_SECONDS = 10;
 
@@ -36,7 +35,8 @@ final class SlownessFilter {
    * Creates a filter for the events of one cluster.
    *
    * @param events the events in time order
-   * @param excerpt whether the sources are only a few lines about a problem, in which case a single late heartbeat counts too
+   * @param excerpt whether the sources are only a few lines about a problem, in which case a single
+   *     late heartbeat counts too
    */
   SlownessFilter(List<Event> events, ElectionTiming timing, boolean excerpt) {
     this.timing = timing;
@@ -46,7 +46,8 @@ final class SlownessFilter {
   }
 
   /**
-   * Returns the late heartbeats of members that had many within a minute, even if each was only slightly late.
+   * Returns the late heartbeats of members that had many within a minute, even if each was only
+   * slightly late.
    */
   private static Set<Event> often(List<Event> events) {
     Set<Event> often = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -68,17 +69,13 @@ final class SlownessFilter {
     return often;
   }
 
-  /**
-   * Returns whether an event reports slow requests, for any reason.
-   */
+  /** Returns whether an event reports slow requests, for any reason. */
   static boolean ofRequests(Event event) {
     return event.is(EventType.SLOW_REQUEST, EventType.SLOW_APPLY, EventType.SLOW_READ_INDEX);
   }
 
-  /**
-   * Returns whether an event is a sign of slowness that can start an incident.
-   */
-  boolean contain(Event event) {
+  /** Returns whether an event is a sign of slowness that can start an incident. */
+  boolean isSymptom(Event event) {
     return switch (event.type()) {
       // A few slightly late heartbeats are harmless.
       case LATE_HEARTBEAT ->
@@ -98,18 +95,20 @@ final class SlownessFilter {
   }
 
   /**
-   * Returns whether the only symptom is one read that etcd retried. etcd retries every 500ms, so the read waited less than 1s, which is too short for an incident.
+   * Returns whether the only symptom is one read that etcd retried. etcd retries every 500ms, so
+   * the read waited less than 1s, which is too short for an incident.
    */
   boolean onlyOneShortWait(List<Event> course) {
-    List<Event> signs = IncidentEvents.where(course, this::contain);
+    List<Event> signs = IncidentEvents.where(course, this::isSymptom);
     return !excerpt
         && IncidentEvents.count(signs) == 1
         && signs.stream().allMatch(sign -> sign.is(EventType.SLOW_READ_INDEX))
-        && signs.stream().anyMatch(sign -> sign.atLeastSeconds() < Event.FELT_SECONDS);
+        && signs.stream().anyMatch(sign -> sign.atLeastSeconds() < Event.NOTICEABLE_SECONDS);
   }
 
   /**
-   * Returns the failed TLS handshakes that did not repeat. A member retries at least every few seconds, so these came from a stray client.
+   * Returns the failed TLS handshakes that did not repeat. A member retries at least every few
+   * seconds, so these came from a stray client.
    *
    * @param events the events in time order
    */

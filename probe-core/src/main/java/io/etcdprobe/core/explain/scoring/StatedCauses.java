@@ -14,15 +14,11 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Scores the causes that log lines state explicitly. Only the responsible member is inferred.
- */
-record StatedCauses(IncidentEvidence incident, Taker taker) {
+/** Scores the causes that log lines state explicitly. Only the responsible member is inferred. */
+record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
 
-  /**
-   * Receives evidence for an explanation.
-   */
-  interface Taker {
+  /** Receives evidence for an explanation. */
+  interface EvidenceSink {
 
     /**
      * Adds evidence and its weight to an explanation.
@@ -38,13 +34,12 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   private static final double MEDIUM = 2;
   private static final double UNSURE = 1.5;
 
-  /**
-   * A rejoining member sends its term to the leader within this time.
-   */
+  /** A rejoining member sends its term to the leader within this time. */
   private static final long BACK_NANOS = 5_000_000_000L;
 
   /**
-   * A member that waits for the leader logs it within this time, because etcd retries every 500ms (readIndexRetryTime in server/v3_server.go).
+   * A member that waits for the leader logs it within this time, because etcd retries every 500ms
+   * (readIndexRetryTime in server/v3_server.go).
    */
   private static final long WAIT_NANOS = 1_000_000_000L;
 
@@ -53,19 +48,15 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
    */
   private static final String NOT_ACCEPTED = "Validation on configuration change failed";
 
-  /**
-   * The interval at which etcd probes the clocks of its peers (rafthttp/probing_status.go).
-   */
+  /** The interval at which etcd probes the clocks of its peers (rafthttp/probing_status.go). */
   private static final long PROBE_NANOS = 5_000_000_000L;
 
   private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|\\[.*");
 
   private static final Pattern LOOPBACK = Pattern.compile("(127\\.|localhost).*|\\[?::1(].*)?");
 
-  /**
-   * Adds the evidence for all causes that the incident's log lines state.
-   */
-  static void weigh(IncidentEvidence incident, Taker taker) {
+  /** Adds the evidence for all causes that the incident's log lines state. */
+  static void weigh(IncidentEvidence incident, EvidenceSink taker) {
     StatedCauses causes = new StatedCauses(incident, taker);
     for (String member : incident.members()) {
       causes.removed(member);
@@ -94,9 +85,7 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
     }
   }
 
-  /**
-   * Returns why a member's process exited, based on its own log and the kernel log.
-   */
+  /** Returns why a member's process exited, based on its own log and the kernel log. */
   static Cause end(IncidentEvidence incident, String member) {
     if (!incident.of(member, EventType.OUT_OF_MEMORY).isEmpty()) {
       return Cause.OUT_OF_MEMORY;
@@ -129,7 +118,8 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Returns why a started process is stuck, or {@link Cause#MEMBER_DOWN} if nothing shows the reason.
+   * Returns why a started process is stuck, or {@link Cause#MEMBER_DOWN} if nothing shows the
+   * reason.
    */
   private static Cause waitsFor(IncidentEvidence incident, String member) {
     if (!incident.of(member, EventType.DATABASE_LOCKED).isEmpty()) {
@@ -150,7 +140,8 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Scores the kernel's storage errors. They may concern a disk that etcd does not use, so if there was a slow fdatasync, they only support that cause.
+   * Scores the kernel's storage errors. They may concern a disk that etcd does not use, so if there
+   * was a slow fdatasync, they only support that cause.
    */
   private void storage(String member) {
     boolean stalled = !incident.slowSyncs(member).isEmpty();
@@ -171,9 +162,13 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Scores a member that forced a healthy leader to step down. A member that alone loses contact with the leader campaigns repeatedly. When it returns, the leader sees its higher term and steps down.
+   * Scores a member that forced a healthy leader to step down. A member that alone loses contact
+   * with the leader campaigns repeatedly. When it returns, the leader sees its higher term and
+   * steps down.
    *
-   * <p>An unresponsive leader also sees a higher term, but in that case the others have already elected its successor. They may also ignore the first vote request after a leader stops responding, but then they lose that leader soon afterward.
+   * <p>An unresponsive leader also sees a higher term, but in that case the others have already
+   * elected its successor. They may also ignore the first vote request after a leader stops
+   * responding, but then they lose that leader soon afterward.
    */
   private void higherTerm(String member) {
     if (incident.led(member)) {
@@ -203,7 +198,9 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Returns whether the member that ignored a vote request was also waiting for the leader. If so, the leader was unresponsive for less than an election timeout, and the candidate was only the first to react.
+   * Returns whether the member that ignored a vote request was also waiting for the leader. If so,
+   * the leader was unresponsive for less than an election timeout, and the candidate was only the
+   * first to react.
    */
   private boolean missedLeader(Event ignored) {
     return incident.of(ignored.member(), EventType.SLOW_READ_INDEX).stream()
@@ -212,7 +209,8 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Returns whether a log continues long enough to show that its member was not waiting for the leader.
+   * Returns whether a log continues long enough to show that its member was not waiting for the
+   * leader.
    */
   private boolean logGoesOn(Event ignored) {
     return incident.covered(
@@ -220,7 +218,8 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Returns whether this member was the only peer that had just reconnected when the leader stepped down.
+   * Returns whether this member was the only peer that had just reconnected when the leader stepped
+   * down.
    */
   private boolean aloneCameBack(String member, Event deposed) {
     List<Event> back =
@@ -237,7 +236,8 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Scores damaged data. If members have different data, the cluster is blamed, because the logs do not show which member is right.
+   * Scores damaged data. If members have different data, the cluster is blamed, because the logs do
+   * not show which member is right.
    */
   private void damaged() {
     for (Event event : incident.course(EventType.DATA_DAMAGED)) {
@@ -250,7 +250,8 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Scores rejected certificates against their holder, not against the member that rejects them. A "remote error" means that the other side rejected this member's certificate.
+   * Scores rejected certificates against their holder, not against the member that rejects them. A
+   * "remote error" means that the other side rejected this member's certificate.
    */
   private void certificates() {
     incident.course(EventType.CERTIFICATE_REFUSED).stream()
@@ -262,7 +263,8 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Scores TLS failures with clients. They do not slow the cluster, so they count only if there are no other events.
+   * Scores TLS failures with clients. They do not slow the cluster, so they count only if there are
+   * no other events.
    */
   private void distrusted() {
     if (incident.course().stream().allMatch(event -> event.is(EventType.DISTRUSTED))) {
@@ -288,7 +290,8 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Scores rejected membership changes. They do not slow the cluster, but a change that only some members accept leaves them with different member lists.
+   * Scores rejected membership changes. They do not slow the cluster, but a change that only some
+   * members accept leaves them with different member lists.
    */
   private void changes() {
     if (incident.kind() == Kind.SLOW) {
@@ -307,7 +310,8 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Returns the handshakes that failed on expired certificates, if those certificates belong to several members.
+   * Returns the handshakes that failed on expired certificates, if those certificates belong to
+   * several members.
    */
   static List<Event> expiredOnSeveral(IncidentEvidence incident) {
     List<Event> expired =
@@ -335,7 +339,8 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Returns the clock skew events, except single ones near a reconnect. A response that was delayed by a blocked connection looks like clock skew once.
+   * Returns the clock skew events, except single ones near a reconnect. A response that was delayed
+   * by a blocked connection looks like clock skew once.
    */
   private List<Event> clocks() {
     List<Event> all = incident.course(EventType.CLOCK_DIFFERENCE);
@@ -354,7 +359,9 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * Scores a mismatch between two members, where one log line does not show which is wrong. A member is blamed if it is the only one that differs from several others or finds no leader. Otherwise, the cluster is blamed.
+   * Scores a mismatch between two members, where one log line does not show which is wrong. A
+   * member is blamed if it is the only one that differs from several others or finds no leader.
+   * Otherwise, the cluster is blamed.
    */
   private void pairs(List<Event> all, Cause cause, double weight) {
     Set<String> ends = new LinkedHashSet<>();

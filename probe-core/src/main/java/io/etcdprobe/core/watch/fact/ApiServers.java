@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The Kubernetes API servers that use the cluster.
  *
- * @param all the API servers that have a key, and those on a member's node whose key has expired since the watch started. Empty if the keys cannot be read
- * @param bypassed the IDs of failing members whose local API server still renews its key, which shows that it also has the endpoints of other members
+ * @param all the API servers that have a key, and those on a member's node whose key has expired
+ *     since the watch started. Empty if the keys cannot be read
+ * @param bypassed the IDs of failing members whose local API server still renews its key, which
+ *     shows that it also has the endpoints of other members
  */
 public record ApiServers(List<ApiServer> all, Set<String> bypassed) {
 
@@ -77,7 +79,8 @@ public record ApiServers(List<ApiServer> all, Set<String> bypassed) {
   }
 
   /**
-   * Returns the latest time that is known to be before the key's last write, or null. A key has no timestamp, but any linearizable read that returned a lower revision started before the write.
+   * Returns the latest time that is known to be before the key's last write, or null. A key has no
+   * timestamp, but any linearizable read that returned a lower revision started before the write.
    */
   private static @Nullable Instant renewed(ApiServerKeys.Key key, ClusterWindow cluster) {
     Instant latest = null;
@@ -95,7 +98,8 @@ public record ApiServers(List<ApiServer> all, Set<String> bypassed) {
   }
 
   /**
-   * Returns the API server that fails when this member fails. That is the API server on the member's node, even if its key has expired, unless it was seen working without the member.
+   * Returns the API server that fails when this member fails. That is the API server on the
+   * member's node, even if its key has expired, unless it was seen working without the member.
    */
   public Optional<ApiServer> on(MemberWindow member) {
     return all.stream()
@@ -103,9 +107,7 @@ public record ApiServers(List<ApiServer> all, Set<String> bypassed) {
         .findFirst();
   }
 
-  /**
-   * Returns whether an API server depends on this member and no other API server is alive.
-   */
+  /** Returns whether an API server depends on this member and no other API server is alive. */
   public boolean onlyOn(MemberWindow member) {
     return on(member).isPresent()
         && all.stream().noneMatch(other -> other.alive() && !member.id().equals(other.memberId()));

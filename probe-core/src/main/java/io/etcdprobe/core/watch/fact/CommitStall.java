@@ -13,15 +13,16 @@ import java.util.List;
 /**
  * Measures how long the whole cluster has committed nothing while requests are waiting.
  *
- * <p>An unchanged commit index alone may mean an idle cluster, and a waiting request alone may mean one unhealthy follower. Both signs must therefore appear on the leader, or on enough voters that the rest cannot form a quorum. A voter whose process has exited or is paused counts as affected. A voter that is only unreachable for the probe does not.
+ * <p>An unchanged commit index alone may mean an idle cluster, and a waiting request alone may mean
+ * one unhealthy follower. Both signs must therefore appear on the leader, or on enough voters that
+ * the rest cannot form a quorum. A voter whose process has exited or is paused counts as affected.
+ * A voter that is only unreachable for the probe does not.
  */
 final class CommitStall {
 
   private CommitStall() {}
 
-  /**
-   * Returns the duration of the current stall in nanoseconds, or 0 if there is none.
-   */
+  /** Returns the duration of the current stall in nanoseconds, or 0 if there is none. */
   static long nanos(List<MemberFacts> members, ClusterWindow cluster) {
     long longest = members.stream().mapToLong(MemberFacts::waitNanos).max().orElse(0);
     if (longest == 0) {
@@ -54,9 +55,7 @@ final class CommitStall {
         && (facts.unresponsive() || (error != null && error.kind() == ReadError.Kind.REFUSED));
   }
 
-  /**
-   * Returns whether the member's commit index was read after its requests started waiting.
-   */
+  /** Returns whether the member's commit index was read after its requests started waiting. */
   private static boolean readDuringWait(MemberFacts facts, ClusterWindow cluster) {
     List<ReadResult<RaftReading>> raft = facts.member().raft();
     return Lookback.fresh(raft, cluster.nowNanos()) != null
@@ -64,7 +63,8 @@ final class CommitStall {
   }
 
   /**
-   * Returns the time since the highest commit index was first seen or a test write last succeeded, whichever is shorter.
+   * Returns the time since the highest commit index was first seen or a test write last succeeded,
+   * whichever is shorter.
    */
   private static long sinceCommit(ClusterWindow cluster) {
     long now = cluster.nowNanos();
@@ -87,7 +87,8 @@ final class CommitStall {
   }
 
   /**
-   * Returns the index that shows progress. A single-voter cluster uses the applied index, because before etcd 3.6 its commit index advances without waiting for the disk.
+   * Returns the index that shows progress. A single-voter cluster uses the applied index, because
+   * before etcd 3.6 its commit index advances without waiting for the disk.
    */
   private static long index(RaftReading raft, ClusterWindow cluster) {
     return cluster.voters() == 1 ? raft.applied() : raft.commit();

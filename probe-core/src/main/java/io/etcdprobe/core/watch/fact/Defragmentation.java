@@ -13,7 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One defragmentation of a member's database, detected from its metrics. A gauge is 1 while a defragmentation runs. A histogram counts it when it ends, so even one that falls between two readings is detected.
+ * One defragmentation of a member's database, detected from its metrics. A gauge is 1 while a
+ * defragmentation runs. A histogram counts it when it ends, so even one that falls between two
+ * readings is detected.
  *
  * @param fromNanos the earliest possible start time
  * @param toNanos the latest possible end time; the end of the last reading if it is still running
@@ -60,7 +62,9 @@ public record Defragmentation(long fromNanos, long toNanos, double seconds, bool
   }
 
   /**
-   * Returns whether both defragmentations were definitely running at the same time. Members are read seconds apart, so one member's last reading may still show a finished defragmentation when the next one has started.
+   * Returns whether both defragmentations were definitely running at the same time. Members are
+   * read seconds apart, so one member's last reading may still show a finished defragmentation when
+   * the next one has started.
    */
   public boolean together(Defragmentation other) {
     return underWay
@@ -69,38 +73,36 @@ public record Defragmentation(long fromNanos, long toNanos, double seconds, bool
         && other.seenNanos() - toNanos <= 0;
   }
 
-  /**
-   * Returns the time of the first reading that showed this defragmentation running.
-   */
+  /** Returns the time of the first reading that showed this defragmentation running. */
   private long seenNanos() {
     return toNanos - Math.round(seconds * 1e9);
   }
 
-  /**
-   * Returns whether any of the defragmentations overlaps the given period.
-   */
-  public static boolean overlaps(List<Defragmentation> them, long fromNanos, long toNanos) {
-    return them.stream()
+  /** Returns whether any of the defragmentations overlaps the given period. */
+  public static boolean overlaps(
+      List<Defragmentation> defragmentations, long fromNanos, long toNanos) {
+    return defragmentations.stream()
         .anyMatch(each -> fromNanos - each.toNanos <= 0 && each.fromNanos - toNanos <= 0);
   }
 
   /**
-   * Returns whether any of the defragmentations overlaps an event that lasted {@code seconds} and ended between two metrics readings.
+   * Returns whether any of the defragmentations overlaps an event that lasted {@code seconds} and
+   * ended between two metrics readings.
    */
-  public static boolean overlaps(List<Defragmentation> them, Lookback.Step step, double seconds) {
-    return !them.isEmpty()
-        && overlaps(them, step.fromNanos() - Math.round(seconds * 1e9), step.toNanos());
+  public static boolean overlaps(
+      List<Defragmentation> defragmentations, Lookback.Step step, double seconds) {
+    return !defragmentations.isEmpty()
+        && overlaps(defragmentations, step.fromNanos() - Math.round(seconds * 1e9), step.toNanos());
   }
 
-  /**
-   * Returns whether any of the defragmentations overlaps a stall of the low-rate disk probe.
-   */
-  public static boolean overlaps(List<Defragmentation> them, Stall stall, ClusterWindow cluster) {
-    if (them.isEmpty()) {
+  /** Returns whether any of the defragmentations overlaps a stall of the low-rate disk probe. */
+  public static boolean overlaps(
+      List<Defragmentation> defragmentations, Stall stall, ClusterWindow cluster) {
+    if (defragmentations.isEmpty()) {
       return false;
     }
     long from = cluster.nanosAt(stall.at());
-    return overlaps(them, from, from + stall.nanos());
+    return overlaps(defragmentations, from, from + stall.nanos());
   }
 
   private static @Nullable MetricsReading first(MemberWindow member) {
@@ -112,9 +114,7 @@ public record Defragmentation(long fromNanos, long toNanos, double seconds, bool
     return null;
   }
 
-  /**
-   * Returns whether no defragmentation happened between two readings, which is the usual case.
-   */
+  /** Returns whether no defragmentation happened between two readings, which is the usual case. */
   private static boolean isQuiet(@Nullable MetricsReading first, MetricsReading last) {
     if (first == null || isInflight(first) || isInflight(last) || !last.sameProcess(first)) {
       return false;
@@ -133,7 +133,8 @@ public record Defragmentation(long fromNanos, long toNanos, double seconds, bool
   }
 
   /**
-   * Returns the duration of the defragmentation in seconds. If the histogram does not have it, returns the time between the two readings as a minimum.
+   * Returns the duration of the defragmentation in seconds. If the histogram does not have it,
+   * returns the time between the two readings as a minimum.
    */
   private static double took(ReadResult<MetricsReading> from, ReadResult<MetricsReading> to) {
     MetricsReading first = from.answer();

@@ -12,7 +12,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds members that hold different data, for example after a restore from different backups. Raft does not detect this, and etcd's own check is off by default.
+ * Finds members that hold different data, for example after a restore from different backups. Raft
+ * does not detect this, and etcd's own check is off by default.
  */
 public final class Divergence {
 
@@ -36,7 +37,10 @@ public final class Divergence {
   }
 
   /**
-   * Returns whether the member is proven to be behind the other member. A linearizable read returns at least the revision of every read that ended before it started. So a member is behind if it returns a lower revision between two reads of the other member. The second of these reads rules out a restore of the whole cluster in the meantime.
+   * Returns whether the member is proven to be behind the other member. A linearizable read returns
+   * at least the revision of every read that ended before it started. So a member is behind if it
+   * returns a lower revision between two reads of the other member. The second of these reads rules
+   * out a restore of the whole cluster in the meantime.
    */
   private static boolean behind(MemberWindow member, MemberWindow other, ClusterWindow cluster) {
     List<ReadResult<Long>> others = other.canary().linearizable();
@@ -54,7 +58,8 @@ public final class Divergence {
   }
 
   /**
-   * Returns whether a series of back-to-back reads proves that the member is behind the other member.
+   * Returns whether a series of back-to-back reads proves that the member is behind the other
+   * member.
    */
   private static boolean behind(String member, String other, List<RevisionRead> series) {
     long before = 0;

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The facts derived from a cluster's readings. They are computed once per evaluation and shared by all rules. Anything that two rules need belongs here or in {@link MemberFacts}.
+ * The facts derived from a cluster's readings. They are computed once per evaluation and shared by
+ * all rules. Anything that two rules need belongs here or in {@link MemberFacts}.
  *
  * @param window the readings
  * @param probe the periods in which the probe itself was delayed
@@ -51,7 +52,8 @@ public record Facts(
   }
 
   /**
-   * Returns whether the cluster is known to hold Kubernetes data. Once true, the result stays true during an outage. It is false if reading the keys is not permitted.
+   * Returns whether the cluster is known to hold Kubernetes data. Once true, the result stays true
+   * during an outage. It is false if reading the keys is not permitted.
    */
   public boolean servesKubernetes() {
     KubernetesReadings readings = window.kubernetes();
@@ -59,15 +61,14 @@ public record Facts(
   }
 
   /**
-   * Returns whether losing this member is critical, because the cluster cannot lose another voter or the member's node runs the only Kubernetes API server.
+   * Returns whether losing this member is critical, because the cluster cannot lose another voter
+   * or the member's node runs the only Kubernetes API server.
    */
   public boolean cannotSpare(MemberWindow member) {
     return (!member.learner() && quorum.margin() <= 0) || apiServers.onlyOn(member);
   }
 
-  /**
-   * Returns whether the other serving voters form a quorum.
-   */
+  /** Returns whether the other serving voters form a quorum. */
   public boolean hasQuorumWithout(MemberWindow member) {
     return quorum.margin() >= (Quorum.serves(of(member), window) ? 1 : 0);
   }
@@ -78,7 +79,8 @@ public record Facts(
   }
 
   /**
-   * Returns the kernel's view of the link between two members. The list is empty unless one of them runs on this machine.
+   * Returns the kernel's view of the link between two members. The list is empty unless one of them
+   * runs on this machine.
    */
   public List<PathState> pathsBetween(MemberWindow one, MemberWindow other) {
     return Stream.concat(
@@ -88,9 +90,11 @@ public record Facts(
   }
 
   /**
-   * Returns whether a member was paused or waited for a CPU between two metrics readings. If so, its fdatasync latencies include that wait.
+   * Returns whether a member was paused or waited for a CPU between two metrics readings. If so,
+   * its fdatasync latencies include that wait.
    *
-   * @param seconds the fdatasync latency to explain. A wait that is negligible in comparison is ignored. Pass 0 to count any wait
+   * @param seconds the fdatasync latency to explain. A wait that is negligible in comparison is
+   *     ignored. Pass 0 to count any wait
    */
   public boolean waitedForCpu(MemberWindow member, Lookback.Step step, double seconds) {
     return of(member).pauses().stream()
@@ -101,7 +105,9 @@ public record Facts(
   }
 
   /**
-   * Returns whether there is direct evidence that a member is or recently was waiting for its disk. The evidence is either the sidecar's own hung write, or a WAL write that was long enough to force an election and clearly longer than any period in which the process did not respond.
+   * Returns whether there is direct evidence that a member is or recently was waiting for its disk.
+   * The evidence is either the sidecar's own hung write, or a WAL write that was long enough to
+   * force an election and clearly longer than any period in which the process did not respond.
    */
   public boolean waitedForDisk(MemberFacts facts) {
     long now = window.nowNanos();

@@ -12,14 +12,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Uses the other members' responses to find members that lack committed entries. Such a member acknowledges no writes, so the cluster has one working voter fewer than it appears to have.
+ * Uses the other members' responses to find members that lack committed entries. Such a member
+ * acknowledges no writes, so the cluster has one working voter fewer than it appears to have.
  */
 public final class LaggingMembers {
 
   private LaggingMembers() {}
 
   /**
-   * Returns the member that is sending a snapshot to the given member, according to its latest metrics ({@code etcd_network_snapshot_send_inflights_total}).
+   * Returns the member that is sending a snapshot to the given member, according to its latest
+   * metrics ({@code etcd_network_snapshot_send_inflights_total}).
    *
    * @param id the ID of the receiving member
    */
@@ -30,7 +32,8 @@ public final class LaggingMembers {
   }
 
   /**
-   * Returns whether any watched member is connected to the given member, which shows that its process is running.
+   * Returns whether any watched member is connected to the given member, which shows that its
+   * process is running.
    */
   public static boolean connected(String id, ClusterWindow cluster) {
     return cluster.members().stream()
@@ -51,7 +54,8 @@ public final class LaggingMembers {
   }
 
   /**
-   * Returns whether the leader reports that an unreachable member still writes entries, which shows that its process is running.
+   * Returns whether the leader reports that an unreachable member still writes entries, which shows
+   * that its process is running.
    */
   public static boolean writes(MemberWindow member, ClusterWindow cluster) {
     long silent = Lookback.failing(member.raft(), cluster.nowNanos());
@@ -74,9 +78,10 @@ public final class LaggingMembers {
   }
 
   /**
-   * Returns whether the leader reports that a member lacks committed entries and has written nothing for several seconds. Returns false if there is no response from a leader.
+   * Returns whether the leader reports that a member lacks committed entries and has written
+   * nothing for several seconds. Returns false if there is no response from a leader.
    */
-  public static boolean standsStill(String id, ClusterWindow cluster) {
+  public static boolean isStuck(String id, ClusterWindow cluster) {
     MemberWindow leader = cluster.leader().orElse(null);
     if (leader == null || leader.id().equals(id)) {
       return false;

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Measures how late a member responds to {@code /debug/vars}, which needs neither the disk nor a quorum. A member that is late while the others are not is waiting for a CPU. Lateness is measured relative to the member's fastest recent response, so network distance does not count.
+ * Measures how late a member responds to {@code /debug/vars}, which needs neither the disk nor a
+ * quorum. A member that is late while the others are not is waiting for a CPU. Lateness is measured
+ * relative to the member's fastest recent response, so network distance does not count.
  */
 public final class Lateness {
 
@@ -47,29 +49,27 @@ public final class Lateness {
         busyHost || others.stream().anyMatch(other -> other.veryLate() > 0) ? 0 : own.veryLate();
   }
 
-  /**
-   * Returns whether this member is consistently late while the others are not.
-   */
+  /** Returns whether this member is consistently late while the others are not. */
   public boolean always() {
     return medianNanos > 0;
   }
 
-  /**
-   * Returns the median lateness if the member is {@link #always} late, or 0 otherwise.
-   */
+  /** Returns the median lateness if the member is {@link #always} late, or 0 otherwise. */
   public long medianNanos() {
     return medianNanos;
   }
 
   /**
-   * Returns the number of recent very late responses, or 0 if the probe or another member was also late.
+   * Returns the number of recent very late responses, or 0 if the probe or another member was also
+   * late.
    */
   public long veryLate() {
     return veryLate;
   }
 
   /**
-   * Returns whether only this member was late, either between two metrics readings or consistently around that time.
+   * Returns whether only this member was late, either between two metrics readings or consistently
+   * around that time.
    *
    * @param seconds the latency to explain. Lateness that is negligible in comparison is ignored
    */
@@ -92,7 +92,9 @@ public final class Lateness {
    * The requests to one member.
    *
    * @param fastest the member's fastest response time
-   * @param comparableNanos how long another member has also been responding; negative if no other member responds. Earlier responses are ignored, because the first endpoint is polled alone while the probe is still starting and slow
+   * @param comparableNanos how long another member has also been responding; negative if no other
+   *     member responds. Earlier responses are ignored, because the first endpoint is polled alone
+   *     while the probe is still starting and slow
    */
   private record Responses(
       List<ReadResult<RaftReading>> all, long fastest, long nowNanos, long comparableNanos) {
@@ -120,7 +122,8 @@ public final class Lateness {
     }
 
     /**
-     * Returns the responses in the short window, or in the longer window if the short one has too few.
+     * Returns the responses in the short window, or in the longer window if the short one has too
+     * few.
      */
     List<ReadResult<RaftReading>> forMedian() {
       List<ReadResult<RaftReading>> responses = recent(Thresholds.SHORT_WINDOW_NANOS);
@@ -164,7 +167,8 @@ public final class Lateness {
     }
 
     /**
-     * Returns the response time at which a response counts as late. It is at least twice the fastest response time, because latency on a long link varies that much.
+     * Returns the response time at which a response counts as late. It is at least twice the
+     * fastest response time, because latency on a long link varies that much.
      */
     private long limit(long lateNanos) {
       return fastest + Math.max(lateNanos, fastest);

@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The number of peers that a member receives messages from, derived only from its metrics.
  *
- * <p>Followers exchange no Raft messages, so a broken link between two of them has no effect until the leader fails. When a link silently drops packets, {@code etcd_network_active_peers} stays at 1 for minutes. But each peer sends a link heartbeat on each of its two streams every 5/3 seconds (rafthttp/stream.go), and etcd counts their bytes in {@code etcd_network_peer_received_bytes_total{From="0"}}. The growth of that counter gives a range for the number of working links, although it does not identify them.
+ * <p>Followers exchange no Raft messages, so a broken link between two of them has no effect until
+ * the leader fails. When a link silently drops packets, {@code etcd_network_active_peers} stays at
+ * 1 for minutes. But each peer sends a link heartbeat on each of its two streams every 5/3 seconds
+ * (rafthttp/stream.go), and etcd counts their bytes in {@code
+ * etcd_network_peer_received_bytes_total{From="0"}}. The growth of that counter gives a range for
+ * the number of working links, although it does not identify them.
  *
  * @param atLeast the minimum number of peers whose heartbeats arrived between the two readings
  * @param atMost the maximum number of peers whose heartbeats arrived during that whole period
@@ -25,27 +30,23 @@ public record LinkHeartbeats(int atLeast, int atMost, long sinceNanos) {
   private static final double PERIOD_NANOS = 5e9 / 3;
   private static final int STREAMS = 2;
 
-  /**
-   * The From label of link heartbeats, which carry no sender ID.
-   */
+  /** The From label of link heartbeats, which carry no sender ID. */
   private static final String NOBODY = "0";
 
-  /**
-   * The encoded size of an empty raftpb.Message in bytes, by minor version.
-   */
+  /** The encoded size of an empty raftpb.Message in bytes, by minor version. */
   private static final Map<String, Integer> BYTES =
       Map.of("3.4", 30, "3.5", 30, "3.6", 20, "3.7", 2);
 
-  /**
-   * The longest counting period. It is enough to distinguish six links from five.
-   */
+  /** The longest counting period. It is enough to distinguish six links from five. */
   private static final long LONGEST_NANOS = 25 * Lookback.SECOND;
 
   /**
-   * Counts the links over the shortest recent period that gives a definite number, because a longer period could hide a recent failure.
+   * Counts the links over the shortest recent period that gives a definite number, because a longer
+   * period could hide a recent failure.
    *
    * @param expected the number of peers that should be connected
-   * @return null if there are no two readings of the same process, or if the etcd version is unknown
+   * @return null if there are no two readings of the same process, or if the etcd version is
+   *     unknown
    */
   public static @Nullable LinkHeartbeats of(MemberWindow member, int expected) {
     ReadResult<MetricsReading> latest =
@@ -89,7 +90,8 @@ public record LinkHeartbeats(int atLeast, int atMost, long sinceNanos) {
   }
 
   /**
-   * Returns the fewest bytes that the member sent to any connected peer. This reveals whether {@code --raft-read-timeout} has made link heartbeats less frequent.
+   * Returns the fewest bytes that the member sent to any connected peer. This reveals whether
+   * {@code --raft-read-timeout} has made link heartbeats less frequent.
    */
   private static double leastSent(MetricsReading last, MetricsReading first) {
     return last.growthByLabel(EtcdMetric.PEER_SENT_BYTES, first).values().stream()
@@ -99,7 +101,8 @@ public record LinkHeartbeats(int atLeast, int atMost, long sinceNanos) {
   }
 
   /**
-   * Returns whether a member's latest metrics show that it has no connection to a peer. A missing series also counts, because etcd has none for a peer that it has not reached since it started.
+   * Returns whether a member's latest metrics show that it has no connection to a peer. A missing
+   * series also counts, because etcd has none for a peer that it has not reached since it started.
    */
   public static boolean disconnected(MemberWindow member, String peerId) {
     MetricsReading last = Lookback.last(member.metrics());
@@ -108,7 +111,8 @@ public record LinkHeartbeats(int atLeast, int atMost, long sinceNanos) {
   }
 
   /**
-   * Returns whether the kernel on the member's machine has received nothing from a peer for clearly longer than the link heartbeat interval. Always false for a member on another machine.
+   * Returns whether the kernel on the member's machine has received nothing from a peer for clearly
+   * longer than the link heartbeat interval. Always false for a member on another machine.
    */
   public static boolean silent(MemberFacts member, String peerId) {
     return member.paths().stream()

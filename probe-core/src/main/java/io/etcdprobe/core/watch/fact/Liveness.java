@@ -16,16 +16,12 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Determines whether a member is unreachable, partitioned, starting or unresponsive.
- */
+/** Determines whether a member is unreachable, partitioned, starting or unresponsive. */
 final class Liveness {
 
   private Liveness() {}
 
-  /**
-   * Returns the reason why the probe cannot connect to a member, or null if it can connect.
-   */
+  /** Returns the reason why the probe cannot connect to a member, or null if it can connect. */
   static @Nullable ReadError unreachable(MemberWindow member, ClusterWindow cluster) {
     ReadError raft = error(member.raft());
     ReadError status = error(member.status());
@@ -43,9 +39,7 @@ final class Liveness {
         && Lookback.failing(member.raft(), cluster.nowNanos()) >= Thresholds.OUTAGE_NANOS;
   }
 
-  /**
-   * Returns whether the probe gets no usable response because its own configuration is wrong.
-   */
+  /** Returns whether the probe gets no usable response because its own configuration is wrong. */
   static boolean misconfigured(MemberWindow member, ClusterWindow cluster) {
     ReadError raft = error(member.raft());
     return raft != null
@@ -82,15 +76,14 @@ final class Liveness {
         };
   }
 
-  /**
-   * Returns whether the member responds but has no leader, while the other members have one.
-   */
+  /** Returns whether the member responds but has no leader, while the other members have one. */
   static boolean cutOff(MemberWindow member, ClusterWindow cluster) {
     return leaderless(member, cluster) && othersFollow(member, cluster);
   }
 
   /**
-   * Returns whether the member has had no leader for a while. One response without a leader is not enough, because it may come from an election that has already finished.
+   * Returns whether the member has had no leader for a while. One response without a leader is not
+   * enough, because it may come from an election that has already finished.
    */
   static boolean leaderless(MemberWindow member, ClusterWindow cluster) {
     ReadResult<RaftReading> first = firstLeaderless(member);
@@ -101,7 +94,8 @@ final class Liveness {
   }
 
   /**
-   * Returns the first response in the current run of responses without a leader, or null if there is no such run.
+   * Returns the first response in the current run of responses without a leader, or null if there
+   * is no such run.
    */
   private static @Nullable ReadResult<RaftReading> firstLeaderless(MemberWindow member) {
     ReadResult<RaftReading> first = null;
@@ -117,7 +111,8 @@ final class Liveness {
   }
 
   /**
-   * Returns whether another member leads a quorum. Only responses from after this member lost its leader count, because older ones may predate an election in which no member leads.
+   * Returns whether another member leads a quorum. Only responses from after this member lost its
+   * leader count, because older ones may predate an election in which no member leads.
    */
   private static boolean othersFollow(MemberWindow member, ClusterWindow cluster) {
     ReadResult<RaftReading> first = firstLeaderless(member);
@@ -139,7 +134,9 @@ final class Liveness {
   }
 
   /**
-   * Returns whether a member has just started or joined. A member responds late while it reads its log. While it waits for a quorum or for its data, it does not respond at all, although its port is open.
+   * Returns whether a member has just started or joined. A member responds late while it reads its
+   * log. While it waits for a quorum or for its data, it does not respond at all, although its port
+   * is open.
    */
   static boolean starting(MemberWindow member, ClusterWindow cluster) {
     return (!member.everAnswered() && (joined(member, cluster) || peerCertificateExpired(cluster)))
@@ -149,7 +146,8 @@ final class Liveness {
   }
 
   /**
-   * Returns whether a peer certificate has expired, which may prevent a restarted member from reconnecting.
+   * Returns whether a peer certificate has expired, which may prevent a restarted member from
+   * reconnecting.
    */
   private static boolean peerCertificateExpired(ClusterWindow cluster) {
     return cluster.certificates().stream()
@@ -159,7 +157,10 @@ final class Liveness {
   }
 
   /**
-   * Returns whether a member accepts connections but does not respond. The first timeout may be a network failure, because that request used an existing connection. A second timeout on a new connection, or a response from another member, rules that out. A timeout shorter than a heartbeat interval is ignored.
+   * Returns whether a member accepts connections but does not respond. The first timeout may be a
+   * network failure, because that request used an existing connection. A second timeout on a new
+   * connection, or a response from another member, rules that out. A timeout shorter than a
+   * heartbeat interval is ignored.
    */
   static boolean unresponsive(MemberWindow member, ClusterWindow cluster) {
     long silent = Lookback.failing(member.raft(), cluster.nowNanos());
@@ -173,7 +174,9 @@ final class Liveness {
   }
 
   /**
-   * Returns whether a snapshot is being sent, or was just sent, to a member that does not respond. A new member does not respond until it has loaded its data. The receiver's ID is not compared, because a replacement member has the old endpoint but an ID that is not known yet.
+   * Returns whether a snapshot is being sent, or was just sent, to a member that does not respond.
+   * A new member does not respond until it has loaded its data. The receiver's ID is not compared,
+   * because a replacement member has the old endpoint but an ID that is not known yet.
    */
   private static boolean waitsForASnapshot(MemberWindow member, ClusterWindow cluster) {
     if (Lookback.fresh(member.raft(), cluster.nowNanos()) != null) {
@@ -195,7 +198,8 @@ final class Liveness {
   }
 
   /**
-   * Returns whether polling of this member started recently, and well after polling of another member.
+   * Returns whether polling of this member started recently, and well after polling of another
+   * member.
    */
   private static boolean joined(MemberWindow member, ClusterWindow cluster) {
     if (member.raft().isEmpty()) {
@@ -222,7 +226,8 @@ final class Liveness {
   }
 
   /**
-   * Returns whether the last gRPC request got no response. A member that accepts connections but sends nothing may also appear as a connection failure.
+   * Returns whether the last gRPC request got no response. A member that accepts connections but
+   * sends nothing may also appear as a connection failure.
    */
   private static boolean silent(List<ReadResult<StatusReading>> outcomes) {
     ReadError error = outcomes.isEmpty() ? null : outcomes.getLast().error();

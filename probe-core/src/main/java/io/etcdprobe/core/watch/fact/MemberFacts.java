@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param unresponsive whether the member accepts connections but does not respond
  * @param leaderless whether the member has reported no leader for a while
  * @param cutOff whether the member has no leader while a quorum follows one
- * @param cutPending whether the member's host has just stopped acknowledging packets. The probe's requests time out before this counts as a partition, so the member looks paused
+ * @param cutPending whether the member's host has just stopped acknowledging packets. The probe's
+ *     requests time out before this counts as a partition, so the member looks paused
  * @param exited whether the member's peer connections show that its process recently exited
  * @param starting whether the member recently exited, started or joined, so it may respond late
  * @param loadingSnapshot whether the member is replacing its database with a snapshot
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param ownLoad the work that keeps the etcd process busy; null if it is not busy
  * @param unsafe whether the member never waits for its disk, as with {@code --unsafe-no-fsync}
  * @param longestFsyncSeconds the member's longest recent WAL fdatasync
- * @param blockedOnDisk whether the sidecar's own write shows that the member is waiting for its disk
+ * @param blockedOnDisk whether the sidecar's own write shows that the member is waiting for its
+ *     disk
  * @param waitNanos how long the member has kept the test requests waiting; see {@link RequestWait}
  * @param paths the links to the member's peers; empty unless it runs on this machine
  */
@@ -86,9 +88,7 @@ public record MemberFacts(
         paths);
   }
 
-  /**
-   * Returns the pauses that are recent enough to be reported.
-   */
+  /** Returns the pauses that are recent enough to be reported. */
   public List<Pause> recentPauses(long nowNanos) {
     return pauses.stream().filter(pause -> pause.recent(nowNanos)).toList();
   }

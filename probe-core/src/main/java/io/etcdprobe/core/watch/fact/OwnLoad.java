@@ -18,17 +18,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The workload of a member whose etcd process is busy. A CPU finding names this workload, because etcd is using the CPU time itself and not just being starved.
+ * The workload of a member whose etcd process is busy. A CPU finding names this workload, because
+ * etcd is using the CPU time itself and not just being starved.
  *
  * @param clients the requests from the member's clients
- * @param entriesPerSecond the rate of applied Raft entries, including writes through other members and v2 writes
- * @param lateNanos the median delay of reads that need neither the disk nor another member; 0 if it is below half a heartbeat interval
+ * @param entriesPerSecond the rate of applied Raft entries, including writes through other members
+ *     and v2 writes
+ * @param lateNanos the median delay of reads that need neither the disk nor another member; 0 if it
+ *     is below half a heartbeat interval
  */
 public record OwnLoad(ClientLoad clients, double entriesPerSecond, long lateNanos) {
 
-  /**
-   * Returns the recent load, or null if etcd is not busy or the load is unknown.
-   */
+  /** Returns the recent load, or null if etcd is not busy or the load is unknown. */
   static @Nullable OwnLoad of(MemberWindow member, ClusterWindow cluster) {
     List<ReadResult<MetricsReading>> readings =
         Lookback.within(member.metrics(), cluster.nowNanos(), Thresholds.WINDOW_NANOS).stream()
@@ -70,7 +71,8 @@ public record OwnLoad(ClientLoad clients, double entriesPerSecond, long lateNano
   }
 
   /**
-   * Describes the load in a sentence without a period, such as "etcd itself uses 0.90 CPUs (40 Range/s)".
+   * Describes the load in a sentence without a period, such as "etcd itself uses 0.90 CPUs (40
+   * Range/s)".
    */
   public String text() {
     List<String> parts = new ArrayList<>();
@@ -90,9 +92,7 @@ public record OwnLoad(ClientLoad clients, double entriesPerSecond, long lateNano
         + (parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")");
   }
 
-  /**
-   * Returns the main load metrics as evidence for a finding.
-   */
+  /** Returns the main load metrics as evidence for a finding. */
   public List<Evidence> evidence() {
     return List.of(
         new Evidence("etcd_cpus", clients.cpus(), EtcdMetric.CPU_SECONDS),

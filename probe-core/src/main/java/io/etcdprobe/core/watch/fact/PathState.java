@@ -10,81 +10,69 @@ import java.util.List;
 /**
  * The state of the network link from the local member to a peer, according to the kernel.
  *
- * <p>Linux retransmits a segment after at least 200ms and doubles that timeout for each further attempt (tcp_input.c, TCP_RTO_MIN).
+ * <p>Linux retransmits a segment after at least 200ms and doubles that timeout for each further
+ * attempt (tcp_input.c, TCP_RTO_MIN).
  */
 public record PathState(PeerPath path, Fault fault) {
 
-  /**
-   * The type of problem on a link.
-   */
+  /** The type of problem on a link. */
   public enum Fault {
-    /**
-     * The peer's host acknowledges no packets.
-     */
+    /** The peer's host acknowledges no packets. */
     CUT,
-    /**
-     * Large packets are dropped, but small packets get through (an MTU black hole).
-     */
+    /** Large packets are dropped, but small packets get through (an MTU black hole). */
     HOLE,
-    /**
-     * The peer's host acknowledges all packets, but its etcd process sends nothing.
-     */
+    /** The peer's host acknowledges all packets, but its etcd process sends nothing. */
     MUTE,
-    /**
-     * New connections are not accepted, while existing ones still work.
-     */
+    /** New connections are not accepted, while existing ones still work. */
     REFUSES_NEW,
-    /**
-     * The link has packet loss.
-     */
+    /** The link has packet loss. */
     LOSES,
-    /**
-     * A round trip takes at least one heartbeat interval.
-     */
+    /** A round trip takes at least one heartbeat interval. */
     FAR,
-    /**
-     * The link has no problem.
-     */
+    /** The link has no problem. */
     NONE
   }
 
   /**
-   * A connection is stuck after this many consecutive retransmissions. Even at 10% packet loss, this happens by chance only once in 10,000 segments.
+   * A connection is stuck after this many consecutive retransmissions. Even at 10% packet loss,
+   * this happens by chance only once in 10,000 segments.
    */
   private static final int STUCK = 3;
 
   /**
-   * The number of consecutive retransmissions that indicates a dead link if nothing at all is received.
+   * The number of consecutive retransmissions that indicates a dead link if nothing at all is
+   * received.
    */
   private static final int UNANSWERED = 2;
 
-  /**
-   * The minimum time for two retransmissions, which is 200ms plus 400ms.
-   */
+  /** The minimum time for two retransmissions, which is 200ms plus 400ms. */
   private static final long UNANSWERED_NANOS = 600_000_000;
 
   /**
-   * Each of the two streams between members carries a message at least every 5/3 seconds, even between followers (rafthttp/stream.go, ConnReadTimeout / 3).
+   * Each of the two streams between members carries a message at least every 5/3 seconds, even
+   * between followers (rafthttp/stream.go, ConnReadTimeout / 3).
    */
   private static final long LINK_HEARTBEAT_NANOS = 5 * Lookback.SECOND / 3;
 
-  /**
-   * A peer counts as silent once a link heartbeat is half a second overdue.
-   */
+  /** A peer counts as silent once a link heartbeat is half a second overdue. */
   private static final long SILENT_NANOS = LINK_HEARTBEAT_NANOS + Lookback.SECOND / 2;
 
   /**
-   * The packet size that every host must accept (RFC 791). A smaller segment cannot be stuck because of its size.
+   * The packet size that every host must accept (RFC 791). A smaller segment cannot be stuck
+   * because of its size.
    */
   private static final int LARGE_BYTES = 576;
 
   /**
-   * The number of readings with an unanswered connection attempt that shows that a peer accepts no new connections. The rafthttp prober dials such a peer every 4s for 2s, and the SYN is retransmitted after the first second.
+   * The number of readings with an unanswered connection attempt that shows that a peer accepts no
+   * new connections. The rafthttp prober dials such a peer every 4s for 2s, and the SYN is
+   * retransmitted after the first second.
    */
   private static final int ENOUGH_DIALS = 3;
 
   /**
-   * Returns the links from a member to its peers. The list is empty unless the member runs on this machine.
+   * Returns the links from a member to its peers. The list is empty unless the member runs on this
+   * machine.
    */
   static List<PathState> of(MemberWindow member, ClusterWindow cluster) {
     return PeerPath.of(member.local().connections(), cluster.nowNanos()).stream()
@@ -92,25 +80,22 @@ public record PathState(PeerPath path, Fault fault) {
         .toList();
   }
 
-  /**
-   * Returns the packet loss on the connections that are not stuck.
-   */
+  /** Returns the packet loss on the connections that are not stuck. */
   public PeerPath.Loss loss() {
     return path.loss(STUCK);
   }
 
-  /**
-   * Returns the connections that are stuck on a segment that may be large.
-   */
+  /** Returns the connections that are stuck on a segment that may be large. */
   public List<TcpConnection> stuckByLarge() {
     return stuckByLarge(path);
   }
 
   /**
-   * Returns the number of readings that had an unanswered connection attempt while the peer's host was up.
+   * Returns the number of readings that had an unanswered connection attempt while the peer's host
+   * was up.
    */
   public int unansweredDials() {
-    return path.dialsInVainWhileThere(SILENT_NANOS);
+    return path.unansweredDialsWhileHostIsUp(SILENT_NANOS);
   }
 
   /**
@@ -125,7 +110,8 @@ public record PathState(PeerPath path, Fault fault) {
   }
 
   /**
-   * Returns whether the peer's host has stopped acknowledging packets, but not yet for long enough to count as a partition.
+   * Returns whether the peer's host has stopped acknowledging packets, but not yet for long enough
+   * to count as a partition.
    */
   boolean cutPending() {
     return fault != Fault.CUT
@@ -138,7 +124,7 @@ public record PathState(PeerPath path, Fault fault) {
     if (silent && path.unacknowledgedNanos() >= LINK_HEARTBEAT_NANOS && unanswered(path)) {
       return Fault.CUT;
     }
-    int refused = path.dialsInVainWhileThere(SILENT_NANOS);
+    int refused = path.unansweredDialsWhileHostIsUp(SILENT_NANOS);
     if (silent && refused == 0 && processSilent(path)) {
       return Fault.MUTE;
     }
@@ -165,16 +151,12 @@ public record PathState(PeerPath path, Fault fault) {
         && loss.share() >= Thresholds.RETRANSMITTED_SHARE;
   }
 
-  /**
-   * Returns whether data or a connection attempt is being retransmitted without any response.
-   */
+  /** Returns whether data or a connection attempt is being retransmitted without any response. */
   private static boolean unanswered(PeerPath path) {
-    return !path.stuck(UNANSWERED).isEmpty() || path.dialsInVain();
+    return !path.stuck(UNANSWERED).isEmpty() || path.hasUnansweredDial();
   }
 
-  /**
-   * Returns the connections that are stuck on a segment that may be large.
-   */
+  /** Returns the connections that are stuck on a segment that may be large. */
   private static List<TcpConnection> stuckByLarge(PeerPath path) {
     return path.stuck(STUCK).stream()
         .filter(tcp -> {
@@ -185,7 +167,8 @@ public record PathState(PeerPath path, Fault fault) {
   }
 
   /**
-   * Returns whether the peer's host still acknowledges all packets, which means that only its etcd process is silent.
+   * Returns whether the peer's host still acknowledges all packets, which means that only its etcd
+   * process is silent.
    */
   private static boolean processSilent(PeerPath path) {
     return path.unacknowledgedNanos() < LINK_HEARTBEAT_NANOS + Lookback.SECOND

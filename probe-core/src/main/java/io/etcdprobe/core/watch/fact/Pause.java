@@ -14,7 +14,8 @@ import io.etcdprobe.core.watch.window.Lookback;
 public record Pause(long toNanos, long atLeastNanos, long atMostNanos, boolean led) {
 
   /**
-   * Returns the estimated duration. The pause may have started at any time after the last response, so half of the gap before the first blocked request is added, up to a limit.
+   * Returns the estimated duration. The pause may have started at any time after the last response,
+   * so half of the gap before the first blocked request is added, up to a limit.
    */
   public long aboutNanos() {
     return atLeastNanos
@@ -23,23 +24,17 @@ public record Pause(long toNanos, long atLeastNanos, long atMostNanos, boolean l
                 (atMostNanos - atLeastNanos) / 2.0, Thresholds.UNSEEN_PAUSE_SHARE * atLeastNanos));
   }
 
-  /**
-   * Returns the earliest possible start of the pause, on the monotonic clock.
-   */
+  /** Returns the earliest possible start of the pause, on the monotonic clock. */
   public long fromNanos() {
     return toNanos - atMostNanos;
   }
 
-  /**
-   * Returns whether the pause may have delayed events between the step's two readings.
-   */
+  /** Returns whether the pause may have delayed events between the step's two readings. */
   public boolean overlaps(Lookback.Step step) {
     return fromNanos() - step.toNanos() < 0 && step.fromNanos() - toNanos < 0;
   }
 
-  /**
-   * Returns whether the pause ended recently enough to be reported.
-   */
+  /** Returns whether the pause ended recently enough to be reported. */
   boolean recent(long nowNanos) {
     return nowNanos - toNanos <= Thresholds.RESPONSE_WINDOW_NANOS;
   }

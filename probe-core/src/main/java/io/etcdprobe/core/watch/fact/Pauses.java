@@ -14,14 +14,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Detects pauses of a member's process. During a pause the member does not respond while other members do, and then it responds to all waiting requests at once.
+ * Detects pauses of a member's process. During a pause the member does not respond while other
+ * members do, and then it responds to all waiting requests at once.
  *
- * <p>One late response does not prove a pause, because a lost packet is retransmitted after 200ms or more and blocks its whole connection. So the late responses must arrive over two connections, and one must be for a request that needs neither the disk nor a quorum. The responses must also be closer together than the requests. Requests that wait for a lost packet each wait equally long, while requests that wait for a paused process all end together. One late response is enough for the local member, or if it is so late that a packet would have to be lost twice.
+ * <p>One late response does not prove a pause, because a lost packet is retransmitted after 200ms
+ * or more and blocks its whole connection. So the late responses must arrive over two connections,
+ * and one must be for a request that needs neither the disk nor a quorum. The responses must also
+ * be closer together than the requests. Requests that wait for a lost packet each wait equally
+ * long, while requests that wait for a paused process all end together. One late response is enough
+ * for the local member, or if it is so late that a packet would have to be lost twice.
  */
 final class Pauses {
 
   /**
-   * The delay at which one late response proves a pause. A packet that is lost twice is delayed by 200ms plus 400ms.
+   * The delay at which one late response proves a pause. A packet that is lost twice is delayed by
+   * 200ms plus 400ms.
    */
   private static final long ALONE_NANOS = 600_000_000;
 
@@ -34,7 +41,7 @@ final class Pauses {
   /**
    * Whether the member runs on this machine, so that there is no network between it and the probe.
    */
-  private final boolean beside;
+  private final boolean isLocal;
 
   private final List<Pause> found = new ArrayList<>();
 
@@ -48,11 +55,13 @@ final class Pauses {
             .flatMap(other -> ResponseTimes.unsorted(other).stream())
             .toList();
     this.scale = StallSeverity.of(member, cluster);
-    this.beside = !member.local().host().isEmpty() || member.local().probe() != null;
+    this.isLocal = !member.local().host().isEmpty() || member.local().probe() != null;
   }
 
   /**
-   * Returns the pauses that are long enough to count as stalls, oldest first. The minimum is two heartbeat intervals, so only responses that are at least one heartbeat interval late are examined.
+   * Returns the pauses that are long enough to count as stalls, oldest first. The minimum is two
+   * heartbeat intervals, so only responses that are at least one heartbeat interval late are
+   * examined.
    */
   static List<Pause> of(MemberWindow member, ClusterWindow cluster) {
     if (!ResponseTimes.anyLate(member, cluster.timing(member).heartbeatNanos())) {
@@ -65,9 +74,7 @@ final class Pauses {
     return pauses.found;
   }
 
-  /**
-   * Adds the pause that ended with this late response, if there was one.
-   */
+  /** Adds the pause that ended with this late response, if there was one. */
   private void addPause(int index, Request late) {
     boolean last =
         !found.isEmpty() && late.endNanos() - found.getLast().toNanos() < Thresholds.TOGETHER_NANOS;
@@ -99,7 +106,8 @@ final class Pauses {
   }
 
   /**
-   * Returns the start of the pause. A request that needs the disk or a quorum may have waited for those first, so its wait is capped at twice the wait of requests that need neither.
+   * Returns the start of the pause. A request that needs the disk or a quorum may have waited for
+   * those first, so its wait is capped at twice the wait of requests that need neither.
    */
   private static long from(Request late, List<Request> waiting) {
     long any = 0;
@@ -122,9 +130,11 @@ final class Pauses {
   }
 
   /**
-   * Searches backward from a late response to the last response before the pause, and collects the requests that waited in between.
+   * Searches backward from a late response to the last response before the pause, and collects the
+   * requests that waited in between.
    *
-   * @return the time of that response; {@code Long.MIN_VALUE} if there was none or the process was down
+   * @return the time of that response; {@code Long.MIN_VALUE} if there was none or the process was
+   *     down
    */
   private long before(int index, List<Request> waiting) {
     Request late = requests.get(index);
@@ -199,9 +209,7 @@ final class Pauses {
     return ledBefore;
   }
 
-  /**
-   * Returns whether the leader changed between the two times.
-   */
+  /** Returns whether the leader changed between the two times. */
   private boolean changed(long from, long to) {
     return cluster.leaderChangesNanos().stream()
         .anyMatch(change -> change - from > 0 && change - to <= 0);
@@ -214,23 +222,27 @@ final class Pauses {
     }
     boolean several = ResponseTimes.connections(waiting) > 1 && endTogether(waiting);
     if (waiting.stream().allMatch(request -> request.connection() == Connection.METRICS)) {
-      return false; // A large metrics response is slow by itself, especially if other clients also request it.
+      return false; // A large metrics response is slow by itself, especially if other clients also
+      // request it.
     }
     Others others = others(pause, from);
-    if (end == ResponseTimes.End.SILENT && !beside && !others.quick) {
+    if (end == ResponseTimes.End.SILENT && !isLocal && !others.quick) {
       return false; // Without a fast response from another member, the probe's network may be down.
     }
     if (sendsHeartbeats(pause)) {
       return false;
     }
-    if (beside || several) {
+    if (isLocal || several) {
       return others.quick || !others.late;
     }
     return pause.toNanos() - from >= ALONE_NANOS && cluster.members().size() > 1 && !others.late;
   }
 
   /**
-   * Returns whether a distant leader sent its heartbeats on time, which means that only the network path to it was blocked. The leader counts each heartbeat that follows a gap of more than two heartbeat intervals (server/etcdserver/raft.go, TimeoutDetector). No pause is reported until metrics from after the pause show that count.
+   * Returns whether a distant leader sent its heartbeats on time, which means that only the network
+   * path to it was blocked. The leader counts each heartbeat that follows a gap of more than two
+   * heartbeat intervals (server/etcdserver/raft.go, TimeoutDetector). No pause is reported until
+   * metrics from after the pause show that count.
    */
   private boolean sendsHeartbeats(Pause pause) {
     long from = pause.fromNanos();
@@ -272,8 +284,11 @@ final class Pauses {
   /**
    * How the other members responded during a pause.
    *
-   * @param quick whether one of them responded promptly in the first half of the pause. The second half is ignored, because after a network outage some members respond again before others
-   * @param late whether one of them was also late or silent, which may be caused by the probe's network. Silence is ignored when checking the local member, whose responses do not use the network
+   * @param quick whether one of them responded promptly in the first half of the pause. The second
+   *     half is ignored, because after a network outage some members respond again before others
+   * @param late whether one of them was also late or silent, which may be caused by the probe's
+   *     network. Silence is ignored when checking the local member, whose responses do not use the
+   *     network
    */
   private record Others(boolean quick, boolean late) {}
 
@@ -288,7 +303,7 @@ final class Pauses {
       if (!meanwhile
           || !request.direct()
           || request.end() == ResponseTimes.End.GONE
-          || (silent && beside)) {
+          || (silent && isLocal)) {
         continue;
       }
       if (silent || request.lateNanos() >= pause.atLeastNanos() / Thresholds.OUTLIER_FACTOR) {

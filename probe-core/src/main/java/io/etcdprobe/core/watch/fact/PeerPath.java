@@ -17,7 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The link between the local member and one peer, based on the kernel's statistics for their connections. The peer's kernel acknowledges data regardless of the state of its etcd process, so packet loss can be distinguished from an unresponsive peer.
+ * The link between the local member and one peer, based on the kernel's statistics for their
+ * connections. The peer's kernel acknowledges data regardless of the state of its etcd process, so
+ * packet loss can be distinguished from an unresponsive peer.
  *
  * @param peer the peer's ID
  * @param now the connections to the peer at the latest reading
@@ -28,13 +30,12 @@ public record PeerPath(
     String peer, List<TcpConnection> now, List<List<TcpConnection>> before, long watchedNanos) {
 
   /**
-   * The maximum age of a current reading. Connections are read at least every two seconds and evaluated every second.
+   * The maximum age of a current reading. Connections are read at least every two seconds and
+   * evaluated every second.
    */
   private static final long FRESH_NANOS = 3 * Lookback.SECOND;
 
-  /**
-   * Copies the lists.
-   */
+  /** Copies the lists. */
   public PeerPath {
     now = List.copyOf(now);
     before = List.copyOf(before);
@@ -49,16 +50,16 @@ public record PeerPath(
    */
   public record Loss(long sent, long lost, int moments) {
 
-    /**
-     * Returns the fraction of segments that were lost, 0 to 1.
-     */
+    /** Returns the fraction of segments that were lost, 0 to 1. */
     public double share() {
       return sent == 0 ? 0 : Math.min(1, (double) lost / sent);
     }
   }
 
   /**
-   * Returns the links from the local member to its peers. The list is empty if the latest reading is stale, failed, or comes from another network namespace. Peers without any connection in the window are omitted.
+   * Returns the links from the local member to its peers. The list is empty if the latest reading
+   * is stale, failed, or comes from another network namespace. Peers without any connection in the
+   * window are omitted.
    *
    * @param readings the readings, oldest first
    * @param now the current time in nanoseconds, on the monotonic clock
@@ -100,7 +101,8 @@ public record PeerPath(
   }
 
   /**
-   * Returns whether the peer's process exited during the window, which is the case if all earlier connections are gone. A paused process keeps its connections.
+   * Returns whether the peer's process exited during the window, which is the case if all earlier
+   * connections are gone. A paused process keeps its connections.
    */
   boolean ended() {
     Set<Long> left = ids(now);
@@ -112,9 +114,7 @@ public record PeerPath(
         .anyMatch(ids -> !ids.isEmpty() && ids.stream().noneMatch(left::contains));
   }
 
-  /**
-   * Returns the IDs of the open connections.
-   */
+  /** Returns the IDs of the open connections. */
   private static Set<Long> ids(List<TcpConnection> connections) {
     Set<Long> ids = new HashSet<>();
     for (TcpConnection tcp : connections) {
@@ -125,15 +125,14 @@ public record PeerPath(
     return ids;
   }
 
-  /**
-   * Returns the connections that are currently open.
-   */
+  /** Returns the connections that are currently open. */
   public List<TcpConnection> open() {
     return now.stream().filter(TcpConnection::open).toList();
   }
 
   /**
-   * Returns the time in nanoseconds since data last arrived from the peer on any open connection, or {@link Long#MAX_VALUE} if none is open.
+   * Returns the time in nanoseconds since data last arrived from the peer on any open connection,
+   * or {@link Long#MAX_VALUE} if none is open.
    */
   public long silentNanos() {
     return silentNanos(now);
@@ -148,7 +147,8 @@ public record PeerPath(
   }
 
   /**
-   * Returns the time since the peer's host last acknowledged data, or {@link Long#MAX_VALUE} if no connection is open.
+   * Returns the time since the peer's host last acknowledged data, or {@link Long#MAX_VALUE} if no
+   * connection is open.
    */
   public long unacknowledgedNanos() {
     return unacknowledgedNanos(now);
@@ -163,7 +163,8 @@ public record PeerPath(
   }
 
   /**
-   * Returns the open connections whose oldest segment was retransmitted at least {@code timeouts} times in a row.
+   * Returns the open connections whose oldest segment was retransmitted at least {@code timeouts}
+   * times in a row.
    */
   public List<TcpConnection> stuck(int timeouts) {
     return now.stream()
@@ -172,32 +173,33 @@ public record PeerPath(
         .toList();
   }
 
-  /**
-   * Returns whether the member is opening a connection and had to retransmit the SYN.
-   */
-  public boolean dialsInVain() {
-    return dialsInVain(now);
+  /** Returns whether the member is opening a connection and had to retransmit the SYN. */
+  public boolean hasUnansweredDial() {
+    return hasUnansweredDial(now);
   }
 
   /**
-   * Counts the readings in which a connection attempt was unanswered while the peer's host sent or acknowledged data on another connection.
+   * Counts the readings in which a connection attempt was unanswered while the peer's host sent or
+   * acknowledged data on another connection.
    *
-   * @param silentNanos the longest time without data or acknowledgments for which a host still counts as reachable
+   * @param silentNanos the longest time without data or acknowledgments for which a host still
+   *     counts as reachable
    */
-  public int dialsInVainWhileThere(long silentNanos) {
-    int count = dialsInVain(now) && there(now, silentNanos) ? 1 : 0;
+  public int unansweredDialsWhileHostIsUp(long silentNanos) {
+    int count = hasUnansweredDial(now) && hostIsUp(now, silentNanos) ? 1 : 0;
     for (List<TcpConnection> reading : before) {
-      count += dialsInVain(reading) && there(reading, silentNanos) ? 1 : 0;
+      count += hasUnansweredDial(reading) && hostIsUp(reading, silentNanos) ? 1 : 0;
     }
     return count;
   }
 
-  private static boolean there(List<TcpConnection> connections, long silentNanos) {
+  private static boolean hostIsUp(List<TcpConnection> connections, long silentNanos) {
     return Math.min(silentNanos(connections), unacknowledgedNanos(connections)) < silentNanos;
   }
 
   /**
-   * Returns the state of a stuck connection when its oldest segment was first retransmitted. In later readings, more data is queued after that segment.
+   * Returns the state of a stuck connection when its oldest segment was first retransmitted. In
+   * later readings, more data is queued after that segment.
    */
   public TcpConnection atFirst(TcpConnection stuck) {
     TcpConnection first = stuck;
@@ -215,13 +217,14 @@ public record PeerPath(
     return first;
   }
 
-  private static boolean dialsInVain(List<TcpConnection> connections) {
+  private static boolean hasUnansweredDial(List<TcpConnection> connections) {
     return connections.stream()
         .anyMatch(tcp -> tcp.state() == State.DIALLING && tcp.sending().timeouts() > 0);
   }
 
   /**
-   * Returns the smallest smoothed round-trip time of the open connections in nanoseconds, or 0 before the first acknowledgment.
+   * Returns the smallest smoothed round-trip time of the open connections in nanoseconds, or 0
+   * before the first acknowledgment.
    */
   public long roundTripNanos() {
     return now.stream()
@@ -233,7 +236,8 @@ public record PeerPath(
   }
 
   /**
-   * Returns the packet loss in the window. Stuck connections are excluded, because they retransmit the same segment repeatedly.
+   * Returns the packet loss in the window. Stuck connections are excluded, because they retransmit
+   * the same segment repeatedly.
    *
    * @param stuckAt the number of consecutive retransmissions at which a connection counts as stuck
    */

@@ -15,24 +15,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether the other members can reach a member that the probe cannot reach.
  *
- * <p>The best source is the leader, which tracks the last entry that each follower wrote ({@code match} in Raft's progress). A follower is alive if it has written entries that are newer than its last response to the probe. Otherwise, the watched members' connection gauges are used ({@code etcd_network_active_peers}). From etcd 3.5.0 to 3.7.1, that gauge stays at 1 for minutes when packets are dropped silently, so a 1 is ignored if the member lags.
+ * <p>The best source is the leader, which tracks the last entry that each follower wrote ({@code
+ * match} in Raft's progress). A follower is alive if it has written entries that are newer than its
+ * last response to the probe. Otherwise, the watched members' connection gauges are used ({@code
+ * etcd_network_active_peers}). From etcd 3.5.0 to 3.7.1, that gauge stays at 1 for minutes when
+ * packets are dropped silently, so a 1 is ignored if the member lags.
  */
 public enum PeerReachability {
-  /**
-   * Other members can reach the member.
-   */
+  /** Other members can reach the member. */
   REACHED,
-  /**
-   * No watched member can reach the member.
-   */
+  /** No watched member can reach the member. */
   UNREACHED,
-  /**
-   * No watched member has data about the member.
-   */
+  /** No watched member has data about the member. */
   UNKNOWN;
 
   /**
-   * Returns the reachability of a watched member, based on the other members' responses since it stopped responding.
+   * Returns the reachability of a watched member, based on the other members' responses since it
+   * stopped responding.
    */
   public static PeerReachability of(MemberWindow member, ClusterWindow cluster) {
     long silent = Lookback.failing(member.raft(), cluster.nowNanos());
@@ -73,7 +72,9 @@ public enum PeerReachability {
   }
 
   /**
-   * Returns whether the quorum has worked since this member stopped responding. Either another member completed a request that needs a quorum, or the leader committed entries. The second check also works if the probe has no permissions.
+   * Returns whether the quorum has worked since this member stopped responding. Either another
+   * member completed a request that needs a quorum, or the leader committed entries. The second
+   * check also works if the probe has no permissions.
    */
   public static boolean quorumWorksWithout(MemberWindow member, ClusterWindow cluster) {
     return quorumWorks(cluster, since(member, cluster));
@@ -134,7 +135,8 @@ public enum PeerReachability {
    *
    * @param writes whether the member has written an entry that is newer than its last response
    * @param behind whether the member lacks committed entries
-   * @param stillSince the time since which its last written entry has not changed, on the monotonic clock
+   * @param stillSince the time since which its last written entry has not changed, on the monotonic
+   *     clock
    */
   private record Progress(boolean writes, boolean behind, long stillSince) {
 
@@ -180,7 +182,8 @@ public enum PeerReachability {
   }
 
   /**
-   * Returns the connection gauge for a peer from the latest metrics, or null if they were requested before {@code since}.
+   * Returns the connection gauge for a peer from the latest metrics, or null if they were requested
+   * before {@code since}.
    */
   private static @Nullable Double connections(MemberWindow from, String to, long since) {
     if (from.metrics().isEmpty()) {

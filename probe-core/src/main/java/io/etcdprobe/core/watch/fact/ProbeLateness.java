@@ -7,7 +7,8 @@ import io.etcdprobe.core.watch.window.ProbeDelay;
 import java.util.List;
 
 /**
- * The periods in which the probe itself was delayed. A response that the probe read late says nothing about the member. This class is the only place that decides whether that happened.
+ * The periods in which the probe itself was delayed. A response that the probe read late says
+ * nothing about the member. This class is the only place that decides whether that happened.
  *
  * @param delays the probe's recent delays, oldest first
  * @param nowNanos the time of the evaluation, on the monotonic clock
@@ -19,7 +20,8 @@ public record ProbeLateness(List<ProbeDelay> delays, long nowNanos) {
   }
 
   /**
-   * Returns whether the probe may have caused a wait, because it had a delay of at least half that length during the period.
+   * Returns whether the probe may have caused a wait, because it had a delay of at least half that
+   * length during the period.
    *
    * @param fromNanos the start of the period, on the monotonic clock like {@code toNanos}
    */
@@ -31,15 +33,14 @@ public record ProbeLateness(List<ProbeDelay> delays, long nowNanos) {
                 && toNanos - delay.startNanos() >= 0);
   }
 
-  /**
-   * Returns whether the probe's own delay may explain the duration of a request.
-   */
+  /** Returns whether the probe's own delay may explain the duration of a request. */
   public boolean explains(ReadResult<?> request) {
     return explains(request.startNanos(), request.endNanos(), request.nanos());
   }
 
   /**
-   * Returns whether a probe delay near the given time may explain a wait. Use this for short waits, because a busy machine also delays probe threads whose delays are not measured.
+   * Returns whether a probe delay near the given time may explain a wait. Use this for short waits,
+   * because a busy machine also delays probe threads whose delays are not measured.
    */
   public boolean explainsAround(long atNanos, long waitNanos) {
     return explains(
@@ -48,16 +49,12 @@ public record ProbeLateness(List<ProbeDelay> delays, long nowNanos) {
         waitNanos);
   }
 
-  /**
-   * Calls {@link #explainsAround} with the current time.
-   */
+  /** Calls {@link #explainsAround} with the current time. */
   public boolean recentlyExplains(long waitNanos) {
     return explainsAround(nowNanos, waitNanos);
   }
 
-  /**
-   * Returns the probe's longest recent delay in nanoseconds, or 0 if there is none.
-   */
+  /** Returns the probe's longest recent delay in nanoseconds, or 0 if there is none. */
   public long longestRecentNanos() {
     return delays.stream()
         .filter(delay -> nowNanos - delay.endNanos() <= Thresholds.RESPONSE_WINDOW_NANOS)

@@ -7,11 +7,13 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 
 /**
- * The number of voting members that are serving, and how many of them the cluster can lose. A member counts as a voter as soon as it is added, even if it was never started.
+ * The number of voting members that are serving, and how many of them the cluster can lose. A
+ * member counts as a voter as soon as it is added, even if it was never started.
  *
  * @param voters the number of voting members; only the watched ones if the cluster size is unknown
  * @param needed the quorum size
- * @param serving the number of voters that respond to the probe or to their peers and write committed entries
+ * @param serving the number of voters that respond to the probe or to their peers and write
+ *     committed entries
  * @param known whether the cluster size is known
  */
 public record Quorum(int voters, int needed, int serving, boolean known) {
@@ -47,19 +49,18 @@ public record Quorum(int voters, int needed, int serving, boolean known) {
   }
 
   private static boolean writes(String id, ClusterWindow cluster) {
-    return LaggingMembers.sender(id, cluster).isEmpty() && !LaggingMembers.standsStill(id, cluster);
+    return LaggingMembers.sender(id, cluster).isEmpty() && !LaggingMembers.isStuck(id, cluster);
   }
 
   /**
-   * Returns the number of serving voters that can fail before writes stop. A value below 0 means that writes have already stopped. With one or two members, it is never above 0.
+   * Returns the number of serving voters that can fail before writes stop. A value below 0 means
+   * that writes have already stopped. With one or two members, it is never above 0.
    */
   public int margin() {
     return serving - needed;
   }
 
-  /**
-   * Describes the quorum, for example {@code 2 of 3 members are available (quorum is 2)}.
-   */
+  /** Describes the quorum, for example {@code 2 of 3 members are available (quorum is 2)}. */
   public String text() {
     return known
         ? "%s of %s members are available (quorum is %s)".formatted(serving, voters, needed)

@@ -10,12 +10,16 @@ import java.util.Optional;
 /**
  * Forecasts when a database will reach its quota at its current growth rate.
  *
- * <p>Each new revision of a key uses space until compaction removes the old ones. The Kubernetes API server compacts every five minutes and keeps the revisions of the last five to ten minutes. Growth alone is therefore not dangerous. A forecast is made in three cases:
+ * <p>Each new revision of a key uses space until compaction removes the old ones. The Kubernetes
+ * API server compacts every five minutes and keeps the revisions of the last five to ten minutes.
+ * Growth alone is therefore not dangerous. A forecast is made in three cases:
  *
  * <ul>
- * <li>The database will be full before compaction helps, which is within five minutes of the last compaction or ten minutes of the start of the growth. The observed growth must have used at least 5% of the free space.
- * <li>The database has grown for eleven minutes, and no compaction has freed anything.
- * <li>Compaction frees space, but the size after each compaction keeps rising.
+ *   <li>The database will be full before compaction helps, which is within five minutes of the last
+ *       compaction or ten minutes of the start of the growth. The observed growth must have used at
+ *       least 5% of the free space.
+ *   <li>The database has grown for eleven minutes, and no compaction has freed anything.
+ *   <li>Compaction frees space, but the size after each compaction keeps rising.
  * </ul>
  *
  * <p>One-off growth, such as a snapshot from the leader or a single import, gives no forecast.
@@ -29,13 +33,12 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
   private static final long MINUTE = 60 * Lookback.SECOND;
 
   /**
-   * A forecast matters only if the quota is reached within this time, as in the etcd mixin (etcdExcessiveDatabaseGrowth).
+   * A forecast matters only if the quota is reached within this time, as in the etcd mixin
+   * (etcdExcessiveDatabaseGrowth).
    */
   public static final double HORIZON_SECONDS = 4 * 3600;
 
-  /**
-   * The key of {@link #bytesPerSecond} in the evidence of a finding.
-   */
+  /** The key of {@link #bytesPerSecond} in the evidence of a finding. */
   public static final String GROWTH_KEY = "growth_bytes_per_second";
 
   /**
@@ -43,24 +46,19 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
    */
   public static final long KEPT_NANOS = 21 * MINUTE;
 
-  /**
-   * After this much time of growth, a working compaction would have freed some space.
-   */
+  /** After this much time of growth, a working compaction would have freed some space. */
   private static final long NOT_COMPACTED_NANOS = 11 * MINUTE;
 
-  /**
-   * The time between compactions (--etcd-compaction-interval).
-   */
+  /** The time between compactions (--etcd-compaction-interval). */
   private static final double COMPACTED_SECONDS = 300;
 
   /**
-   * If the growth in the whole history is below this fraction of the free space, the quota is more than ten hours away.
+   * If the growth in the whole history is below this fraction of the free space, the quota is more
+   * than ten hours away.
    */
-  private static final double LEAST_PART = 0.03;
+  private static final double MIN_GROWTH_FRACTION = 0.03;
 
-  /**
-   * The windows in which to look for a steady growth rate, longest first.
-   */
+  /** The windows in which to look for a steady growth rate, longest first. */
   private static final long[] WINDOWS = {
     10 * MINUTE, 5 * MINUTE, 2 * MINUTE, MINUTE, MINUTE / 2, MINUTE / 4, 8 * Lookback.SECOND
   };
@@ -86,7 +84,7 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
     for (DatabaseSize size : sizes) {
       least = Math.min(least, size.inUseBytes());
     }
-    if (now.inUseBytes() - least <= LEAST_PART * free) {
+    if (now.inUseBytes() - least <= MIN_GROWTH_FRACTION * free) {
       return Optional.empty(); // the usual case
     }
     List<DatabaseSize> troughs = new ArrayList<>();
@@ -97,23 +95,24 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
     boolean begun = !compacted && low.nanos() - sizes.getFirst().nanos() > 0;
     boolean overdue = growing > 1.1e9 * COMPACTED_SECONDS;
     for (long window : WINDOWS) {
-      double pace = window > growing ? 0 : steadyPace(sizes, now.nanos() - window);
+      double rate = window > growing ? 0 : steadyRate(sizes, now.nanos() - window);
       // A compaction keeps everything written since the previous one. A database smaller than that
       // amount at this rate has only just started to grow.
-      boolean young = !compacted && low.inUseBytes() < pace * COMPACTED_SECONDS;
+      boolean young = !compacted && low.inUseBytes() < rate * COMPACTED_SECONDS;
       double helpsAfter = begun || overdue || young ? 2 * COMPACTED_SECONDS : COMPACTED_SECONDS;
       boolean soon =
-          quotaBytes - low.inUseBytes() < pace * helpsAfter
-              && pace * window / 1e9 >= Thresholds.GROWTH_SHARE * free;
-      if (pace > 0 && (soon || (growing >= NOT_COMPACTED_NANOS && window == WINDOWS[0]))) {
-        return Optional.of(new QuotaForecast(free / pace, pace, window));
+          quotaBytes - low.inUseBytes() < rate * helpsAfter
+              && rate * window / 1e9 >= Thresholds.GROWTH_SHARE * free;
+      if (rate > 0 && (soon || (growing >= NOT_COMPACTED_NANOS && window == WINDOWS[0]))) {
+        return Optional.of(new QuotaForecast(free / rate, rate, window));
       }
     }
     return despiteCompaction(troughs, free);
   }
 
   /**
-   * Adds the size in use after each compaction to {@code troughs}, keeping only a rising sequence. The last entry is the start of the current growth.
+   * Adds the size in use after each compaction to {@code troughs}, keeping only a rising sequence.
+   * The last entry is the start of the current growth.
    *
    * @return whether any compaction was seen
    */
@@ -150,9 +149,10 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
   }
 
   /**
-   * Returns the mean growth in bytes per second, or 0 if the growth was not steady or there are too few samples.
+   * Returns the mean growth in bytes per second, or 0 if the growth was not steady or there are too
+   * few samples.
    */
-  private static double steadyPace(List<DatabaseSize> sizes, long from) {
+  private static double steadyRate(List<DatabaseSize> sizes, long from) {
     long to = sizes.getLast().nanos();
     if (sizes.stream().filter(size -> size.nanos() - from >= 0).count() < ENOUGH_SIZES) {
       return 0;
@@ -170,9 +170,7 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
     return grown / ((to - from) / 1e9);
   }
 
-  /**
-   * Returns the interpolated size at the given time.
-   */
+  /** Returns the interpolated size at the given time. */
   private static double at(List<DatabaseSize> sizes, long nanos) {
     DatabaseSize before = sizes.getFirst();
     for (DatabaseSize size : sizes) {
@@ -187,7 +185,8 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
   }
 
   /**
-   * Returns a forecast from the sizes after the last three compactions, using the lower of the two growth rates between them.
+   * Returns a forecast from the sizes after the last three compactions, using the lower of the two
+   * growth rates between them.
    */
   private static Optional<QuotaForecast> despiteCompaction(
       List<DatabaseSize> troughs, double free) {
@@ -195,17 +194,17 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
     if (last < 2) {
       return Optional.empty();
     }
-    double pace =
+    double rate =
         Math.min(
-            pace(troughs.get(last - 2), troughs.get(last - 1)),
-            pace(troughs.get(last - 1), troughs.get(last)));
+            rate(troughs.get(last - 2), troughs.get(last - 1)),
+            rate(troughs.get(last - 1), troughs.get(last)));
     long over = troughs.get(last).nanos() - troughs.get(last - 2).nanos();
     return over < 2 * COMPACTED_SECONDS * 0.8e9
         ? Optional.empty()
-        : Optional.of(new QuotaForecast(free / pace, pace, over));
+        : Optional.of(new QuotaForecast(free / rate, rate, over));
   }
 
-  private static double pace(DatabaseSize from, DatabaseSize to) {
+  private static double rate(DatabaseSize from, DatabaseSize to) {
     return (to.inUseBytes() - from.inUseBytes()) / ((to.nanos() - from.nanos()) / 1e9);
   }
 }

@@ -18,19 +18,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the active alarms of a cluster. Some etcd releases require the root user to list alarms, so each member's status and writes that an alarm rejected are also checked.
+ * Collects the active alarms of a cluster. Some etcd releases require the root user to list alarms,
+ * so each member's status and writes that an alarm rejected are also checked.
  */
 public final class RaisedAlarms {
 
   /**
-   * Matches an alarm in the errors of a status response, where etcd's maintenance.go adds it as text.
+   * Matches an alarm in the errors of a status response, where etcd's maintenance.go adds it as
+   * text.
    */
   private static final Pattern ALARM = Pattern.compile("memberID:(\\d{1,20})\\s+alarm:([A-Z]+)");
 
   private RaisedAlarms() {}
 
   /**
-   * Returns the active alarms, each with the name of the request that revealed it. An alarm's member ID is empty if only a rejected write revealed it.
+   * Returns the active alarms, each with the name of the request that revealed it. An alarm's
+   * member ID is empty if only a rejected write revealed it.
    */
   public static Map<Alarm, String> of(ClusterWindow window) {
     Map<Alarm, String> alarms = new LinkedHashMap<>();
@@ -70,7 +73,8 @@ public final class RaisedAlarms {
   }
 
   /**
-   * Returns whether a write succeeded after the status was read. The status may be stale, because it is requested rarely.
+   * Returns whether a write succeeded after the status was read. The status may be stale, because
+   * it is requested rarely.
    */
   private static boolean writes(ClusterWindow window, ReadResult<StatusReading> status) {
     return window.members().stream()
@@ -78,9 +82,7 @@ public final class RaisedAlarms {
         .anyMatch(put -> put.ok() && put.startNanos() - status.endNanos() > 0);
   }
 
-  /**
-   * Returns the type of the alarm that blocked the member's latest write, or null if none did.
-   */
+  /** Returns the type of the alarm that blocked the member's latest write, or null if none did. */
   private static @Nullable String refusedBy(MemberWindow member, ClusterWindow window) {
     ReadResult<Long> last =
         member.canary().puts().isEmpty() ? null : member.canary().puts().getLast();

@@ -11,35 +11,39 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 
 /**
- * Measures how long a member has kept the probe's test requests waiting, which is also how long its other clients wait. A member that refuses connections causes no wait, because clients immediately try another member.
+ * Measures how long a member has kept the probe's test requests waiting, which is also how long its
+ * other clients wait. A member that refuses connections causes no wait, because clients immediately
+ * try another member.
  */
 public final class RequestWait {
 
   /**
-   * A wait is detected up to two seconds late. It takes up to one second until the next test write, and another until the next evaluation.
+   * A wait is detected up to two seconds late. It takes up to one second until the next test write,
+   * and another until the next evaluation.
    */
   private static final long UNSEEN_NANOS = 2 * Lookback.SECOND;
 
   /**
-   * A tolerance, because an evaluation that is scheduled exactly at a limit may measure slightly less than the limit.
+   * A tolerance, because an evaluation that is scheduled exactly at a limit may measure slightly
+   * less than the limit.
    */
   private static final long JITTER_NANOS = Lookback.SECOND / 10;
 
   /**
-   * The threshold for a critical wait. It is chosen so that the report comes halfway to the loss of a Kubernetes lease.
+   * The threshold for a critical wait. It is chosen so that the report comes halfway to the loss of
+   * a Kubernetes lease.
    */
   private static final long CRITICAL_NANOS =
       ClientDeadlines.LEASE_NANOS / 2 - UNSEEN_NANOS - JITTER_NANOS;
 
-  /**
-   * The threshold for a warning. The Kubernetes objective for p99 write latency is one second.
-   */
+  /** The threshold for a warning. The Kubernetes objective for p99 write latency is one second. */
   private static final long WARNING_NANOS = Lookback.SECOND - JITTER_NANOS;
 
   private RequestWait() {}
 
   /**
-   * Returns the severity of an ongoing wait, or {@code INFO} if there is no wait or only a short one.
+   * Returns the severity of an ongoing wait, or {@code INFO} if there is no wait or only a short
+   * one.
    */
   public static Severity severity(long nanos) {
     return nanos >= CRITICAL_NANOS
@@ -48,7 +52,9 @@ public final class RequestWait {
   }
 
   /**
-   * Returns how long test writes or linearizable reads through a member have been waiting, in nanoseconds. Returns 0 for a learner, which serves neither, and if the probe itself was delayed.
+   * Returns how long test writes or linearizable reads through a member have been waiting, in
+   * nanoseconds. Returns 0 for a learner, which serves neither, and if the probe itself was
+   * delayed.
    */
   static long nanos(MemberWindow member, ClusterWindow cluster) {
     long now = cluster.nowNanos();
@@ -72,9 +78,7 @@ public final class RequestWait {
     return failing + inProgressNanos;
   }
 
-  /**
-   * Returns whether the request timed out, or the member could not get it committed.
-   */
+  /** Returns whether the request timed out, or the member could not get it committed. */
   private static boolean waited(ReadResult<Long> result) {
     ReadError error = result.error();
     return error != null

@@ -11,13 +11,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects the recent requests to a member over all connections, with their response delays.
- */
+/** Collects the recent requests to a member over all connections, with their response delays. */
 final class ResponseTimes {
 
   /**
-   * The connection that carries a request. A lost packet delays all requests on the same connection.
+   * The connection that carries a request. A lost packet delays all requests on the same
+   * connection.
    */
   enum Connection {
     RAFT,
@@ -39,29 +38,19 @@ final class ResponseTimes {
       End end,
       long lateNanos) {}
 
-  /**
-   * The outcome of a request.
-   */
+  /** The outcome of a request. */
   enum End {
-    /**
-     * The process responded, possibly with an error.
-     */
+    /** The process responded, possibly with an error. */
     ANSWERED,
-    /**
-     * The request timed out.
-     */
+    /** The request timed out. */
     SILENT,
-    /**
-     * The process was not running, or the connection broke.
-     */
+    /** The process was not running, or the connection broke. */
     GONE
   }
 
   private ResponseTimes() {}
 
-  /**
-   * Returns all requests to a member, sorted by end time.
-   */
+  /** Returns all requests to a member, sorted by end time. */
   static List<Request> of(MemberWindow member) {
     List<Request> requests = unsorted(member);
     requests.sort(
@@ -123,9 +112,7 @@ final class ResponseTimes {
     };
   }
 
-  /**
-   * Returns the number of distinct connections that the requests used.
-   */
+  /** Returns the number of distinct connections that the requests used. */
   static int connections(List<Request> requests) {
     Set<Connection> connections = EnumSet.noneOf(Connection.class);
     requests.forEach(request -> connections.add(request.connection));
@@ -133,7 +120,8 @@ final class ResponseTimes {
   }
 
   /**
-   * Returns whether any request that needs neither the disk nor a quorum took at least {@code nanos}. This is a cheap precheck.
+   * Returns whether any request that needs neither the disk nor a quorum took at least {@code
+   * nanos}. This is a cheap precheck.
    */
   static boolean anyLate(MemberWindow member, long nanos) {
     return (member.live() && anyLate(member.raft(), nanos))

@@ -7,26 +7,25 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Detects packet loss from request latencies. A lost packet is retransmitted after 200ms or more (tcp.h, TCP_RTO_MIN) and blocks its whole connection, while earlier and later requests are fast.
+ * Detects packet loss from request latencies. A lost packet is retransmitted after 200ms or more
+ * (tcp.h, TCP_RTO_MIN) and blocks its whole connection, while earlier and later requests are fast.
  */
 public final class Retransmissions {
 
-  /**
-   * Slightly less than TCP's minimum retransmission timeout.
-   */
-  public static final long RESENT_NANOS = 180_000_000;
+  /** Slightly less than TCP's minimum retransmission timeout. */
+  public static final long RETRANSMIT_NANOS = 180_000_000;
 
   private Retransmissions() {}
 
-  /**
-   * Returns whether a request succeeded but took at least {@code lateNanos}.
-   */
+  /** Returns whether a request succeeded but took at least {@code lateNanos}. */
   public static boolean late(ReadResult<?> request, long lateNanos) {
     return request.ok() && request.nanos() >= lateNanos;
   }
 
   /**
-   * Returns whether the latencies of the newer half of the reads vary widely. On a long link, all reads take about the same time. On a link with 10% loss or more, retransmissions block other packets, so most reads are slow by different amounts.
+   * Returns whether the latencies of the newer half of the reads vary widely. On a long link, all
+   * reads take about the same time. On a link with 10% loss or more, retransmissions block other
+   * packets, so most reads are slow by different amounts.
    */
   public static boolean uneven(List<ReadResult<Long>> reads) {
     long[] times =
@@ -37,11 +36,12 @@ public final class Retransmissions {
             .toArray();
     return times.length > 1
         && times[times.length - 1] >= Thresholds.OUTLIER_FACTOR * times[0]
-        && times[times.length - 1] - times[0] >= RESENT_NANOS;
+        && times[times.length - 1] - times[0] >= RETRANSMIT_NANOS;
   }
 
   /**
-   * Returns whether requests were late on at least three separate occasions, but fewer than 75% of them were late.
+   * Returns whether requests were late on at least three separate occasions, but fewer than 75% of
+   * them were late.
    */
   public static boolean some(List<ReadResult<Long>> requests, long lateNanos) {
     long late = requests.stream().filter(request -> late(request, lateNanos)).count();
@@ -50,7 +50,8 @@ public final class Retransmissions {
   }
 
   /**
-   * Counts the separate runs of late requests. Requests that are all delayed at once or for one continuous period count only once, because that pattern is not packet loss.
+   * Counts the separate runs of late requests. Requests that are all delayed at once or for one
+   * continuous period count only once, because that pattern is not packet loss.
    */
   private static int moments(List<ReadResult<Long>> requests, long lateNanos) {
     List<ReadResult<Long>> answered =
@@ -59,16 +60,16 @@ public final class Retransmissions {
             .sorted(Comparator.comparingLong(ReadResult::endNanos))
             .toList();
     int moments = 0;
-    boolean quick = true;
+    boolean fast = true;
     long late = 0;
     for (ReadResult<Long> request : answered) {
       if (!late(request, lateNanos)) {
-        quick = true;
+        fast = true;
         continue;
       }
       boolean apart = late == 0 || request.endNanos() - late >= Lookback.SECOND / 2;
-      moments += quick && apart ? 1 : 0;
-      quick = false;
+      moments += fast && apart ? 1 : 0;
+      fast = false;
       late = request.endNanos();
     }
     return moments;

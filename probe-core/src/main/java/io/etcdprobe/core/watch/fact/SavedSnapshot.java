@@ -8,7 +8,9 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.Optional;
 
 /**
- * The period in which clients downloaded a member's whole database ({@code etcdctl snapshot save}). It is derived from the count of sent messages, so a snapshot whose client has stopped reading does not count as running.
+ * The period in which clients downloaded a member's whole database ({@code etcdctl snapshot save}).
+ * It is derived from the count of sent messages, so a snapshot whose client has stopped reading
+ * does not count as running.
  *
  * @param fromNanos the earliest possible time of the first message, on the monotonic clock
  * @param toNanos the latest possible time of the last message
@@ -16,12 +18,14 @@ import java.util.Optional;
 public record SavedSnapshot(long fromNanos, long toNanos) {
 
   /**
-   * The longest delay until the client's data reaches the disk. The kernel starts writeback after 30s (vm.dirty_expire_centisecs).
+   * The longest delay until the client's data reaches the disk. The kernel starts writeback after
+   * 30s (vm.dirty_expire_centisecs).
    */
   public static final long FLUSHED_NANOS = 30 * Lookback.SECOND;
 
   /**
-   * Returns the latest snapshot download in the member's readings. Downloads that closely follow each other count as one.
+   * Returns the latest snapshot download in the member's readings. Downloads that closely follow
+   * each other count as one.
    */
   public static Optional<SavedSnapshot> latest(MemberWindow member) {
     SavedSnapshot latest = null;
@@ -47,9 +51,7 @@ public record SavedSnapshot(long fromNanos, long toNanos) {
     return Optional.ofNullable(latest);
   }
 
-  /**
-   * Returns whether this snapshot may have caused an event that started at the given time.
-   */
+  /** Returns whether this snapshot may have caused an event that started at the given time. */
   public boolean explains(long beganNanos) {
     return beganNanos - fromNanos >= 0 && beganNanos - toNanos <= FLUSHED_NANOS;
   }

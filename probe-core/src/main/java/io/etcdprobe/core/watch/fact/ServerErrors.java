@@ -10,15 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Counts the requests that failed because of the server, not the client.
- */
+/** Counts the requests that failed because of the server, not the client. */
 public final class ServerErrors {
 
   /**
-   * The gRPC status codes that etcd's alert treats as server errors. ResourceExhausted is omitted, because it means an exhausted quota, which has its own finding.
+   * The gRPC status codes that etcd's alert treats as server errors. ResourceExhausted is omitted,
+   * because it means an exhausted quota, which has its own finding.
    */
-  private static final Set<String> OF_THE_SERVER =
+  private static final Set<String> SERVER_ERROR_CODES =
       Set.of(
           "Unknown",
           "FailedPrecondition",
@@ -29,19 +28,15 @@ public final class ServerErrors {
 
   private ServerErrors() {}
 
-  /**
-   * Returns the number of server errors, given the request counts by status code.
-   */
+  /** Returns the number of server errors, given the request counts by status code. */
   public static double count(Map<String, Double> growth) {
     return growth.entrySet().stream()
-        .filter(code -> OF_THE_SERVER.contains(code.getKey()))
+        .filter(code -> SERVER_ERROR_CODES.contains(code.getKey()))
         .mapToDouble(Map.Entry::getValue)
         .sum();
   }
 
-  /**
-   * Returns whether a proposal failed or a request got a server error during the window.
-   */
+  /** Returns whether a proposal failed or a request got a server error during the window. */
   public static boolean any(MemberWindow member, ClusterWindow cluster) {
     List<MetricsReading> readings =
         Lookback.answers(member.metrics(), cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS);

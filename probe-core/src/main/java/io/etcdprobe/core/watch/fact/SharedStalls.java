@@ -19,11 +19,23 @@ import java.util.Set;
 /**
  * Simultaneous stalls of several members that have a common cause.
  *
- * <p>The end of a stall is known only to lie between the request for one metrics reading and the response to the next. A cause that blocks several disks at once also releases them at once. So stalls count as simultaneous if all their possible end periods overlap.
+ * <p>The end of a stall is known only to lie between the request for one metrics reading and the
+ * response to the next. A cause that blocks several disks at once also releases them at once. So
+ * stalls count as simultaneous if all their possible end periods overlap.
  *
- * <p>That alone proves little, because members that stall every few seconds overlap by chance, especially if the periods are wide. If two members stalled independently, the expected number of overlaps would be the sum, over all pairs of their stalls, of the fraction of time that the two periods cover. The overlaps are significant if that many or more have a probability of at most 1% (Poisson). With one reading per second for five minutes, one overlap is enough if the members had no other stalls. Two members that stall ten times each need eight overlaps. An overlap of three members counts twice, because two members joined the first.
+ * <p>That alone proves little, because members that stall every few seconds overlap by chance,
+ * especially if the periods are wide. If two members stalled independently, the expected number of
+ * overlaps would be the sum, over all pairs of their stalls, of the fraction of time that the two
+ * periods cover. The overlaps are significant if that many or more have a probability of at most 1%
+ * (Poisson). With one reading per second for five minutes, one overlap is enough if the members had
+ * no other stalls. Two members that stall ten times each need eight overlaps. An overlap of three
+ * members counts twice, because two members joined the first.
  *
- * <p>A long observation time is misleading if stalls come in bursts. During one burst of writes, the stalls of two disks often overlap, and the idle minutes around it make that look unlikely. So the test is repeated for the last minute only, where only pairs that did not overlap count toward the expected number. A stall is ignored if its own written bytes explain half of it at 10 MB/s, because every member writes the same entries.
+ * <p>A long observation time is misleading if stalls come in bursts. During one burst of writes,
+ * the stalls of two disks often overlap, and the idle minutes around it make that look unlikely. So
+ * the test is repeated for the last minute only, where only pairs that did not overlap count toward
+ * the expected number. A stall is ignored if its own written bytes explain half of it at 10 MB/s,
+ * because every member writes the same entries.
  *
  * @param lately the overlaps that are recent enough to be reported, oldest first
  * @param all the number of overlaps in the last day, including the latest
@@ -31,14 +43,10 @@ import java.util.Set;
  */
 public record SharedStalls(List<Meeting> lately, int all, double byChance) {
 
-  /**
-   * A tolerance, because each of two members may end a shared stall slightly early or late.
-   */
+  /** A tolerance, because each of two members may end a shared stall slightly early or late. */
   private static final long SLACK_NANOS = 2 * Thresholds.TOGETHER_NANOS;
 
-  /**
-   * One member's part of a shared stall.
-   */
+  /** One member's part of a shared stall. */
   public record Share(MemberWindow member, WalStall stall) {}
 
   /**
@@ -55,7 +63,8 @@ public record SharedStalls(List<Meeting> lately, int all, double byChance) {
   }
 
   /**
-   * Returns the cluster's shared stalls if they are unlikely to be a coincidence. Usually there are none.
+   * Returns the cluster's shared stalls if they are unlikely to be a coincidence. Usually there are
+   * none.
    */
   static SharedStalls of(List<MemberFacts> members, ClusterWindow cluster) {
     SharedStalls none = new SharedStalls(List.of(), 0, 0);
@@ -80,7 +89,7 @@ public record SharedStalls(List<Meeting> lately, int all, double byChance) {
         Math.max(Thresholds.LONG_WINDOW_NANOS, cluster.nowNanos() - since(shares, cluster));
     double expected = expected(shares, watched);
     if (byChance(joined(meetings), expected) > Thresholds.BY_CHANCE
-        || !believedOfAMinute(shares, cluster)) {
+        || !significantInLastMinute(shares, cluster)) {
       return none;
     }
     List<Meeting> now = new ArrayList<>(meetings);
@@ -99,9 +108,7 @@ public record SharedStalls(List<Meeting> lately, int all, double byChance) {
         .anyMatch(share -> share.member().is(member) && share.stall().atNanos() == step.toNanos());
   }
 
-  /**
-   * Returns whether a stall of the low-rate disk probe is a shared stall.
-   */
+  /** Returns whether a stall of the low-rate disk probe is a shared stall. */
   public boolean has(MemberWindow member, Stall stall, ClusterWindow cluster) {
     long from = cluster.nanosAt(stall.at());
     for (Meeting meeting : lately) {
@@ -126,10 +133,10 @@ public record SharedStalls(List<Meeting> lately, int all, double byChance) {
     return far
         || (!Defragmentation.overlaps(
                 facts.defragmentations(), stall.afterNanos() - stall.nanos(), stall.atNanos())
-            && !ofItsBytes(member, stall));
+            && !explainedByWrittenBytes(member, stall));
   }
 
-  private static boolean ofItsBytes(MemberWindow member, WalStall stall) {
+  private static boolean explainedByWrittenBytes(MemberWindow member, WalStall stall) {
     MetricsReading before = null;
     for (ReadResult<MetricsReading> outcome : member.metrics()) {
       MetricsReading reading = outcome.answer();
@@ -161,7 +168,8 @@ public record SharedStalls(List<Meeting> lately, int all, double byChance) {
   }
 
   /**
-   * Groups the first stall with the first stall of each other member that overlaps all stalls in the group.
+   * Groups the first stall with the first stall of each other member that overlaps all stalls in
+   * the group.
    */
   private static Meeting meeting(List<Share> ascending) {
     List<Share> found = new ArrayList<>();
@@ -210,7 +218,7 @@ public record SharedStalls(List<Meeting> lately, int all, double byChance) {
         + 2.0 * SLACK_NANOS;
   }
 
-  private static boolean believedOfAMinute(List<Share> shares, ClusterWindow cluster) {
+  private static boolean significantInLastMinute(List<Share> shares, ClusterWindow cluster) {
     List<Share> last = new ArrayList<>(shares);
     last.removeIf(share -> !recent(share.stall(), cluster, Thresholds.LONG_WINDOW_NANOS));
     List<Meeting> meetings = meetings(last);
@@ -222,9 +230,7 @@ public record SharedStalls(List<Meeting> lately, int all, double byChance) {
     return byChance(joined(meetings), unpaired) <= Thresholds.BY_CHANCE;
   }
 
-  /**
-   * Returns the earliest known start of the observation.
-   */
+  /** Returns the earliest known start of the observation. */
   private static long since(List<Share> shares, ClusterWindow cluster) {
     long since = cluster.nowNanos();
     for (Share share : shares) {

@@ -9,13 +9,20 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.MemberWindow;
 
 /**
- * Rates the stalls of a member's Raft loop, whether they come from a slow fdatasync, a paused process or CPU starvation. The severity depends on the duration and the member's role, not on the cause.
+ * Rates the stalls of a member's Raft loop, whether they come from a slow fdatasync, a paused
+ * process or CPU starvation. The severity depends on the duration and the member's role, not on the
+ * cause.
  *
- * <p>A leader stall of the election timeout minus one heartbeat interval can trigger an election (raft.go, tickElection and resetRandomizedElectionTimeout). It is critical unless the timing is only assumed. Half of that duration is a warning. Two stalls longer than two heartbeat intervals are also a warning, because they always make heartbeats late (server/etcdserver/raft.go, TimeoutDetector). A single such stall is a notice.
+ * <p>A leader stall of the election timeout minus one heartbeat interval can trigger an election
+ * (raft.go, tickElection and resetRandomizedElectionTimeout). It is critical unless the timing is
+ * only assumed. Half of that duration is a warning. Two stalls longer than two heartbeat intervals
+ * are also a warning, because they always make heartbeats late (server/etcdserver/raft.go,
+ * TimeoutDetector). A single such stall is a notice.
  *
  * @param lateSeconds two heartbeat intervals
  * @param riskSeconds the election timeout minus one heartbeat interval
- * @param surelySeconds equal to {@code riskSeconds}, or longer if the timing is only assumed ({@link MemberTiming#surelyAtRiskNanos})
+ * @param surelySeconds equal to {@code riskSeconds}, or longer if the timing is only assumed
+ *     ({@link MemberTiming#surelyAtRiskNanos})
  * @param otherVoters whether another member could take over the leadership
  */
 public record StallSeverity(
@@ -30,7 +37,8 @@ public record StallSeverity(
   public static final double NEARLY = 1 - Thresholds.SHORT_LENGTH_ERROR;
 
   /**
-   * A long stall whose measured duration is this fraction of the election threshold may have reached it.
+   * A long stall whose measured duration is this fraction of the election threshold may have
+   * reached it.
    */
   private static final double NEARLY_LONG = 1 - Thresholds.LENGTH_ERROR;
 
@@ -39,7 +47,8 @@ public record StallSeverity(
    *
    * @param longestSeconds the duration of the longest stall
    * @param count the number of stalls longer than two heartbeat intervals; see {@link #counts}
-   * @param led whether the member is the leader now, or was the leader during a {@link #risky} stall
+   * @param led whether the member is the leader now, or was the leader during a {@link #risky}
+   *     stall
    */
   public record Stalls(double longestSeconds, int count, boolean led) {}
 
@@ -54,29 +63,24 @@ public record StallSeverity(
   }
 
   /**
-   * Returns the minimum duration of a stall in seconds, which is slightly less than two heartbeat intervals.
+   * Returns the minimum duration of a stall in seconds, which is slightly less than two heartbeat
+   * intervals.
    */
   public double counts() {
     return lateSeconds * NEARLY;
   }
 
-  /**
-   * Returns whether a leader stall of this duration can trigger an election.
-   */
+  /** Returns whether a leader stall of this duration can trigger an election. */
   public boolean risky(double seconds) {
     return seconds >= riskSeconds * NEARLY_LONG;
   }
 
-  /**
-   * Returns whether the longest stall is long enough to be reported.
-   */
+  /** Returns whether the longest stall is long enough to be reported. */
   public boolean reportable(Stalls stalls) {
     return stalls.longestSeconds >= lateSeconds;
   }
 
-  /**
-   * Returns the severity of reportable stalls.
-   */
+  /** Returns the severity of reportable stalls. */
   public Severity severity(Stalls stalls) {
     boolean others = otherVoters == ClusterWindow.OtherVoters.SOME;
     if (stalls.longestSeconds >= surelySeconds * NEARLY_LONG && stalls.led && others) {
@@ -87,9 +91,7 @@ public record StallSeverity(
         : Severity.INFO;
   }
 
-  /**
-   * Describes the effect of the stalls, as a phrase to append after a comma.
-   */
+  /** Describes the effect of the stalls, as a phrase to append after a comma. */
   public String meaning(Stalls stalls) {
     return switch (otherVoters) {
       case NONE -> "and every write waited that long";

@@ -9,7 +9,8 @@ public final class TimingText {
   private TimingText() {}
 
   /**
-   * Returns a suffix that says that default timeouts are assumed, or an empty string if the timing is known.
+   * Returns a suffix that says that default timeouts are assumed, or an empty string if the timing
+   * is known.
    */
   public static String assumed(MemberWindow member, ClusterWindow cluster) {
     return cluster.knownTiming(member).assumed() ? " (assuming default timeouts)" : "";

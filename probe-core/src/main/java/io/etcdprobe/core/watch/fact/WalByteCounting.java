@@ -10,7 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How a member counts the bytes written to its WAL. etcd 3.4 and 3.5 count each byte twice, while 3.6 and later count it once (etcd pull request 14506). An unknown version is assumed to count twice, which errs on the side of allowing the disk less time.
+ * How a member counts the bytes written to its WAL. etcd 3.4 and 3.5 count each byte twice, while
+ * 3.6 and later count it once (etcd pull request 14506). An unknown version is assumed to count
+ * twice, which errs on the side of allowing the disk less time.
  */
 public enum WalByteCounting {
   ONCE,
@@ -19,9 +21,7 @@ public enum WalByteCounting {
 
   private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\..*");
 
-  /**
-   * Returns the counting mode for the version in the member's status, or else in its metrics.
-   */
+  /** Returns the counting mode for the version in the member's status, or else in its metrics. */
   public static WalByteCounting of(MemberWindow member) {
     StatusReading status = Lookback.last(member.status());
     if (status != null) {
@@ -33,9 +33,7 @@ public enum WalByteCounting {
     return versions.isEmpty() ? UNKNOWN : of(versions.keySet().iterator().next());
   }
 
-  /**
-   * Returns the counting mode of an etcd version.
-   */
+  /** Returns the counting mode of an etcd version. */
   public static WalByteCounting of(String version) {
     Matcher matcher = VERSION.matcher(version);
     if (!matcher.matches()) {
@@ -47,15 +45,14 @@ public enum WalByteCounting {
   }
 
   /**
-   * Returns the time in seconds that a healthy disk may need to write the given counter increase. etcd's hardware guide recommends 10 MB/s.
+   * Returns the time in seconds that a healthy disk may need to write the given counter increase.
+   * etcd's hardware guide recommends 10 MB/s.
    */
   public double transferSeconds(double grown) {
     return written(grown) / 10e6;
   }
 
-  /**
-   * Converts an increase of the counter to the number of bytes actually written.
-   */
+  /** Converts an increase of the counter to the number of bytes actually written. */
   public double written(double grown) {
     return switch (this) {
       case ONCE -> grown;

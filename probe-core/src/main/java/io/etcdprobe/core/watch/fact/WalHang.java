@@ -14,23 +14,33 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remotely detects a hung write to a member's WAL. An fdatasync is counted only when it ends, so a hung one does not appear in the histogram.
+ * Remotely detects a hung write to a member's WAL. An fdatasync is counted only when it ends, so a
+ * hung one does not appear in the histogram.
  *
- * <p>etcd's Raft loop writes and syncs the WAL before it advances its Raft state machine (server/etcdserver/raft.go, start; node.Advance). While a write hangs, the state machine still receives commits from other members, but {@code applied} in {@code raft.status} does not grow. This also holds for a leader that was replaced in the meantime. On a leader that cannot be replaced, accepted proposals stay unsynced.
+ * <p>etcd's Raft loop writes and syncs the WAL before it advances its Raft state machine
+ * (server/etcdserver/raft.go, start; node.Advance). While a write hangs, the state machine still
+ * receives commits from other members, but {@code applied} in {@code raft.status} does not grow.
+ * This also holds for a leader that was replaced in the meantime. On a leader that cannot be
+ * replaced, accepted proposals stay unsynced.
  *
- * <p>An idle member has nothing waiting, and a paused process does not respond, so neither counts as a hung disk. The loop also waits for applies while the member loads a snapshot, changes the membership or defragments. Nothing is reported in those cases.
+ * <p>An idle member has nothing waiting, and a paused process does not respond, so neither counts
+ * as a hung disk. The loop also waits for applies while the member loads a snapshot, changes the
+ * membership or defragments. Nothing is reported in those cases.
  */
 public final class WalHang {
 
   /**
-   * The shortest hang to report. It is the 1s polling interval minus the response time. A shorter hang has usually ended before it is seen, and its duration is then known.
+   * The shortest hang to report. It is the 1s polling interval minus the response time. A shorter
+   * hang has usually ended before it is seen, and its duration is then known.
    */
-  private static final long LEAST_NANOS = 9 * Lookback.SECOND / 10;
+  private static final long MIN_NANOS = 9 * Lookback.SECOND / 10;
 
   private WalHang() {}
 
   /**
-   * Returns the minimum time in nanoseconds for which a write has been hanging, or 0 if no hang is known. This needs two metrics readings without a completed fdatasync between them, and the later one must be taken during the hang.
+   * Returns the minimum time in nanoseconds for which a write has been hanging, or 0 if no hang is
+   * known. This needs two metrics readings without a completed fdatasync between them, and the
+   * later one must be taken during the hang.
    */
   public static long nanos(MemberFacts facts, ClusterWindow cluster) {
     MemberWindow member = facts.member();
@@ -39,27 +49,28 @@ public final class WalHang {
     if (last == null || facts.loadingSnapshot()) {
       return 0;
     }
-    long since = firstOfStandstill(member.metrics(), last);
+    long since = noProgressSince(member.metrics(), last);
     long requested = member.metrics().getLast().startNanos();
     long waiting = Math.max(entriesWait(member, now), proposalsWait(member.metrics(), since));
     long hanging = Math.min(waiting, requested - since);
     boolean meanwhile = requested - (now - waiting) > 0;
     return meanwhile
-            && hanging >= LEAST_NANOS
+            && hanging >= MIN_NANOS
             && !Defragmentation.overlaps(facts.defragmentations(), now - hanging, now)
         ? hanging
         : 0;
   }
 
   /**
-   * Returns the time of the earliest reading since which no fdatasync has completed and no entry has been applied.
+   * Returns the time of the earliest reading since which no fdatasync has completed and no entry
+   * has been applied.
    */
-  private static long firstOfStandstill(
+  private static long noProgressSince(
       List<ReadResult<MetricsReading>> readings, MetricsReading last) {
     long since = readings.getLast().endNanos();
     for (ReadResult<MetricsReading> outcome : readings.reversed()) {
       MetricsReading reading = outcome.answer();
-      if (reading == null || !standsStill(reading, last)) {
+      if (reading == null || !noProgress(reading, last)) {
         break;
       }
       since = outcome.endNanos();
@@ -67,7 +78,7 @@ public final class WalHang {
     return since;
   }
 
-  private static boolean standsStill(MetricsReading then, MetricsReading now) {
+  private static boolean noProgress(MetricsReading then, MetricsReading now) {
     Buckets before = then.histogram(EtcdMetric.WAL_FSYNC);
     Buckets after = now.histogram(EtcdMetric.WAL_FSYNC);
     return before != null
@@ -78,7 +89,8 @@ public final class WalHang {
   }
 
   /**
-   * Returns how long committed entries have waited for the Raft loop. Returns 0 if the member's responses were also slow.
+   * Returns how long committed entries have waited for the Raft loop. Returns 0 if the member's
+   * responses were also slow.
    */
   private static long entriesWait(MemberWindow member, long now) {
     RaftReading last = member.live() ? Lookback.fresh(member.raft(), now) : null;
@@ -105,7 +117,8 @@ public final class WalHang {
   }
 
   /**
-   * Returns how long a leader has had unsynced proposals. A proposal is pending once Raft has appended it to the log, and a leader must sync every proposal.
+   * Returns how long a leader has had unsynced proposals. A proposal is pending once Raft has
+   * appended it to the log, and a leader must sync every proposal.
    *
    * @param since the time of the earliest reading since which no fdatasync has completed
    */

@@ -13,23 +13,24 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 
-/**
- * Derives facts from the histogram of a member's WAL fdatasync calls.
- */
+/** Derives facts from the histogram of a member's WAL fdatasync calls. */
 public final class WalSyncs {
 
   /**
-   * The first bucket bound above 10ms, which is etcd's recommended limit for the fdatasync p99 (faq.md).
+   * The first bucket bound above 10ms, which is etcd's recommended limit for the fdatasync p99
+   * (faq.md).
    */
   public static final double SLOW_SECONDS = 0.016;
 
   /**
-   * The second bucket bound above 25ms, which is etcd's recommended limit for backend commits (faq.md).
+   * The second bucket bound above 25ms, which is etcd's recommended limit for backend commits
+   * (faq.md).
    */
   public static final double SLOW_COMMIT_SECONDS = 0.064;
 
   /**
-   * The number of polling intervals with commits but no fdatasync that proves that a member never syncs. An fdatasync and its commit may fall in adjacent intervals.
+   * The number of polling intervals with commits but no fdatasync that proves that a member never
+   * syncs. An fdatasync and its commit may fall in adjacent intervals.
    */
   private static final int ENOUGH_STEPS = 3;
 
@@ -87,7 +88,9 @@ public final class WalSyncs {
   }
 
   /**
-   * Returns whether the sidecar's own write shows that a member is waiting for its disk. Either that write is hanging now, or it hung for at least half of the member's current silence and half of each recent pause.
+   * Returns whether the sidecar's own write shows that a member is waiting for its disk. Either
+   * that write is hanging now, or it hung for at least half of the member's current silence and
+   * half of each recent pause.
    */
   static boolean blockedOnDisk(MemberWindow member, ClusterWindow cluster, List<Pause> pauses) {
     DiskProbeReport probe = member.local().probe();

@@ -17,28 +17,26 @@ import org.jspecify.annotations.Nullable;
  * @param name the cluster's name in the user's list
  * @param labels the cluster's labels in the user's list, by label name
  * @param report the latest report; null before the first one
- * @param trouble one sentence that explains why the cluster cannot be watched properly; empty if there is no problem
+ * @param trouble one sentence that explains why the cluster cannot be watched properly; empty if
+ *     there is no problem
  */
 public record ClusterState(
     String name, Map<String, String> labels, @Nullable WatchReport report, String trouble) {
 
-  /**
-   * Copies the labels and sorts them by name.
-   */
+  /** Copies the labels and sorts them by name. */
   public ClusterState {
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
   }
 
   /**
-   * Returns the status of the latest report, or {@link WatchStatus#UNKNOWN} before the first report.
+   * Returns the status of the latest report, or {@link WatchStatus#UNKNOWN} before the first
+   * report.
    */
   public WatchStatus status() {
     return report == null ? WatchStatus.UNKNOWN : report.status();
   }
 
-  /**
-   * Returns the worst finding that needs action.
-   */
+  /** Returns the worst finding that needs action. */
   public Optional<Finding> worst() {
     return report == null
         ? Optional.empty()
@@ -65,9 +63,7 @@ public record ClusterState(
     return (report == null ? WatchReport.unknown(now) : report).named(name, labels, trouble);
   }
 
-  /**
-   * Returns a copy with a different trouble text.
-   */
+  /** Returns a copy with a different trouble text. */
   ClusterState with(String otherTrouble) {
     return new ClusterState(name, labels, report, otherTrouble);
   }

@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The states of many clusters, most urgent first. An observed fault ranks above an unreachable cluster, because the latter may be a network problem or a retired cluster. With equal urgency, clusters that cannot be watched properly come first, and the rest are sorted by name.
+ * The states of many clusters, most urgent first. An observed fault ranks above an unreachable
+ * cluster, because the latter may be a network problem or a retired cluster. With equal urgency,
+ * clusters that cannot be watched properly come first, and the rest are sorted by name.
  *
  * @param time the wall-clock time of the report
  * @param clusters the clusters, each with a unique name
@@ -24,16 +26,12 @@ public record FleetReport(Instant time, List<ClusterState> clusters) {
           .thenComparing(cluster -> cluster.trouble().isEmpty())
           .thenComparing(ClusterState::name);
 
-  /**
-   * Copies the list.
-   */
+  /** Copies the list. */
   public FleetReport {
     clusters = List.copyOf(clusters);
   }
 
-  /**
-   * Ranks the clusters. If two clusters have the same cluster ID, both get a warning.
-   */
+  /** Ranks the clusters. If two clusters have the same cluster ID, both get a warning. */
   public static FleetReport of(Instant time, Collection<ClusterState> clusters) {
     Map<String, List<String>> names = new HashMap<>();
     for (ClusterState cluster : clusters) {
@@ -77,31 +75,26 @@ public record FleetReport(Instant time, List<ClusterState> clusters) {
   }
 
   /**
-   * Returns the status of the most urgent cluster, or {@link WatchStatus#UNKNOWN} if there are no clusters.
+   * Returns the status of the most urgent cluster, or {@link WatchStatus#UNKNOWN} if there are no
+   * clusters.
    */
   public WatchStatus status() {
     return clusters.isEmpty() ? WatchStatus.UNKNOWN : clusters.getFirst().status();
   }
 
-  /**
-   * Returns the number of clusters with the given status.
-   */
+  /** Returns the number of clusters with the given status. */
   public int count(WatchStatus status) {
     return (int) clusters.stream().filter(cluster -> cluster.status() == status).count();
   }
 
-  /**
-   * Returns the total number of watched members.
-   */
+  /** Returns the total number of watched members. */
   public int members() {
     return clusters.stream()
         .mapToInt(cluster -> cluster.report() == null ? 0 : cluster.report().members().size())
         .sum();
   }
 
-  /**
-   * Returns the cluster with the given name.
-   */
+  /** Returns the cluster with the given name. */
   public Optional<ClusterState> cluster(String name) {
     return clusters.stream().filter(cluster -> cluster.name().equals(name)).findFirst();
   }

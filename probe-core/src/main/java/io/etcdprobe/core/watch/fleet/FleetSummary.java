@@ -14,9 +14,7 @@ import java.util.List;
  */
 public record FleetSummary(Instant time, WatchStatus status, List<WatchReport> clusters) {
 
-  /**
-   * Converts a fleet report to its JSON representation.
-   */
+  /** Converts a fleet report to its JSON representation. */
   public static FleetSummary of(FleetReport report) {
     return new FleetSummary(
         report.time(),

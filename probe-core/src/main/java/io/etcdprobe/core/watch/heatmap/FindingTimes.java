@@ -17,14 +17,10 @@ import java.util.stream.Collectors;
  */
 public record FindingTimes(String member, Cause cause, Severity severity, List<Instant> starts) {
 
-  /**
-   * The maximum number of start times to list. The rest are only counted.
-   */
+  /** The maximum number of start times to list. The rest are only counted. */
   private static final int LISTED = 4;
 
-  /**
-   * Groups the heat map's findings by member and cause, in order of first occurrence.
-   */
+  /** Groups the heat map's findings by member and cause, in order of first occurrence. */
   public static List<FindingTimes> of(Heatmap map) {
     return map.pastFindings().stream()
         .collect(
@@ -51,7 +47,8 @@ public record FindingTimes(String member, Cause cause, Severity severity, List<I
   }
 
   /**
-   * Formats the start times in UTC, for example {@code at 13:31, 14:31, 15:31, 16:31 and 10 more times}.
+   * Formats the start times in UTC, for example {@code at 13:31, 14:31, 15:31, 16:31 and 10 more
+   * times}.
    */
   public String text() {
     int more = starts.size() - LISTED;

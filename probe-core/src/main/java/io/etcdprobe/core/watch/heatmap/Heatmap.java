@@ -12,10 +12,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param time the end of the 24 hours, in UTC
  * @param name the name of the member or cluster; empty if unknown
- * @param directory the directory in which etcd-probe made these fdatasync calls itself; null if they are etcd's WAL fdatasync calls, taken from the metrics of all members
+ * @param directory the directory in which etcd-probe made these fdatasync calls itself; null if
+ *     they are etcd's WAL fdatasync calls, taken from the metrics of all members
  * @param timing the heartbeat interval and election timeout
  * @param interval the time that one column covers
- * @param boundsNanos the upper latency bound of each row, in nanoseconds and ascending order. One extra row counts all slower calls
+ * @param boundsNanos the upper latency bound of each row, in nanoseconds and ascending order. One
+ *     extra row counts all slower calls
  * @param columns the columns in which at least one fdatasync was measured, oldest first
  * @param pastFindings the findings that started during the 24 hours, oldest first
  */
@@ -29,20 +31,17 @@ public record Heatmap(
     List<Column> columns,
     List<PastFinding> pastFindings) {
 
-  /**
-   * The period that a heat map covers.
-   */
+  /** The period that a heat map covers. */
   public static final Duration DAY = Duration.ofDays(1);
 
   /**
-   * The upper bounds of the rows in nanoseconds, doubling from 31.25µs to 8.192s. From 1ms up, they match the buckets of etcd's histogram (server/storage/wal/metrics.go).
+   * The upper bounds of the rows in nanoseconds, doubling from 31.25µs to 8.192s. From 1ms up, they
+   * match the buckets of etcd's histogram (server/storage/wal/metrics.go).
    */
   public static final List<Long> BOUNDS =
       LongStream.range(0, 19).map(row -> 31_250L << row).boxed().toList();
 
-  /**
-   * The number of rows, including one for latencies above the last bound.
-   */
+  /** The number of rows, including one for latencies above the last bound. */
   public static final int ROWS = BOUNDS.size() + 1;
 
   private static final Duration SHORTEST_INTERVAL = Duration.ofMinutes(1);
@@ -50,7 +49,8 @@ public record Heatmap(
   /**
    * Copies the lists and validates the heat map.
    *
-   * @throws IllegalArgumentException if the columns do not fit into one day, or the row bounds differ from the expected ones
+   * @throws IllegalArgumentException if the columns do not fit into one day, or the row bounds
+   *     differ from the expected ones
    */
   public Heatmap {
     boundsNanos = List.copyOf(boundsNanos);
@@ -75,7 +75,8 @@ public record Heatmap(
    * The fdatasync calls during one interval of a few minutes.
    *
    * @param start the start of the interval, in UTC
-   * @param longestNanos the duration of the longest fdatasync, in nanoseconds. It is an estimate if the data comes from metrics
+   * @param longestNanos the duration of the longest fdatasync, in nanoseconds. It is an estimate if
+   *     the data comes from metrics
    * @param counts the number of fdatasync calls in each row, fastest row first
    */
   public record Column(Instant start, long longestNanos, List<Long> counts) {
@@ -95,16 +96,12 @@ public record Heatmap(
       }
     }
 
-    /**
-     * Returns the total number of fdatasync calls.
-     */
+    /** Returns the total number of fdatasync calls. */
     public double total() {
       return counts.stream().mapToDouble(Long::doubleValue).sum();
     }
 
-    /**
-     * Returns the index of the slowest row that is not empty.
-     */
+    /** Returns the index of the slowest row that is not empty. */
     public int slowestRow() {
       int row = ROWS - 1;
       while (counts.get(row) == 0) {
@@ -114,15 +111,14 @@ public record Heatmap(
     }
   }
 
-  /**
-   * Returns whether any fdatasync in the column definitely took longer than {@code nanos}.
-   */
+  /** Returns whether any fdatasync in the column definitely took longer than {@code nanos}. */
   public boolean longer(Column column, long nanos) {
     return longer(column, column.slowestRow(), nanos);
   }
 
   /**
-   * Returns whether any fdatasync in the row definitely took longer than a limit. For etcd's own fdatasync calls, only the histogram bucket is known.
+   * Returns whether any fdatasync in the row definitely took longer than a limit. For etcd's own
+   * fdatasync calls, only the histogram bucket is known.
    *
    * @param nanos the limit
    */
@@ -132,9 +128,7 @@ public record Heatmap(
         && (measured ? column.longestNanos > nanos : row > 0 && BOUNDS.get(row - 1) >= nanos);
   }
 
-  /**
-   * Returns the row index for an fdatasync of the given duration.
-   */
+  /** Returns the row index for an fdatasync of the given duration. */
   static int row(long nanos) {
     int row = 0;
     while (row < BOUNDS.size() && nanos > BOUNDS.get(row)) {

@@ -20,32 +20,26 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts fdatasync calls for a {@link Heatmap}. It allocates all its memory up front, so counting allocates nothing. Thread-safe.
+ * Counts fdatasync calls for a {@link Heatmap}. It allocates all its memory up front, so counting
+ * allocates nothing. Thread-safe.
  *
- * <p>Times come from the wall clock, which may jump. After a backward jump, columns that are now in the future are dropped.
+ * <p>Times come from the wall clock, which may jump. After a backward jump, columns that are now in
+ * the future are dropped.
  */
 public final class HeatmapRecorder {
 
-  /**
-   * The column width for the heat map of a single cluster.
-   */
+  /** The column width for the heat map of a single cluster. */
   public static final Duration FINE = Duration.ofMinutes(5);
 
-  /**
-   * The column width for the heat maps of many clusters. Wider columns use less memory.
-   */
+  /** The column width for the heat maps of many clusters. Wider columns use less memory. */
   public static final Duration COARSE = Duration.ofMinutes(10);
 
-  /**
-   * The maximum number of findings to keep. At this limit, a new finding replaces the oldest.
-   */
-  static final int MOST_FINDINGS = 100;
+  /** The maximum number of findings to keep. At this limit, a new finding replaces the oldest. */
+  static final int MAX_FINDINGS = 100;
 
-  private static final int LONGEST_NAME = 100;
+  private static final int MAX_NAME_LENGTH = 100;
 
-  /**
-   * A finding that starts again within this time counts as the same finding.
-   */
+  /** A finding that starts again within this time counts as the same finding. */
   private static final Duration SAME = Duration.ofMinutes(30);
 
   private static final long NONE = Long.MIN_VALUE;
@@ -61,13 +55,14 @@ public final class HeatmapRecorder {
 
   private final long[] longest;
   private final int[] counts;
-  private final Deque<PastFinding> findings = new ArrayDeque<>(MOST_FINDINGS);
+  private final Deque<PastFinding> findings = new ArrayDeque<>(MAX_FINDINGS);
   private long latest = NONE;
 
   /**
    * Creates an empty recorder.
    *
-   * @param directory the directory in which etcd-probe makes its own fdatasync calls; null to record etcd's calls
+   * @param directory the directory in which etcd-probe makes its own fdatasync calls; null to
+   *     record etcd's calls
    * @param interval the time that one column covers, a fraction of a day
    */
   public HeatmapRecorder(@Nullable String directory, Duration interval) {
@@ -91,7 +86,8 @@ public final class HeatmapRecorder {
   }
 
   /**
-   * Counts an fdatasync in every column during which it was running, so that a hung disk leaves no gap.
+   * Counts an fdatasync in every column during which it was running, so that a hung disk leaves no
+   * gap.
    *
    * @param startMillis the start time, in milliseconds since the epoch
    * @param nanos the duration
@@ -122,7 +118,8 @@ public final class HeatmapRecorder {
   }
 
   /**
-   * Returns the column index for an interval, and clears the column if it held a different interval.
+   * Returns the column index for an interval, and clears the column if it held a different
+   * interval.
    */
   private int column(long number) {
     if (latest != NONE && number < latest - 1) {
@@ -152,7 +149,8 @@ public final class HeatmapRecorder {
   }
 
   /**
-   * Records the start times of findings, except for {@link Severity#INFO} findings. Drops findings that start in the future, which happens after the clock is set back.
+   * Records the start times of findings, except for {@link Severity#INFO} findings. Drops findings
+   * that start in the future, which happens after the clock is set back.
    *
    * @param now the wall-clock time
    */
@@ -160,7 +158,7 @@ public final class HeatmapRecorder {
     findings.removeIf(finding -> finding.since().isAfter(now));
     for (Finding finding : present) {
       if (finding.severity() != Severity.INFO && !finding.since().isAfter(now)) {
-        String member = OneLine.cut(finding.member(), LONGEST_NAME);
+        String member = OneLine.cut(finding.member(), MAX_NAME_LENGTH);
         keep(new PastFinding(finding.since(), member, finding.cause(), finding.severity()));
       }
     }
@@ -174,7 +172,7 @@ public final class HeatmapRecorder {
     }
     if (known != null) {
       findings.remove(known);
-    } else if (findings.size() == MOST_FINDINGS) {
+    } else if (findings.size() == MAX_FINDINGS) {
       findings.removeFirst();
     }
     findings.addLast(
@@ -258,7 +256,9 @@ public final class HeatmapRecorder {
   }
 
   /**
-   * Returns the heat map of the last 24 hours, including an fdatasync that is still running. That call is shown with its elapsed time if this exceeds the heartbeat interval. It is not stored, because {@link #add(long, long)} stores it when it ends.
+   * Returns the heat map of the last 24 hours, including an fdatasync that is still running. That
+   * call is shown with its elapsed time if this exceeds the heartbeat interval. It is not stored,
+   * because {@link #add(long, long)} stores it when it ends.
    *
    * @param now the wall-clock time
    * @param name the name of the member or cluster

@@ -14,17 +14,21 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Summarizes a heat map in one sentence. It says when fdatasync calls took longer than the heartbeat interval, how long they took, and how often. If there are several such episodes, it describes the current one, or else the worst.
+ * Summarizes a heat map in one sentence. It says when fdatasync calls took longer than the
+ * heartbeat interval, how long they took, and how often. If there are several such episodes, it
+ * describes the current one, or else the worst.
  */
 public final class HeatmapSummary {
 
   /**
-   * Two columns with slow fdatasync calls belong to the same episode if they are at most this far apart.
+   * Two columns with slow fdatasync calls belong to the same episode if they are at most this far
+   * apart.
    */
   private static final Duration TOGETHER = Duration.ofHours(1);
 
   /**
-   * The shortest detectable period, in columns. A column does not record the exact time of each fdatasync.
+   * The shortest detectable period, in columns. A column does not record the exact time of each
+   * fdatasync.
    */
   private static final int SHORTEST_PERIOD = 3;
 
@@ -39,22 +43,19 @@ public final class HeatmapSummary {
     this.heartbeat = map.timing().heartbeatNanos();
   }
 
-  /**
-   * Returns the summary with a final period. Times are in UTC.
-   */
+  /** Returns the summary with a final period. Times are in UTC. */
   public static String of(Heatmap map) {
     return new HeatmapSummary(map).text();
   }
 
-  /**
-   * Formats the time of day in UTC, for example {@code 02:00}.
-   */
+  /** Formats the time of day in UTC, for example {@code 02:00}. */
   public static String time(Instant moment) {
     return TIME.format(moment);
   }
 
   /**
-   * Formats the duration of a column's longest fdatasync as {@code 1.4s}, or as {@code about 1.4s} if it is an estimate.
+   * Formats the duration of a column's longest fdatasync as {@code 1.4s}, or as {@code about 1.4s}
+   * if it is an estimate.
    */
   public static String longest(Heatmap map, Column column) {
     return (map.directory() == null ? "about " : "") + LatencyText.of(column.longestNanos());
@@ -96,7 +97,8 @@ public final class HeatmapSummary {
   }
 
   /**
-   * Returns whether the histogram bucket of the slowest fdatasync extends beyond the heartbeat interval.
+   * Returns whether the histogram bucket of the slowest fdatasync extends beyond the heartbeat
+   * interval.
    */
   private boolean mayBeLonger(Column column) {
     int row = column.slowestRow();
@@ -108,9 +110,7 @@ public final class HeatmapSummary {
     return columns.stream().max(Comparator.comparingLong(Column::longestNanos)).orElseThrow();
   }
 
-  /**
-   * Returns the columns of the current episode, or of the worst episode if none is ongoing.
-   */
+  /** Returns the columns of the current episode, or of the worst episode if none is ongoing. */
   private List<Column> event(List<Column> late) {
     List<List<Column>> events = new ArrayList<>();
     for (Column column : late) {
@@ -128,15 +128,14 @@ public final class HeatmapSummary {
             .orElseThrow();
   }
 
-  /**
-   * Returns the time from the end of a column to the given instant.
-   */
+  /** Returns the time from the end of a column to the given instant. */
   private Duration after(Column column, Instant moment) {
     return Duration.between(column.start().plus(map.interval()), moment);
   }
 
   /**
-   * Returns whether an episode is ongoing, meaning that the time since its last column is not much longer than its longest internal gap.
+   * Returns whether an episode is ongoing, meaning that the time since its last column is not much
+   * longer than its longest internal gap.
    */
   private boolean lasts(List<Column> event) {
     Duration longest = Duration.ZERO;
@@ -149,7 +148,8 @@ public final class HeatmapSummary {
   }
 
   /**
-   * Returns the period at which slow columns repeat, if there is one. Adjacent columns count as one.
+   * Returns the period at which slow columns repeat, if there is one. Adjacent columns count as
+   * one.
    */
   private Optional<Periodicity> period(List<Column> late) {
     List<Long> starts = new ArrayList<>();

@@ -28,17 +28,17 @@ public final class ClusterHistory {
   private static final Duration LATENCY_SLOT = Duration.ofSeconds(2);
 
   /**
-   * From this bucket up, an fsync's duration is estimated with the method that the rules use, which takes more CPU time.
+   * From this bucket up, an fsync's duration is estimated with the method that the rules use, which
+   * takes more CPU time.
    */
   private static final double SLOW_FSYNC_SECONDS = 0.032;
 
-  /**
-   * Marks a failed test request. It is larger than any latency, so it always wins in its slot.
-   */
+  /** Marks a failed test request. It is larger than any latency, so it always wins in its slot. */
   private static final float FAILED = Float.POSITIVE_INFINITY;
 
   /**
-   * Marks a failed metrics request. It is smaller than any latency, so a measured value in the same slot replaces it.
+   * Marks a failed metrics request. It is smaller than any latency, so a measured value in the same
+   * slot replaces it.
    */
   private static final float UNREAD = Float.MIN_VALUE;
 
@@ -47,17 +47,13 @@ public final class ClusterHistory {
 
   private final PeakRing statuses = new PeakRing(Duration.ofMinutes(1), Duration.ofHours(1));
 
-  /**
-   * The members are keyed by endpoint, because a member's name is unknown until it responds.
-   */
+  /** The members are keyed by endpoint, because a member's name is unknown until it responds. */
   private final Map<String, Member> members = new HashMap<>();
 
   private boolean testsWrites;
   private long nowNanos;
 
-  /**
-   * Adds the readings that are new since the last call, and the resulting status.
-   */
+  /** Adds the readings that are new since the last call, and the resulting status. */
   public synchronized void add(ClusterWindow window, WatchStatus status) {
     nowNanos = window.nowNanos();
     statuses.add(nowNanos, BEST_FIRST.indexOf(status) + 1f);
@@ -75,16 +71,12 @@ public final class ClusterHistory {
     return testsWrites;
   }
 
-  /**
-   * Returns the latencies of test writes, or of linearizable reads if there are no test writes.
-   */
+  /** Returns the latencies of test writes, or of linearizable reads if there are no test writes. */
   public synchronized List<LatencySeries> requests() {
     return series(member -> testsWrites ? member.writes : member.reads);
   }
 
-  /**
-   * Returns each member's slowest WAL fsync per time slot, estimated from etcd's histogram.
-   */
+  /** Returns each member's slowest WAL fsync per time slot, estimated from etcd's histogram. */
   public synchronized List<LatencySeries> fsyncs() {
     return series(member -> member.fsyncs);
   }
@@ -125,9 +117,7 @@ public final class ClusterHistory {
     final PeakRing fsyncs = new PeakRing(LATENCY_SLOT, LATENCY_SPAN);
     String name = "";
 
-    /**
-     * The arrival time of the newest metrics that have been added.
-     */
+    /** The arrival time of the newest metrics that have been added. */
     private long metricsNanos;
 
     Member(long now) {
@@ -156,7 +146,8 @@ public final class ClusterHistory {
     }
 
     /**
-     * Adds request latencies. Adding the same result twice has no effect, because the ring keeps only maximums.
+     * Adds request latencies. Adding the same result twice has no effect, because the ring keeps
+     * only maximums.
      */
     private static void addRequests(PeakRing ring, List<ReadResult<Long>> results) {
       for (ReadResult<Long> result : results) {

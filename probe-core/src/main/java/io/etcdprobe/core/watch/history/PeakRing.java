@@ -8,9 +8,7 @@ final class PeakRing {
   private final long slotNanos;
   private final float[] peaks;
 
-  /**
-   * The number of the newest slot, counted from the origin of the monotonic clock.
-   */
+  /** The number of the newest slot, counted from the origin of the monotonic clock. */
   private long newest = Long.MIN_VALUE / 2;
 
   PeakRing(Duration slot, Duration span) {
@@ -19,7 +17,8 @@ final class PeakRing {
   }
 
   /**
-   * Adds a positive value at the given monotonic time. Ignores the value if it is older than the oldest slot.
+   * Adds a positive value at the given monotonic time. Ignores the value if it is older than the
+   * oldest slot.
    */
   void add(long atNanos, float value) {
     long slot = advance(atNanos);
@@ -29,9 +28,7 @@ final class PeakRing {
     }
   }
 
-  /**
-   * Returns the maximum of each slot, oldest first, with 0 for an empty slot.
-   */
+  /** Returns the maximum of each slot, oldest first, with 0 for an empty slot. */
   float[] peaks(long nowNanos) {
     advance(nowNanos);
     float[] ordered = new float[peaks.length];

@@ -39,14 +39,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Derives from the readings the cluster state that decides whether a member can be stopped.
- */
+/** Derives from the readings the cluster state that decides whether a member can be stopped. */
 public final class AvailabilityFacts {
 
-  /**
-   * A database that uses this fraction of its quota needs a larger quota.
-   */
+  /** A database that uses this fraction of its quota needs a larger quota. */
   private static final double NEARLY_FULL = 0.9;
 
   private final Facts facts;
@@ -54,9 +50,7 @@ public final class AvailabilityFacts {
   private final List<Finding> findings;
   private final Inspection inspection;
 
-  /**
-   * The serving state of each member, in the order of the member list.
-   */
+  /** The serving state of each member, in the order of the member list. */
   private final Map<MemberInfo, Service> services = new LinkedHashMap<>();
 
   private AvailabilityFacts(Facts facts, List<Finding> findings, Inspection inspection) {
@@ -117,7 +111,8 @@ public final class AvailabilityFacts {
   }
 
   /**
-   * Returns whether an active alarm would be noticed. A status response lists alarms, and a successful write rules them out.
+   * Returns whether an active alarm would be noticed. A status response lists alarms, and a
+   * successful write rules them out.
    */
   private boolean alarmsSeen() {
     return window.members().stream()
@@ -127,7 +122,8 @@ public final class AvailabilityFacts {
   }
 
   /**
-   * Returns the highest cluster version that any member reports, because members learn a new version one after another.
+   * Returns the highest cluster version that any member reports, because members learn a new
+   * version one after another.
    */
   private @Nullable String clusterVersion() {
     return window.members().stream()
@@ -138,7 +134,8 @@ public final class AvailabilityFacts {
   }
 
   /**
-   * Returns the cluster version from the member's metrics, or else from the downgrade target in its status. Returns an empty string if neither is available.
+   * Returns the cluster version from the member's metrics, or else from the downgrade target in its
+   * status. Returns an empty string if neither is available.
    */
   private static String clusterVersion(MemberWindow member) {
     MetricsReading page = member.metrics().isEmpty() ? null : member.metrics().getLast().answer();
@@ -181,7 +178,8 @@ public final class AvailabilityFacts {
   }
 
   /**
-   * Returns the member's start time. The uptime is computed from the member's own clock, which may differ from the probe's.
+   * Returns the member's start time. The uptime is computed from the member's own clock, which may
+   * differ from the probe's.
    */
   private Optional<Instant> started(MemberWindow member) {
     ReadResult<MetricsReading> latest =

@@ -26,14 +26,13 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterJudge {
 
   /**
-   * How long a cause is remembered. By then its effects have left the window and their findings would have ended.
+   * How long a cause is remembered. By then its effects have left the window and their findings
+   * would have ended.
    */
   private static final long MEMORY_NANOS =
       Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS + Thresholds.LINGER_NANOS;
 
-  /**
-   * A period without a commit, as seen by one evaluation.
-   */
+  /** A period without a commit, as seen by one evaluation. */
   private record Stall(long atNanos, long nanos) {}
 
   private final List<Stall> stalls = new ArrayList<>();
@@ -62,7 +61,7 @@ public final class ClusterJudge {
   public Evaluation evaluate(ClusterWindow window) {
     forgetProvisionalNames(window);
     Facts facts = Facts.of(window);
-    List<Fired> fired = fire(facts, tracker.lately(), between);
+    List<Fired> fired = fire(facts, tracker.recent(), between);
     List<Finding> findings =
         withoutEffects(
                 tracker.update(remaining(fired, facts), window.nowNanos(), window.now()), facts)
@@ -74,7 +73,9 @@ public final class ClusterJudge {
   }
 
   /**
-   * Removes each finding that another finding of the same member explains. Findings stay open for a while, so a fault would otherwise appear twice for a few seconds whenever its diagnosis changes.
+   * Removes each finding that another finding of the same member explains. Findings stay open for a
+   * while, so a fault would otherwise appear twice for a few seconds whenever its diagnosis
+   * changes.
    */
   private List<Finding> withoutEffects(List<Finding> open, Facts facts) {
     List<Finding> shown = new ArrayList<>(open);
@@ -96,7 +97,8 @@ public final class ClusterJudge {
   }
 
   /**
-   * Drops the findings that are stored under a member's temporary name. Until the member list is read, a member is named after its address or ID.
+   * Drops the findings that are stored under a member's temporary name. Until the member list is
+   * read, a member is named after its address or ID.
    */
   private void forgetProvisionalNames(ClusterWindow window) {
     Map<String, String> before = names;
@@ -166,7 +168,8 @@ public final class ClusterJudge {
   }
 
   /**
-   * Returns the suspicions that are not suppressed. Raises their severity if a suppression row or their impact on clients requires it.
+   * Returns the suspicions that are not suppressed. Raises their severity if a suppression row or
+   * their impact on clients requires it.
    */
   static List<Suspicion> remaining(List<Fired> fired, Facts facts) {
     Set<Suspicion> escalated = new HashSet<>();

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterReport {
 
   /**
-   * The number of failed test requests that indicates a problem. Fewer can fail in a normal election.
+   * The number of failed test requests that indicates a problem. Fewer can fail in a normal
+   * election.
    */
   private static final int FAILURES = 3;
 
@@ -118,7 +119,8 @@ public final class ClusterReport {
   }
 
   /**
-   * Returns the leader's name, even if only its followers respond. Returns an empty string if it is unknown.
+   * Returns the leader's name, even if only its followers respond. Returns an empty string if it is
+   * unknown.
    */
   private static String leader(ClusterWindow window, List<MemberInfo> listed) {
     MemberWindow leader = window.leader().orElse(null);
@@ -134,7 +136,8 @@ public final class ClusterReport {
   }
 
   /**
-   * Returns whether the latest gRPC request of any type succeeded. A member may deny a status request but serve reads, because they need different permissions.
+   * Returns whether the latest gRPC request of any type succeeded. A member may deny a status
+   * request but serve reads, because they need different permissions.
    */
   private static boolean answersGrpc(MemberWindow member) {
     return Stream.of(
@@ -173,7 +176,8 @@ public final class ClusterReport {
    * Returns the overall status of the cluster.
    *
    * @param answered whether any member responds
-   * @param tested whether test requests succeed. If they don't, having no findings does not prove that the cluster is healthy
+   * @param tested whether test requests succeed. If they don't, having no findings does not prove
+   *     that the cluster is healthy
    */
   private static WatchStatus status(List<Finding> findings, boolean answered, boolean tested) {
     if (!answered) {

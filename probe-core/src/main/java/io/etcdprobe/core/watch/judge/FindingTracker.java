@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
 /**
  * Turns suspicions into findings, and opens and closes them without flapping.
  *
- * <p>A suspicion becomes a finding once it has lasted as long as its rule requires. Gaps up to the linger time do not interrupt it. A finding keeps its start time, and keeps its highest severity for the linger time. It ends when there has been no evidence for the linger time, and is remembered for a while after that. Not thread-safe. The caller passes in the time.
+ * <p>A suspicion becomes a finding once it has lasted as long as its rule requires. Gaps up to the
+ * linger time do not interrupt it. A finding keeps its start time, and keeps its highest severity
+ * for the linger time. It ends when there has been no evidence for the linger time, and is
+ * remembered for a while after that. Not thread-safe. The caller passes in the time.
  */
 public final class FindingTracker {
 
@@ -52,7 +55,8 @@ public final class FindingTracker {
    * Creates a tracker without any findings.
    *
    * @param lingerNanos how long a finding stays open after the last evidence
-   * @param memoryNanos how long a finding is remembered after the last evidence, at least {@code lingerNanos}
+   * @param memoryNanos how long a finding is remembered after the last evidence, at least {@code
+   *     lingerNanos}
    */
   public FindingTracker(long lingerNanos, long memoryNanos) {
     this.lingerNanos = lingerNanos;
@@ -87,39 +91,32 @@ public final class FindingTracker {
     return Objects.requireNonNull(states.get(new Key(finding.member(), finding.cause()))).suspicion;
   }
 
-  /**
-   * Returns the monotonic time at which a rule last reported the suspicion of an open finding.
-   */
+  /** Returns the monotonic time at which a rule last reported the suspicion of an open finding. */
   long suspectedNanos(Finding finding) {
     return Objects.requireNonNull(states.get(new Key(finding.member(), finding.cause()))).seenNanos;
   }
 
-  /**
-   * Drops all state of a member, because its suspicions continue under another name.
-   */
+  /** Drops all state of a member, because its suspicions continue under another name. */
   void forget(String member) {
     states.keySet().removeIf(key -> key.member.equals(member));
     ended.keySet().removeIf(key -> key.member.equals(member));
   }
 
-  /**
-   * Returns the open findings, and the ended findings that are still remembered.
-   */
-  public List<Finding> lately() {
-    List<Finding> lately = reported(ended);
-    lately.addAll(reported(states));
-    return lately;
+  /** Returns the open findings, and the ended findings that are still remembered. */
+  public List<Finding> recent() {
+    List<Finding> recent = reported(ended);
+    recent.addAll(reported(states));
+    return recent;
   }
 
-  /**
-   * Returns the causes of all open findings, and of the suspicions that may become findings.
-   */
+  /** Returns the causes of all open findings, and of the suspicions that may become findings. */
   public Set<Cause> causes() {
     return states.keySet().stream().map(Key::cause).collect(Collectors.toSet());
   }
 
   /**
-   * Returns whether a suspicion above {@link Severity#INFO} has not yet lasted long enough to become a finding.
+   * Returns whether a suspicion above {@link Severity#INFO} has not yet lasted long enough to
+   * become a finding.
    */
   public boolean suspects() {
     return states.values().stream()

@@ -12,9 +12,7 @@ final class FreeSpaceFacts {
 
   private FreeSpaceFacts() {}
 
-  /**
-   * Returns a member's free space, or null if there is no current reading of its machine.
-   */
+  /** Returns a member's free space, or null if there is no current reading of its machine. */
   static @Nullable FreeSpace of(@Nullable MemberWindow member, long nowNanos) {
     HostReading host = member == null ? null : Lookback.fresh(member.local().host(), nowNanos);
     if (member == null || host == null) {

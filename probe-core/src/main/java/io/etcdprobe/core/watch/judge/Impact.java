@@ -18,7 +18,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines how a problem affects etcd's clients. The rules find causes and rate the risk. This class raises the severity when clients are already affected, and describes the effect.
+ * Determines how a problem affects etcd's clients. The rules find causes and rate the risk. This
+ * class raises the severity when clients are already affected, and describes the effect.
  */
 final class Impact {
 
@@ -30,7 +31,8 @@ final class Impact {
   private final String name;
 
   /**
-   * The affected member. Null if the problem affects the whole cluster or the member is not watched.
+   * The affected member. Null if the problem affects the whole cluster or the member is not
+   * watched.
    */
   private final @Nullable MemberWindow member;
 
@@ -59,9 +61,7 @@ final class Impact {
     return damage.compareTo(suspicion.severity()) > 0 ? suspicion.withSeverity(damage) : suspicion;
   }
 
-  /**
-   * Returns the finding with a description of its current or expected impact on clients.
-   */
+  /** Returns the finding with a description of its current or expected impact on clients. */
   static Finding describe(Finding finding, Facts facts) {
     return finding.withImpact(
         new Impact(finding.member(), finding.cause(), facts).text(finding.severity()));
@@ -88,7 +88,7 @@ final class Impact {
   }
 
   private boolean blocksRequests() {
-    return cause.feltThroughAll() || cause == Cause.NETWORK_PARTITION;
+    return cause.affectsAllMembers() || cause == Cause.NETWORK_PARTITION;
   }
 
   private boolean clusterStalls() {
@@ -233,7 +233,7 @@ final class Impact {
         member != null
             && cluster.leads(member)
             && cluster.voters() > 1
-            && cause.feltThroughAll()
+            && cause.affectsAllMembers()
             && cause != Cause.DEFRAGMENTATION;
     return "Recent writes%s took %s%s."
         .formatted(

@@ -25,9 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Impairments {
 
-  /**
-   * The causes that can prevent a member from keeping up with the leader.
-   */
+  /** The causes that can prevent a member from keeping up with the leader. */
   private static final Set<Cause> IMPAIRING =
       EnumSet.of(
           Cause.DISK_SLOW,
@@ -73,7 +71,8 @@ final class Impairments {
   }
 
   /**
-   * Describes a recent fdatasync that took at least half the election timeout, or returns null. The limit is half because a response can wait for both the current fdatasync and the next one.
+   * Describes a recent fdatasync that took at least half the election timeout, or returns null. The
+   * limit is half because a response can wait for both the current fdatasync and the next one.
    */
   private static @Nullable String slowFsync(MemberWindow member, ClusterWindow cluster) {
     double limit = cluster.timing(member).election().toNanos() / 2e9;
@@ -87,7 +86,8 @@ final class Impairments {
   }
 
   /**
-   * Describes a follower's lag if it endangers the leadership, or returns null. Uses the leader's view, which covers every cause of delay and also members that the probe cannot reach.
+   * Describes a follower's lag if it endangers the leadership, or returns null. Uses the leader's
+   * view, which covers every cause of delay and also members that the probe cannot reach.
    */
   private static @Nullable String lag(String id, ClusterWindow cluster) {
     MemberWindow leader = cluster.leader().orElse(null);
@@ -119,7 +119,8 @@ final class Impairments {
   }
 
   /**
-   * Describes a member's request latency if it is far above that of the fastest member, or returns null. The comparison is relative because a slow leader delays requests on all members.
+   * Describes a member's request latency if it is far above that of the fastest member, or returns
+   * null. The comparison is relative because a slow leader delays requests on all members.
    */
   private static @Nullable String slowRequests(MemberWindow member, ClusterWindow cluster) {
     long own = latency(member, cluster);
@@ -136,7 +137,8 @@ final class Impairments {
   }
 
   /**
-   * Returns the median latency of a member's recent test requests in nanoseconds, or 0 if there are none.
+   * Returns the median latency of a member's recent test requests in nanoseconds, or 0 if there are
+   * none.
    */
   private static long latency(MemberWindow member, ClusterWindow cluster) {
     long now = cluster.nowNanos();

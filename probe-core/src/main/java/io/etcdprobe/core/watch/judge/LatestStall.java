@@ -23,12 +23,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the latest stall of a finding's member. A finding stays open longer than its stalls last, and processes that run on the node outside the stalls did not cause them.
+ * Finds the latest stall of a finding's member. A finding stays open longer than its stalls last,
+ * and processes that run on the node outside the stalls did not cause them.
  */
 final class LatestStall {
-  /**
-   * How long a stall is still reported after it has ended.
-   */
+  /** How long a stall is still reported after it has ended. */
   private static final long REPORTED_NANOS =
       Thresholds.EVENT_WINDOW_NANOS + Thresholds.LINGER_NANOS;
 
@@ -42,7 +41,8 @@ final class LatestStall {
   private LatestStall() {}
 
   /**
-   * Returns the finding with its latest stall added, if the finding is about a member's disk or CPU.
+   * Returns the finding with its latest stall added, if the finding is about a member's disk or
+   * CPU.
    *
    * @param suspectedNanos the monotonic time at which a rule last reported the problem
    */
@@ -104,9 +104,7 @@ final class LatestStall {
     }
   }
 
-  /**
-   * Adds the stalls of the disk probe's test writes, and writes that are still blocked.
-   */
+  /** Adds the stalls of the disk probe's test writes, and writes that are still blocked. */
   private static void addHangs(MemberFacts member, ClusterWindow cluster, List<Period> periods) {
     long hanging = WalHang.nanos(member, cluster);
     DiskProbeReport probe = member.member().local().probe();
@@ -125,7 +123,8 @@ final class LatestStall {
   }
 
   /**
-   * Merges periods that are close together and returns the latest result, or null if there is none. Skips a brief stall that follows a much longer one.
+   * Merges periods that are close together and returns the latest result, or null if there is none.
+   * Skips a brief stall that follows a much longer one.
    */
   private static @Nullable Period latest(List<Period> periods) {
     List<Period> runs = new ArrayList<>();

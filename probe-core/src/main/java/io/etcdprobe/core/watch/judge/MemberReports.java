@@ -22,9 +22,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds the report on each member.
- */
+/** Builds the report on each member. */
 final class MemberReports {
 
   private static final int ENOUGH_FOR_P99 = 100;
@@ -49,18 +47,18 @@ final class MemberReports {
     fsync(member, latencies);
     reportedFsync(member, facts, findings)
         .ifPresent(nanos -> latencies.put(MemberReport.DISK, nanos));
-    Map<String, String> troubles = new LinkedHashMap<>();
+    Map<String, String> errors = new LinkedHashMap<>();
     String endpoint = member.endpoint();
-    error("raft-status", member.raft(), endpoint, troubles);
-    error("status", member.status(), endpoint, troubles);
-    error("metrics", member.metrics(), endpoint, troubles);
-    error("health", member.health(), endpoint, troubles);
-    error("put", member.canary().puts(), endpoint, troubles);
-    error("linearizable-read", member.canary().linearizable(), endpoint, troubles);
-    error("serializable-read", member.canary().serializable(), endpoint, troubles);
+    error("raft-status", member.raft(), endpoint, errors);
+    error("status", member.status(), endpoint, errors);
+    error("metrics", member.metrics(), endpoint, errors);
+    error("health", member.health(), endpoint, errors);
+    error("put", member.canary().puts(), endpoint, errors);
+    error("linearizable-read", member.canary().linearizable(), endpoint, errors);
+    error("serializable-read", member.canary().serializable(), endpoint, errors);
     if (!member.diskSeen() && !member.metrics().isEmpty()) {
       String nothing = "its metrics lack " + EtcdMetric.WAL_FSYNC;
-      troubles.put(MemberReport.DISK, troubles.getOrDefault("metrics", nothing));
+      errors.put(MemberReport.DISK, errors.getOrDefault("metrics", nothing));
     }
     boolean reachable =
         raft != null
@@ -83,7 +81,7 @@ final class MemberReports {
         status == null ? 0 : status.dbBytes(),
         quota(metrics, status),
         latencies,
-        troubles,
+        errors,
         note,
         window.knownTiming(member));
   }
@@ -101,7 +99,8 @@ final class MemberReports {
   }
 
   /**
-   * Returns the highest severity of a member's findings as a number: 0 for none or info, 1 for warning, 2 for critical.
+   * Returns the highest severity of a member's findings as a number: 0 for none or info, 1 for
+   * warning, 2 for critical.
    */
   static int worst(String name, List<Finding> findings) {
     int worst = 0;
@@ -133,7 +132,8 @@ final class MemberReports {
   }
 
   /**
-   * Adds the p99 of the recent fdatasyncs. A p99 needs at least 100 samples, so with fewer it uses all fdatasyncs since the process started.
+   * Adds the p99 of the recent fdatasyncs. A p99 needs at least 100 samples, so with fewer it uses
+   * all fdatasyncs since the process started.
    */
   private static void fsync(MemberWindow member, Map<String, Long> latencies) {
     MetricsReading last = Lookback.last(member.metrics());
@@ -167,14 +167,15 @@ final class MemberReports {
   }
 
   /**
-   * Adds the error of the latest request, if it failed. The endpoint is removed from the text because the report already has it, and so that equal errors have equal texts.
+   * Adds the error of the latest request, if it failed. The endpoint is removed from the text
+   * because the report already has it, and so that equal errors have equal texts.
    */
   private static <T> void error(
-      String source, List<ReadResult<T>> outcomes, String endpoint, Map<String, String> troubles) {
+      String source, List<ReadResult<T>> outcomes, String endpoint, Map<String, String> errors) {
     if (outcomes.isEmpty() || outcomes.getLast().error() == null) {
       return;
     }
-    troubles.put(source, outcomes.getLast().error().textWithout(endpoint));
+    errors.put(source, outcomes.getLast().error().textWithout(endpoint));
   }
 
   /**

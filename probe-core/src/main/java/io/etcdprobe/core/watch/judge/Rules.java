@@ -36,9 +36,7 @@ import io.etcdprobe.core.watch.rule.setup.CertificateRule;
 import io.etcdprobe.core.watch.rule.setup.SettingsRule;
 import java.util.List;
 
-/**
- * Lists all rules. Their order does not matter.
- */
+/** Lists all rules. Their order does not matter. */
 public final class Rules {
 
   public static final List<Rule> ALL =

@@ -19,24 +19,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * Determines whether a member is serving, which means that it takes part in the cluster's work.
  *
- * <p>The proof is a linearizable read through the member. The member responds only after the leader has confirmed its leadership with a quorum, and after the member has applied all entries that were committed when the read started (etcd's v3_server.go, linearizableReadLoop). So its Raft loop is running and it is not lagging. A recent write proves that its disk works. The leader's {@code match} index for the member can disprove that. The index also replaces the read if the probe cannot reach the member.
+ * <p>The proof is a linearizable read through the member. The member responds only after the leader
+ * has confirmed its leadership with a quorum, and after the member has applied all entries that
+ * were committed when the read started (etcd's v3_server.go, linearizableReadLoop). So its Raft
+ * loop is running and it is not lagging. A recent write proves that its disk works. The leader's
+ * {@code match} index for the member can disprove that. The index also replaces the read if the
+ * probe cannot reach the member.
  *
- * <p>The rules count more members as serving ({@code Quorum}), because they must avoid false alarms. This check must instead avoid reporting a member as serving when it is not.
+ * <p>The rules count more members as serving ({@code Quorum}), because they must avoid false
+ * alarms. This check must instead avoid reporting a member as serving when it is not.
  */
 final class ServingCheck {
 
-  /**
-   * A healthy follower writes an entry within this time after the entry is committed.
-   */
+  /** A healthy follower writes an entry within this time after the entry is committed. */
   private static final long IN_STEP_NANOS = 2 * Lookback.SECOND;
 
-  /**
-   * At least one entry is written within this time, because the probe itself writes.
-   */
+  /** At least one entry is written within this time, because the probe itself writes. */
   private static final long WRITTEN_NANOS = 10 * Lookback.SECOND;
 
   /**
-   * The maximum age of the proof that a member is serving. A sidecar rarely polls other members while the cluster is healthy.
+   * The maximum age of the proof that a member is serving. A sidecar rarely polls other members
+   * while the cluster is healthy.
    */
   private static final long PROVEN_NANOS = 60 * Lookback.SECOND;
 
@@ -59,7 +62,7 @@ final class ServingCheck {
               ? ServingState.BEHIND
               : ServingState.NEVER_STARTED);
     }
-    Boolean inStep = inStep(info.id(), cluster);
+    Boolean keepsUp = keepsUp(info.id(), cluster);
     RaftReading raft = member == null ? null : Lookback.fresh(member.raft(), cluster.nowNanos());
     if (raft != null && !raft.hasLeader()) {
       return not(ServingState.NO_LEADER);
@@ -68,14 +71,14 @@ final class ServingCheck {
         && facts.of(member).defragmentations().stream().anyMatch(Defragmentation::underWay)) {
       return not(ServingState.DEFRAGMENTING);
     }
-    if (Boolean.FALSE.equals(inStep)) {
+    if (Boolean.FALSE.equals(keepsUp)) {
       return not(raft == null ? ServingState.DOWN : ServingState.BEHIND);
     }
     // A learner serves no linearizable reads.
     if (member == null
         || member.canary().linearizable().isEmpty()
         || (info.learner() && raft != null)) {
-      return byLeader(info.id(), inStep, cluster, "etcd-probe does not watch it");
+      return byLeader(info.id(), keepsUp, cluster, "etcd-probe does not watch it");
     }
     ReadResult<Long> read = member.canary().linearizable().getLast();
     ReadError error = read.error();
@@ -84,14 +87,14 @@ final class ServingCheck {
       return responding(member, read, cluster);
     }
     if (!error.ofMember()) {
-      return byLeader(info.id(), inStep, cluster, error.text());
+      return byLeader(info.id(), keepsUp, cluster, error.text());
     }
     if (raft != null) {
       return not(ServingState.BEHIND);
     }
     // The member may be healthy and unreachable only from the probe.
-    if (member.everAnswered() ? LaggingMembers.writes(member, cluster) : inStep != null) {
-      return byLeader(info.id(), inStep, cluster, error.text());
+    if (member.everAnswered() ? LaggingMembers.writes(member, cluster) : keepsUp != null) {
+      return byLeader(info.id(), keepsUp, cluster, error.text());
     }
     return member.everAnswered() || error.kind() == ReadError.Kind.REFUSED
         ? not(ServingState.DOWN)
@@ -126,7 +129,8 @@ final class ServingCheck {
   }
 
   /**
-   * Returns the nanoseconds since the start of the latest write that the member applied, or {@code Long.MAX_VALUE} if there is none.
+   * Returns the nanoseconds since the start of the latest write that the member applied, or {@code
+   * Long.MAX_VALUE} if there is none.
    */
   private static long sinceWrite(MemberWindow member, long now) {
     long age = Long.MAX_VALUE;
@@ -138,22 +142,21 @@ final class ServingCheck {
     return before == null ? age : Math.min(age, now - before.startNanos());
   }
 
-  /**
-   * Returns a member's state based on the leader's view of the member's log.
-   */
+  /** Returns a member's state based on the leader's view of the member's log. */
   private static Service byLeader(
-      String id, @Nullable Boolean inStep, ClusterWindow cluster, String otherwise) {
+      String id, @Nullable Boolean keepsUp, ClusterWindow cluster, String otherwise) {
     ReadResult<RaftReading> before =
         beforeGrowth(
             cluster.leader().map(MemberWindow::raft).orElse(List.of()),
             raft -> raft.match().getOrDefault(id, Long.MAX_VALUE));
-    return inStep == null || before == null
+    return keepsUp == null || before == null
         ? unknown(otherwise)
         : serving(before.startNanos(), cluster);
   }
 
   /**
-   * Returns the latest reading whose index is lower than that of the last reading, or null if there is none.
+   * Returns the latest reading whose index is lower than that of the last reading, or null if there
+   * is none.
    */
   private static @Nullable ReadResult<RaftReading> beforeGrowth(
       List<ReadResult<RaftReading>> readings, ToLongFunction<RaftReading> index) {
@@ -168,9 +171,11 @@ final class ServingCheck {
   }
 
   /**
-   * Returns whether a member keeps up with the entries that the leader commits, according to the leader's latest responses. Returns null if the leader does not report this, or if nothing was written recently.
+   * Returns whether a member keeps up with the entries that the leader commits, according to the
+   * leader's latest responses. Returns null if the leader does not report this, or if nothing was
+   * written recently.
    */
-  private static @Nullable Boolean inStep(String id, ClusterWindow cluster) {
+  private static @Nullable Boolean keepsUp(String id, ClusterWindow cluster) {
     MemberWindow leader = cluster.leader().orElse(null);
     ReadResult<RaftReading> latest = leader == null ? null : leader.raft().getLast();
     RaftReading now = latest == null ? null : latest.answer();

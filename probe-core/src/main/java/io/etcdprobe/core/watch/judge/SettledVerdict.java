@@ -15,26 +15,34 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 
 /**
- * Decides whether a verdict without findings is final. It is final when every rule has had enough responses to detect a problem, and no response shows a symptom. More responses like these would give the same verdict.
+ * Decides whether a verdict without findings is final. It is final when every rule has had enough
+ * responses to detect a problem, and no response shows a symptom. More responses like these would
+ * give the same verdict.
  *
- * <p>The verdict is never final while any type of request to a member fails, is denied or is not supported. It is also not final while the cluster lists a member that is not watched or was never started.
+ * <p>The verdict is never final while any type of request to a member fails, is denied or is not
+ * supported. It is also not final while the cluster lists a member that is not watched or was never
+ * started.
  */
 public final class SettledVerdict {
 
   /**
-   * The time needed to evaluate the links between followers and to detect growth that will soon fill a database.
+   * The time needed to evaluate the links between followers and to detect growth that will soon
+   * fill a database.
    */
   private static final long TRENDS_NANOS = Thresholds.TREND_NANOS + Thresholds.FRESH_NANOS;
 
   /**
-   * The approximate interval at which etcd records round-trip times between members (rafthttp/probing_status.go).
+   * The approximate interval at which etcd records round-trip times between members
+   * (rafthttp/probing_status.go).
    */
   private static final long ROUND_TRIPS_NANOS = 25 * Lookback.SECOND;
 
   private SettledVerdict() {}
 
   /**
-   * Returns the minimum time, in nanoseconds, that a watch of the given length must run regardless of the responses. A long watch does not stop early, because slow links between followers and database growth take minutes to detect.
+   * Returns the minimum time, in nanoseconds, that a watch of the given length must run regardless
+   * of the responses. A long watch does not stop early, because slow links between followers and
+   * database growth take minutes to detect.
    */
   public static long neededNanos(long lengthNanos) {
     return lengthNanos < ROUND_TRIPS_NANOS ? 0 : Math.min(lengthNanos, TRENDS_NANOS);
@@ -43,8 +51,10 @@ public final class SettledVerdict {
   /**
    * Returns whether the verdict for this window is final.
    *
-   * @param written whether the probe sends test writes, in which case their responses are required too
-   * @param intervalNanos the polling interval; a source counts as unresponsive if its last response is older than 1.5 intervals
+   * @param written whether the probe sends test writes, in which case their responses are required
+   *     too
+   * @param intervalNanos the polling interval; a source counts as unresponsive if its last response
+   *     is older than 1.5 intervals
    */
   public static boolean is(Facts facts, boolean written, long intervalNanos) {
     ClusterWindow cluster = facts.window();
@@ -58,7 +68,7 @@ public final class SettledVerdict {
                 answered(member, written)
                     && answersNow(member, written, cluster.nowNanos() - 3 * intervalNanos / 2)
                     && inTime(member, facts)
-                    && quickDisk(member, cluster)
+                    && fastDisk(member, cluster)
                     && !stallsOften(member, cluster)
                     && !ServerErrors.any(member, cluster)
                     && facts.of(member).paths().stream().allMatch(SettledVerdict::lossless));
@@ -78,9 +88,7 @@ public final class SettledVerdict {
     return results.size() >= least && results.stream().allMatch(ReadResult::ok);
   }
 
-  /**
-   * Returns whether every regularly polled source has responded since the given time.
-   */
+  /** Returns whether every regularly polled source has responded since the given time. */
   private static boolean answersNow(MemberWindow member, boolean written, long since) {
     return member.raft().getLast().endNanos() - since >= 0
         && member.metrics().getLast().endNanos() - since >= 0
@@ -88,14 +96,12 @@ public final class SettledVerdict {
         && (!written || member.canary().puts().getLast().endNanos() - since >= 0);
   }
 
-  /**
-   * Returns whether all responses were fast enough that no rule would count them as late.
-   */
+  /** Returns whether all responses were fast enough that no rule would count them as late. */
   private static boolean inTime(MemberWindow member, Facts facts) {
     long slow =
         facts.window().timing(member).heartbeatNanos() / 2
             + Lookback.median(member.canary().serializable());
-    return within(member.raft(), quickest(member.raft()) + Thresholds.VERY_LATE_NANOS, facts)
+    return within(member.raft(), fastest(member.raft()) + Thresholds.VERY_LATE_NANOS, facts)
         && within(member.canary().linearizable(), slow, facts)
         && within(member.canary().puts(), slow, facts);
   }
@@ -111,11 +117,11 @@ public final class SettledVerdict {
     return state.path().stuck(1).isEmpty() && state.loss().lost() == 0;
   }
 
-  private static <T> long quickest(List<ReadResult<T>> results) {
+  private static <T> long fastest(List<ReadResult<T>> results) {
     return results.stream().mapToLong(ReadResult::nanos).min().orElse(0);
   }
 
-  private static boolean quickDisk(MemberWindow member, ClusterWindow cluster) {
+  private static boolean fastDisk(MemberWindow member, ClusterWindow cluster) {
     long now = cluster.nowNanos();
     return Lookback.slowSteps(
                 member,
@@ -134,7 +140,8 @@ public final class SettledVerdict {
   }
 
   /**
-   * Returns whether the member's fsyncs have often taken longer than two heartbeat intervals since its process started.
+   * Returns whether the member's fsyncs have often taken longer than two heartbeat intervals since
+   * its process started.
    */
   private static boolean stallsOften(MemberWindow member, ClusterWindow cluster) {
     MetricsReading reading = Lookback.last(member.metrics());

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A row of the {@link SuppressionTable}. While one of its causes is present, its effects are not reported.
+ * A row of the {@link SuppressionTable}. While one of its causes is present, its effects are not
+ * reported.
  *
  * @param scope where the cause must be, relative to the effect
  * @param conditions additional conditions, which must all be true
- * @param lingers whether the cause still counts for a while after its finding has ended. Rules evaluate past readings, so they see an effect for longer than its cause lasts
+ * @param lingers whether the cause still counts for a while after its finding has ended. Rules
+ *     evaluate past readings, so they see an effect for longer than its cause lasts
  * @param escalates whether the cause becomes critical when it suppresses a critical effect
  * @param reason one sentence for {@code watch --why}
  */
@@ -36,9 +38,7 @@ public record Suppression(
     CLUSTER
   }
 
-  /**
-   * An additional condition for a row to apply.
-   */
+  /** An additional condition for a row to apply. */
   public enum Condition {
     /** The cause is a warning or critical. */
     CAUSE_IS_WARNING,
@@ -114,7 +114,8 @@ public record Suppression(
   }
 
   /**
-   * Returns whether the cause is severe enough to suppress the effect. In every row, an INFO cause never hides a critical effect, and a warning hides a critical effect only if it was inferred.
+   * Returns whether the cause is severe enough to suppress the effect. In every row, an INFO cause
+   * never hides a critical effect, and a warning hides a critical effect only if it was inferred.
    */
   private static boolean severeEnough(Suspicion cause, Suspicion effect) {
     Severity needed = effect.measured() ? Severity.CRITICAL : Severity.WARNING;

@@ -42,7 +42,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists which problems explain other problems, so that a fault and its effects become a single finding.
+ * Lists which problems explain other problems, so that a fault and its effects become a single
+ * finding.
  */
 public final class SuppressionTable {
 
@@ -51,30 +52,22 @@ public final class SuppressionTable {
   /** Faults that block the traffic on a network path. */
   private static final Set<Cause> BLOCKED = Set.of(NETWORK_PARTITION, NETWORK_MTU);
 
-  /**
-   * The symptoms of a member whose Raft loop is blocked for any reason.
-   */
+  /** The symptoms of a member whose Raft loop is blocked for any reason. */
   private static final Set<Cause> BACKLOG = Set.of(FOLLOWER_LAGGING, RAFT_STUCK, OVERLOAD);
 
-  /**
-   * The causes that are reported when a few requests are slow.
-   */
+  /** The causes that are reported when a few requests are slow. */
   private static final Set<Cause> SOME_SLOW = Set.of(NETWORK_LOSS, SLOW_REQUESTS);
 
-  /**
-   * The causes that are reported when a few or all requests are slow.
-   */
+  /** The causes that are reported when a few or all requests are slow. */
   private static final Set<Cause> ANY_SLOW = with(SOME_SLOW, NETWORK_SLOW);
 
   /** Problems of the leader that slow down the requests through every member. */
   private static final Set<Cause> FELT_BY_ALL =
       Arrays.stream(Cause.values())
-          .filter(Cause::feltThroughAll)
+          .filter(Cause::affectsAllMembers)
           .collect(Collectors.toUnmodifiableSet());
 
-  /**
-   * All rows. Their order only decides which row {@code --why} reports.
-   */
+  /** All rows. Their order only decides which row {@code --why} reports. */
   public static final List<Suppression> ROWS =
       List.of(
           // A direct measurement takes priority over an inferred cause.

@@ -5,9 +5,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A snapshot of a Prometheus histogram. The counts are cumulative, so each bucket counts all events up to its upper bound.
+ * A snapshot of a Prometheus histogram. The counts are cumulative, so each bucket counts all events
+ * up to its upper bound.
  *
- * <p>Only the bucket of an event is known, not its exact value. That is enough to detect an event above a bound, even if it is too rare to affect any quantile.
+ * <p>Only the bucket of an event is known, not its exact value. That is enough to detect an event
+ * above a bound, even if it is too rare to affect any quantile.
  */
 public final class Buckets {
 
@@ -27,7 +29,8 @@ public final class Buckets {
    * @param bounds the upper bounds in ascending order, ending with positive infinity
    * @param cumulative the number of events up to each bound
    * @param sum the sum of all events, in the unit of the bounds
-   * @throws IllegalArgumentException if the arrays differ in length or the last bound is not infinity
+   * @throws IllegalArgumentException if the arrays differ in length or the last bound is not
+   *     infinity
    */
   public static Buckets of(double[] bounds, long[] cumulative, double sum) {
     if (bounds.length == 0
@@ -39,7 +42,8 @@ public final class Buckets {
   }
 
   /**
-   * Returns an equal histogram that reuses the unchanged parts of an earlier reading to save memory. Most histograms of an idle member do not change.
+   * Returns an equal histogram that reuses the unchanged parts of an earlier reading to save
+   * memory. Most histograms of an idle member do not change.
    */
   Buckets sharing(Buckets earlier) {
     if (!Arrays.equals(bounds, earlier.bounds)) {
@@ -50,9 +54,7 @@ public final class Buckets {
         : new Buckets(earlier.bounds, cumulative, sum);
   }
 
-  /**
-   * Receives the event count of each bucket.
-   */
+  /** Receives the event count of each bucket. */
   @FunctionalInterface
   public interface Reader {
     /**
@@ -64,9 +66,7 @@ public final class Buckets {
     void take(double bound, long events);
   }
 
-  /**
-   * Passes each non-empty bucket to the reader, fastest first.
-   */
+  /** Passes each non-empty bucket to the reader, fastest first. */
   public void each(Reader reader) {
     for (int i = 0; i < bounds.length; i++) {
       if (inBucket(i) > 0) {
@@ -75,29 +75,24 @@ public final class Buckets {
     }
   }
 
-  /**
-   * Returns the total number of events.
-   */
+  /** Returns the total number of events. */
   public long count() {
     return cumulative[cumulative.length - 1];
   }
 
-  /**
-   * Returns the sum of all events, in the unit of the bounds.
-   */
+  /** Returns the sum of all events, in the unit of the bounds. */
   public double sum() {
     return sum;
   }
 
-  /**
-   * Returns the mean of all events, or 0 if there are none.
-   */
+  /** Returns the mean of all events, or 0 if there are none. */
   public double mean() {
     return count() == 0 ? 0 : sum / count();
   }
 
   /**
-   * Returns the events since an earlier reading. If a count decreased or the bounds changed, the process has restarted, so all events of this reading are returned.
+   * Returns the events since an earlier reading. If a count decreased or the bounds changed, the
+   * process has restarted, so all events of this reading are returned.
    */
   public Buckets since(Buckets earlier) {
     if (!Arrays.equals(bounds, earlier.bounds)) {
@@ -114,7 +109,9 @@ public final class Buckets {
   }
 
   /**
-   * Returns whether the result of {@link #since} may contain an event at or above the limit. Allocates nothing, because minutes of readings are searched every second and most have no slow event.
+   * Returns whether the result of {@link #since} may contain an event at or above the limit.
+   * Allocates nothing, because minutes of readings are searched every second and most have no slow
+   * event.
    *
    * @param limit the threshold, in the unit of the bounds
    */
@@ -129,16 +126,12 @@ public final class Buckets {
     return above(faster) != earlier.above(faster) || count() < earlier.count();
   }
 
-  /**
-   * Returns the number of events in this bucket and all slower ones.
-   */
+  /** Returns the number of events in this bucket and all slower ones. */
   private long above(int bucket) {
     return count() - (bucket == 0 ? 0 : cumulative[bucket - 1]);
   }
 
-  /**
-   * Returns the sum of both histograms, which must have equal bounds.
-   */
+  /** Returns the sum of both histograms, which must have equal bounds. */
   public Buckets plus(Buckets other) {
     long[] counts = cumulative.clone();
     for (int i = 0; i < counts.length; i++) {
@@ -148,7 +141,8 @@ public final class Buckets {
   }
 
   /**
-   * Returns the number of events that certainly exceeded the limit. It counts the events above the first bound at or above the limit.
+   * Returns the number of events that certainly exceeded the limit. It counts the events above the
+   * first bound at or above the limit.
    */
   public long surelyOver(double limit) {
     for (int i = 0; i < bounds.length; i++) {
@@ -159,15 +153,14 @@ public final class Buckets {
     return 0;
   }
 
-  /**
-   * Returns the first bound at or above the limit, which may be infinity.
-   */
+  /** Returns the first bound at or above the limit, which may be infinity. */
   public double boundFrom(double limit) {
     return Arrays.stream(bounds).filter(bound -> bound >= limit).findFirst().orElseThrow();
   }
 
   /**
-   * Returns the number of events that may have exceeded the limit. It counts the events above the last bound at or below the limit.
+   * Returns the number of events that may have exceeded the limit. It counts the events above the
+   * last bound at or below the limit.
    */
   public long maybeOver(double limit) {
     long below = 0;
@@ -177,9 +170,7 @@ public final class Buckets {
     return count() - below;
   }
 
-  /**
-   * Returns the lower bound of the slowest event's bucket, or 0 if there are no events.
-   */
+  /** Returns the lower bound of the slowest event's bucket, or 0 if there are no events. */
   public double slowestOver() {
     for (int i = bounds.length - 1; i >= 0; i--) {
       if (inBucket(i) > 0) {
@@ -190,7 +181,8 @@ public final class Buckets {
   }
 
   /**
-   * Returns the longest time that the slowest event can have taken, or 0 if there are no events. That is the upper bound of its bucket or the sum of all events, whichever is smaller.
+   * Returns the longest time that the slowest event can have taken, or 0 if there are no events.
+   * That is the upper bound of its bucket or the sum of all events, whichever is smaller.
    */
   public double slowestAtMost() {
     for (int i = bounds.length - 1; i >= 0; i--) {
@@ -202,14 +194,18 @@ public final class Buckets {
   }
 
   /**
-   * Estimates the slowest event from the sum. Events in faster buckets are assumed to be in the middle of their bucket. The rest of the sum is divided among the events in the slowest bucket, within its bounds.
+   * Estimates the slowest event from the sum. Events in faster buckets are assumed to be in the
+   * middle of their bucket. The rest of the sum is divided among the events in the slowest bucket,
+   * within its bounds.
    */
   public double slowestAbout() {
     return slowestAbout(Double.NaN);
   }
 
   /**
-   * Estimates the slowest event from the sum and the usual duration of the faster events. The usual duration matters because small errors in thousands of fast events can add up to more than a stall.
+   * Estimates the slowest event from the sum and the usual duration of the faster events. The usual
+   * duration matters because small errors in thousands of fast events can add up to more than a
+   * stall.
    *
    * @param usual the usual mean of the faster events, in the unit of the bounds; NaN if unknown
    */
@@ -253,7 +249,8 @@ public final class Buckets {
   }
 
   /**
-   * Returns the upper bound of the bucket that contains the quantile. Returns infinity for the last bucket, and 0 if there are no events.
+   * Returns the upper bound of the bucket that contains the quantile. Returns infinity for the last
+   * bucket, and 0 if there are no events.
    *
    * @param quantile 0 to 1
    */

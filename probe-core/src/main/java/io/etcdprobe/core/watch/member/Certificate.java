@@ -7,21 +7,26 @@ import java.time.Instant;
  * The names and the validity period of an X.509 certificate.
  *
  * @param subject the subject's common name, or the whole subject if it has none
- * @param issuer the common name of the CA that signed the certificate, or its whole name if it has none
+ * @param issuer the common name of the CA that signed the certificate, or its whole name if it has
+ *     none
  * @param notBefore when the certificate becomes valid, UTC
  * @param notAfter when the certificate expires, UTC
  */
 public record Certificate(String subject, String issuer, Instant notBefore, Instant notAfter) {
 
   /**
-   * Returns when renewal is overdue. That is 30 days before expiry, but not before the last 10% of the lifetime. Automatic rotation happens earlier, because cert-manager renews with a third of the lifetime left and the kubelet with 10 to 30%.
+   * Returns when renewal is overdue. That is 30 days before expiry, but not before the last 10% of
+   * the lifetime. Automatic rotation happens earlier, because cert-manager renews with a third of
+   * the lifetime left and the kubelet with 10 to 30%.
    */
   public Instant overdueAt() {
     return beforeExpiry(Duration.ofDays(30), 10);
   }
 
   /**
-   * Returns when expiry is imminent. That is one day before expiry, but not before the last 1% of the lifetime. One day is the critical threshold of KubeClientCertificateExpiration (Kubernetes mixin).
+   * Returns when expiry is imminent. That is one day before expiry, but not before the last 1% of
+   * the lifetime. One day is the critical threshold of KubeClientCertificateExpiration (Kubernetes
+   * mixin).
    */
   public Instant imminentAt() {
     return beforeExpiry(Duration.ofDays(1), 100);

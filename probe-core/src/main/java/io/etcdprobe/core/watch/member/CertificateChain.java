@@ -7,28 +7,21 @@ import java.util.List;
  * A certificate that is in use, with its CA certificates.
  *
  * @param use the purpose of the certificate
- * @param member the name of the member that presents the certificate; cluster for the client certificate
+ * @param member the name of the member that presents the certificate; cluster for the client
+ *     certificate
  * @param source the URL or file from which it was read
  * @param certificates the certificate itself, followed by its known CA certificates
  */
 public record CertificateChain(
     Use use, String member, String source, List<Certificate> certificates) {
 
-  /**
-   * The purpose of a certificate.
-   */
+  /** The purpose of a certificate. */
   public enum Use implements Keyed {
-    /**
-     * The certificate that a member presents to its peers.
-     */
+    /** The certificate that a member presents to its peers. */
     PEER,
-    /**
-     * The certificate that a member presents to clients.
-     */
+    /** The certificate that a member presents to clients. */
     SERVER,
-    /**
-     * The certificate that etcd-probe presents to the members.
-     */
+    /** The certificate that etcd-probe presents to the members. */
     CLIENT
   }
 

@@ -11,15 +11,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client load on a member between two readings of its metrics. The probe's own requests are included. All rates are 0 or more.
+ * The client load on a member between two readings of its metrics. The probe's own requests are
+ * included. All rates are 0 or more.
  *
  * @param cpus CPU time that etcd used per second, so 0.5 is half a CPU; null if unknown
- * @param requestsPerSecond gRPC requests per second, by method. For a stream, each message from the client counts. Methods without requests are omitted
- * @param sentBytesPerSecond bytes per second sent to gRPC clients as responses, watch events and snapshots; null if unknown
+ * @param requestsPerSecond gRPC requests per second, by method. For a stream, each message from the
+ *     client counts. Methods without requests are omitted
+ * @param sentBytesPerSecond bytes per second sent to gRPC clients as responses, watch events and
+ *     snapshots; null if unknown
  * @param receivedBytesPerSecond bytes per second received from gRPC clients; null if unknown
  * @param watchEventsPerSecond events per second sent to watchers; null if unknown
  * @param watchers open watches at the last reading; null if unknown
- * @param slowWatchers watches that were lagging at the last reading, including any that had just started at an old revision; null if unknown
+ * @param slowWatchers watches that were lagging at the last reading, including any that had just
+ *     started at an old revision; null if unknown
  */
 public record ClientLoad(
     @MaybeUnknown double cpus,

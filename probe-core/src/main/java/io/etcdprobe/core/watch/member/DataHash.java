@@ -1,7 +1,8 @@
 package io.etcdprobe.core.watch.member;
 
 /**
- * The hash of a member's keys and values (Maintenance.HashKV). Two hashes are comparable if they cover the same revisions.
+ * The hash of a member's keys and values (Maintenance.HashKV). Two hashes are comparable if they
+ * cover the same revisions.
  *
  * @param revision the last revision that the hash covers
  * @param compactRevision the revision of the last compaction, 0 or less if there was none

@@ -50,7 +50,8 @@ public final class EtcdMetric {
   public static final String SERVER_ID = "etcd_server_id";
 
   /**
-   * Completed requests. Streams are excluded, because etcd before 3.7 counts every lease renewal stream that the client closes as Unavailable (v3rpc/lease.go, LeaseKeepAlive).
+   * Completed requests. Streams are excluded, because etcd before 3.7 counts every lease renewal
+   * stream that the client closes as Unavailable (v3rpc/lease.go, LeaseKeepAlive).
    */
   public static final String HANDLED = "grpc_server_handled_total";
 
@@ -60,13 +61,12 @@ public final class EtcdMetric {
   public static final String SENT = "grpc_server_msg_sent_total";
 
   /**
-   * The messages of {@link #SENT} that carried snapshots to clients. etcd sends the database in chunks of 32 KiB (v3rpc/maintenance.go).
+   * The messages of {@link #SENT} that carried snapshots to clients. etcd sends the database in
+   * chunks of 32 KiB (v3rpc/maintenance.go).
    */
   public static final String SNAPSHOT_MESSAGES = SENT + "{grpc_method=\"Snapshot\"}";
 
-  /**
-   * Writes to the v2 store, including membership changes. A v3 watch does not see them.
-   */
+  /** Writes to the v2 store, including membership changes. A v3 watch does not see them. */
   public static final String V2_WRITES = "etcd_debugging_store_writes_total";
 
   /**
@@ -138,22 +138,16 @@ public final class EtcdMetric {
   /** Counters with a label {@code action}. */
   public static final Set<String> BY_ACTION = Set.of(V2_WRITES);
 
-  /**
-   * Gauges with a label {@code server_version}. Their value is always 1.
-   */
+  /** Gauges with a label {@code server_version}. Their value is always 1. */
   public static final Set<String> BY_VERSION = Set.of(SERVER_VERSION);
 
   /** Gauges with a label {@code cluster_version}: 1 for the current version, 0 for earlier ones. */
   public static final Set<String> BY_CLUSTER_VERSION = Set.of(CLUSTER_VERSION);
 
-  /**
-   * Gauges with a label {@code Remote}, which is the other member's ID.
-   */
+  /** Gauges with a label {@code Remote}, which is the other member's ID. */
   public static final Set<String> BY_REMOTE = Set.of(ACTIVE_PEERS);
 
-  /**
-   * Gauges with a label {@code server_id}, which is the member's own ID.
-   */
+  /** Gauges with a label {@code server_id}, which is the member's own ID. */
   public static final Set<String> BY_SERVER = Set.of(SERVER_ID);
 
   /**
@@ -161,14 +155,10 @@ public final class EtcdMetric {
    */
   public static final Set<String> BY_CODE = Set.of(HANDLED);
 
-  /**
-   * Counters with a label {@code grpc_method}. Methods with a count of 0 are omitted.
-   */
+  /** Counters with a label {@code grpc_method}. Methods with a count of 0 are omitted. */
   public static final Set<String> BY_METHOD = Set.of(REQUESTS);
 
-  /**
-   * Counters that are read for only one label value. Series with a count of 0 are omitted.
-   */
+  /** Counters that are read for only one label value. Series with a count of 0 are omitted. */
   public static final Set<String> IN_PART = Set.of(SENT);
 
   /** Histograms without labels. */

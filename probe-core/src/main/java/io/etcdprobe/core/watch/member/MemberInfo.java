@@ -20,9 +20,7 @@ public record MemberInfo(
     peerUrls = List.copyOf(peerUrls);
   }
 
-  /**
-   * Returns whether the member was added but has never started.
-   */
+  /** Returns whether the member was added but has never started. */
   public boolean neverStarted() {
     return name.isEmpty() && clientUrls.isEmpty();
   }

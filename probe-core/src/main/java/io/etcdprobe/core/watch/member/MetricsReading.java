@@ -7,13 +7,17 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The relevant metric families from a member's {@code /metrics}. Families that its etcd version lacks are absent.
+ * The relevant metric families from a member's {@code /metrics}. Families that its etcd version
+ * lacks are absent.
  *
- * @param values gauges and counters without labels, and single series such as {@link EtcdMetric#SNAPSHOT_MESSAGES}
- * @param byLabel gauges and counters by the value of one label, such as a peer's ID or a gRPC status code
+ * @param values gauges and counters without labels, and single series such as {@link
+ *     EtcdMetric#SNAPSHOT_MESSAGES}
+ * @param byLabel gauges and counters by the value of one label, such as a peer's ID or a gRPC
+ *     status code
  * @param histograms histograms without labels
  * @param histogramsByLabel histograms by peer ID
- * @param serverSeconds the member's clock when it responded, in whole seconds since the epoch, rounded down; null if unknown
+ * @param serverSeconds the member's clock when it responded, in whole seconds since the epoch,
+ *     rounded down; null if unknown
  */
 public record MetricsReading(
     Map<String, Double> values,
@@ -33,7 +37,8 @@ public record MetricsReading(
   }
 
   /**
-   * Returns an equal reading that reuses the unchanged parts of an earlier one. This saves memory, because many readings are kept per member.
+   * Returns an equal reading that reuses the unchanged parts of an earlier one. This saves memory,
+   * because many readings are kept per member.
    */
   public MetricsReading sharing(MetricsReading earlier) {
     return new MetricsReading(
@@ -61,37 +66,33 @@ public record MetricsReading(
     return same ? earlier : Map.copyOf(shared);
   }
 
-  /**
-   * Returns the value of a metric, or NaN if it is absent.
-   */
+  /** Returns the value of a metric, or NaN if it is absent. */
   public double value(String family) {
     return values.getOrDefault(family, Double.NaN);
   }
 
   /**
-   * Returns the database quota in bytes. Returns infinity if the quota is unknown or disabled, which etcd reports as -1.
+   * Returns the database quota in bytes. Returns infinity if the quota is unknown or disabled,
+   * which etcd reports as -1.
    */
   public double quotaBytes() {
     double quota = value(EtcdMetric.QUOTA);
     return quota > 0 ? quota : quota == 0 ? DEFAULT_QUOTA : Double.POSITIVE_INFINITY;
   }
 
-  /**
-   * Returns the values of a metric by label, or an empty map if it is absent.
-   */
+  /** Returns the values of a metric by label, or an empty map if it is absent. */
   public Map<String, Double> byLabel(String family) {
     return byLabel.getOrDefault(family, Map.of());
   }
 
-  /**
-   * Returns a histogram, or null if it is absent.
-   */
+  /** Returns a histogram, or null if it is absent. */
   public @Nullable Buckets histogram(String family) {
     return histograms.get(family);
   }
 
   /**
-   * Returns the increase of a counter since an earlier reading. Returns its whole value if it was reset, and NaN if either reading lacks it.
+   * Returns the increase of a counter since an earlier reading. Returns its whole value if it was
+   * reset, and NaN if either reading lacks it.
    */
   public double growth(String family, MetricsReading earlier) {
     double now = value(family);
@@ -99,9 +100,7 @@ public record MetricsReading(
     return now >= before ? now - before : now < before ? now : Double.NaN;
   }
 
-  /**
-   * Returns the increase of a counter since an earlier reading, for each label value.
-   */
+  /** Returns the increase of a counter since an earlier reading, for each label value. */
   public Map<String, Double> growthByLabel(String family, MetricsReading earlier) {
     Map<String, Double> before = earlier.byLabel(family);
     Map<String, Double> growth = new HashMap<>();
@@ -114,14 +113,17 @@ public record MetricsReading(
   }
 
   /**
-   * Returns the events that a histogram recorded since an earlier reading. Returns null if either reading lacks the histogram. Also returns null after a restart, because a new process counts its startup, in which it reads the whole log.
+   * Returns the events that a histogram recorded since an earlier reading. Returns null if either
+   * reading lacks the histogram. Also returns null after a restart, because a new process counts
+   * its startup, in which it reads the whole log.
    */
   public @Nullable Buckets histogramGrowth(String family, MetricsReading earlier) {
     return growth(histogram(family), earlier.histogram(family), earlier);
   }
 
   /**
-   * Returns the events that one peer's histogram recorded since an earlier reading. Returns null if either reading lacks the histogram, or after a restart.
+   * Returns the events that one peer's histogram recorded since an earlier reading. Returns null if
+   * either reading lacks the histogram, or after a restart.
    */
   public @Nullable Buckets histogramGrowth(String family, String peer, MetricsReading earlier) {
     return growth(
@@ -136,7 +138,8 @@ public record MetricsReading(
   }
 
   /**
-   * Returns the ID of the member that served these metrics, in lower-case hexadecimal; empty if unknown.
+   * Returns the ID of the member that served these metrics, in lower-case hexadecimal; empty if
+   * unknown.
    */
   public String memberId() {
     Map<String, Double> ids = byLabel(EtcdMetric.SERVER_ID);
@@ -161,9 +164,7 @@ public record MetricsReading(
         .orElse("");
   }
 
-  /**
-   * Returns whether both readings come from the same etcd process.
-   */
+  /** Returns whether both readings come from the same etcd process. */
   public boolean sameProcess(MetricsReading other) {
     double start = value(EtcdMetric.PROCESS_START);
     return Double.isNaN(start) || start == other.value(EtcdMetric.PROCESS_START);

@@ -5,19 +5,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's live Raft state ({@code /debug/vars}). It is current even while the Raft loop is blocked on the disk and the metrics are frozen.
+ * A member's live Raft state ({@code /debug/vars}). It is current even while the Raft loop is
+ * blocked on the disk and the metrics are frozen.
  *
  * @param memberId the member's ID, in lower-case hexadecimal
  * @param term the current term
  * @param commit the last committed index
  * @param applied the last applied index
- * @param leaderId the ID of the member's leader, "0" if none; empty if there is a leader but its ID is unknown
+ * @param leaderId the ID of the member's leader, "0" if none; empty if there is a leader but its ID
+ *     is unknown
  * @param state the Raft state: StateLeader, StateFollower, StateCandidate or StatePreCandidate
- * @param match on the leader, the last index known to be replicated to each member; empty on other members
- * @param timing the heartbeat interval and election timeout on the member's command line, or null if they are not set there
- * @param unsafe whether the command line has {@code --unsafe-no-fsync}, so that acknowledged writes are not synced to disk
+ * @param match on the leader, the last index known to be replicated to each member; empty on other
+ *     members
+ * @param timing the heartbeat interval and election timeout on the member's command line, or null
+ *     if they are not set there
+ * @param unsafe whether the command line has {@code --unsafe-no-fsync}, so that acknowledged writes
+ *     are not synced to disk
  * @param walDir whether the command line has {@code --wal-dir}
- * @param serverSeconds the member's clock when it responded, in whole seconds since the epoch, rounded down; null if unknown
+ * @param serverSeconds the member's clock when it responded, in whole seconds since the epoch,
+ *     rounded down; null if unknown
  * @param vote the member that it voted for in this term, "0" if none; empty if unknown
  */
 public record RaftReading(
@@ -38,9 +44,7 @@ public record RaftReading(
     match = Map.copyOf(match);
   }
 
-  /**
-   * Creates a reading without {@code --wal-dir}, and with an unknown clock and vote.
-   */
+  /** Creates a reading without {@code --wal-dir}, and with an unknown clock and vote. */
   public RaftReading(
       String memberId,
       long term,
@@ -55,7 +59,8 @@ public record RaftReading(
   }
 
   /**
-   * Returns the Raft state from a status response. That state dates from the last applied entry, and lacks the followers' progress and the election timing.
+   * Returns the Raft state from a status response. That state dates from the last applied entry,
+   * and lacks the followers' progress and the election timing.
    */
   public static RaftReading of(StatusReading status) {
     boolean leads = status.leaderId().equals(status.memberId());
@@ -72,7 +77,9 @@ public record RaftReading(
   }
 
   /**
-   * Returns the Raft state from metrics, for use when there is no other source. Metrics show whether the member leads and whether it has a leader, as last set by the Raft loop. The term is 0, and the leader's ID is empty if another member leads.
+   * Returns the Raft state from metrics, for use when there is no other source. Metrics show
+   * whether the member leads and whether it has a leader, as last set by the Raft loop. The term is
+   * 0, and the leader's ID is empty if another member leads.
    */
   public static RaftReading of(MetricsReading metrics) {
     boolean leads = metrics.value(EtcdMetric.IS_LEADER) == 1;
@@ -93,25 +100,19 @@ public record RaftReading(
     return value > 0 ? (long) value : 0;
   }
 
-  /**
-   * Returns a copy with the member's clock, in whole seconds since the epoch.
-   */
+  /** Returns a copy with the member's clock, in whole seconds since the epoch. */
   public RaftReading at(long seconds) {
     return new RaftReading(
         memberId, term, commit, applied, leaderId, state, match, timing, unsafe, walDir, seconds,
         vote);
   }
 
-  /**
-   * Returns whether the member is the leader.
-   */
+  /** Returns whether the member is the leader. */
   public boolean leads() {
     return state.equals("StateLeader");
   }
 
-  /**
-   * Returns whether the member has a leader.
-   */
+  /** Returns whether the member has a leader. */
   public boolean hasLeader() {
     return !leaderId.equals("0");
   }

@@ -10,22 +10,17 @@ public record ReadError(Kind kind, String text) {
 
   /** Kinds of failures. */
   public enum Kind {
-    /**
-     * The host name does not resolve.
-     */
+    /** The host name does not resolve. */
     UNRESOLVABLE,
     /** The connection was refused, or the host is unreachable. */
     REFUSED,
-    /**
-     * The probe's machine has no route to the host, for example because its network is down.
-     */
+    /** The probe's machine has no route to the host, for example because its network is down. */
     NO_ROUTE,
-    /**
-     * The connection was accepted, but the request timed out.
-     */
+    /** The connection was accepted, but the request timed out. */
     TIMEOUT,
     /**
-     * The connection attempt timed out, because the host or a firewall does not respond or the member hangs.
+     * The connection attempt timed out, because the host or a firewall does not respond or the
+     * member hangs.
      */
     NO_CONNECTION,
     /** The certificates do not match. */
@@ -34,38 +29,28 @@ public record ReadError(Kind kind, String text) {
     UNAUTHENTICATED,
     /** The user lacks the permission. */
     FORBIDDEN,
-    /**
-     * The endpoint is not an etcd server.
-     */
+    /** The endpoint is not an etcd server. */
     NOT_ETCD,
-    /**
-     * The response is malformed.
-     */
+    /** The response is malformed. */
     GARBAGE,
-    /**
-     * The response exceeds the size limit.
-     */
+    /** The response exceeds the size limit. */
     TOO_LARGE,
     /**
-     * The member cannot serve the request because it has no leader, has too many requests, or is stopping.
+     * The member cannot serve the request because it has no leader, has too many requests, or is
+     * stopping.
      */
     UNAVAILABLE,
-    /**
-     * The database is full, so the member rejects writes.
-     */
+    /** The database is full, so the member rejects writes. */
     NO_SPACE,
-    /**
-     * The CORRUPT alarm is active, so the member rejects writes.
-     */
+    /** The CORRUPT alarm is active, so the member rejects writes. */
     CORRUPT,
-    /**
-     * Any other error.
-     */
+    /** Any other error. */
     OTHER
   }
 
   /**
-   * Returns whether the request failed authentication or authorization, which says nothing about the member's health.
+   * Returns whether the request failed authentication or authorization, which says nothing about
+   * the member's health.
    */
   public boolean refusal() {
     return kind == Kind.FORBIDDEN || kind == Kind.UNAUTHENTICATED;
@@ -76,9 +61,7 @@ public record ReadError(Kind kind, String text) {
     return kind == Kind.NO_SPACE || kind == Kind.CORRUPT;
   }
 
-  /**
-   * Returns whether the cause may be the member's state rather than the probe's configuration.
-   */
+  /** Returns whether the cause may be the member's state rather than the probe's configuration. */
   public boolean ofMember() {
     return switch (kind) {
       case REFUSED, NO_ROUTE, TIMEOUT, NO_CONNECTION, UNAVAILABLE, NO_SPACE, CORRUPT, OTHER -> true;
@@ -86,9 +69,7 @@ public record ReadError(Kind kind, String text) {
     };
   }
 
-  /**
-   * Returns the error text without its endpoint prefix, if it has one.
-   */
+  /** Returns the error text without its endpoint prefix, if it has one. */
   public String textWithout(String endpoint) {
     int reason = text.indexOf(": ");
     return text.startsWith(endpoint) && reason >= 0 ? text.substring(reason + 2) : text;

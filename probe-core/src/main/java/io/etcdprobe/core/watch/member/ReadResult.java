@@ -26,46 +26,34 @@ public record ReadResult<T>(
     }
   }
 
-  /**
-   * Creates the result of a successful request.
-   */
+  /** Creates the result of a successful request. */
   public static <T> ReadResult<T> answered(long startNanos, long endNanos, T answer) {
     return new ReadResult<>(startNanos, endNanos, answer, null);
   }
 
-  /**
-   * Creates the result of a failed request.
-   */
+  /** Creates the result of a failed request. */
   public static <T> ReadResult<T> failed(long startNanos, long endNanos, ReadError error) {
     return new ReadResult<>(startNanos, endNanos, null, error);
   }
 
-  /**
-   * Returns a copy with the response converted by the function. An error is kept unchanged.
-   */
+  /** Returns a copy with the response converted by the function. An error is kept unchanged. */
   public <U> ReadResult<U> map(Function<? super T, ? extends U> form) {
     return answer == null
         ? new ReadResult<>(startNanos, endNanos, null, error)
         : answered(startNanos, endNanos, form.apply(answer));
   }
 
-  /**
-   * Returns a failed result with the same start and end times.
-   */
+  /** Returns a failed result with the same start and end times. */
   public ReadResult<T> failed(ReadError reason) {
     return failed(startNanos, endNanos, reason);
   }
 
-  /**
-   * Returns whether the request succeeded.
-   */
+  /** Returns whether the request succeeded. */
   public boolean ok() {
     return answer != null;
   }
 
-  /**
-   * Returns the duration of the request in nanoseconds.
-   */
+  /** Returns the duration of the request in nanoseconds. */
   public long nanos() {
     return endNanos - startNanos;
   }

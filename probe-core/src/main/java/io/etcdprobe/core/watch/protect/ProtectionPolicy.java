@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class ProtectionPolicy {
 
   /**
-   * The minimum time between moves. It is longer than the 20s for which the rules still see a past stall.
+   * The minimum time between moves. It is longer than the 20s for which the rules still see a past
+   * stall.
    */
   static final Duration MIN_INTERVAL = Duration.ofSeconds(30);
 
@@ -35,13 +36,12 @@ public final class ProtectionPolicy {
   static final Duration BUDGET_PERIOD = Duration.ofHours(1);
 
   /**
-   * The length of a member's recovery period after its last finding. Protection also pauses this long after a move that failed or did not help.
+   * The length of a member's recovery period after its last finding. Protection also pauses this
+   * long after a move that failed or did not help.
    */
   static final Duration RECOVERY = Duration.ofMinutes(10);
 
-  /**
-   * The minimum time before a new leader may be moved, so that the readings come from its term.
-   */
+  /** The minimum time before a new leader may be moved, so that the readings come from its term. */
   static final Duration SETTLED = Duration.ofSeconds(1);
 
   private final Situation situation;
@@ -62,7 +62,8 @@ public final class ProtectionPolicy {
    * Returns a decision for each member that should not lead. At most one of them is a move.
    *
    * @param state the state after this situation was applied
-   * @param local the ID of the only member whose leadership this process may move; empty while that ID is unknown; null for any member
+   * @param local the ID of the only member whose leadership this process may move; empty while that
+   *     ID is unknown; null for any member
    */
   static List<Decision> decide(Situation situation, ProtectionState state, @Nullable String local) {
     List<Decision> decisions = new ArrayList<>();
@@ -86,7 +87,8 @@ public final class ProtectionPolicy {
   }
 
   /**
-   * Returns the decision about the leader, or empty if only the first read of the hold key is still missing.
+   * Returns the decision about the leader, or empty if only the first read of the hold key is still
+   * missing.
    */
   private Optional<Decision> decide(@Nullable String local) {
     if (situation.voters() == 0) {
@@ -169,7 +171,8 @@ public final class ProtectionPolicy {
   }
 
   /**
-   * Decides against a move. Without a quorum of healthy members, writes would still wait for an unhealthy one.
+   * Decides against a move. Without a quorum of healthy members, writes would still wait for an
+   * unhealthy one.
    */
   private Optional<Decision> withoutHealthyQuorum(List<Member> others) {
     long ruledOut = others.stream().filter(this::ruledOut).count();
@@ -203,7 +206,8 @@ public final class ProtectionPolicy {
   }
 
   /**
-   * Returns whether the target certainly reaches a healthy quorum. Only the number of its working links is known, so this assumes that they may lead to unhealthy or unwatched members.
+   * Returns whether the target certainly reaches a healthy quorum. Only the number of its working
+   * links is known, so this assumes that they may lead to unhealthy or unwatched members.
    */
   private boolean reachesQuorum(Member target, List<Member> healthy) {
     long useless =
@@ -217,9 +221,10 @@ public final class ProtectionPolicy {
   }
 
   /**
-   * Returns whether a member has a confirmed problem that a quorum of the other members does not have.
+   * Returns whether a member has a confirmed problem that a quorum of the other members does not
+   * have.
    */
-  static boolean sickAlone(Member member, Situation situation) {
+  static boolean unhealthyAlone(Member member, Situation situation) {
     Problem problem = confirmed(member);
     return problem != null
         && !situation.probeLate()

@@ -13,12 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of leadership protection, which is kept across restarts.
  *
- * <p>The limits count Raft terms, because every move starts a new term and every member knows the term. So all sidecars count the same changes without talking to each other. A sidecar counts a missed change from the moment it notices it, so outdated state only makes the limits stricter.
+ * <p>The limits count Raft terms, because every move starts a new term and every member knows the
+ * term. So all sidecars count the same changes without talking to each other. A sidecar counts a
+ * missed change from the moment it notices it, so outdated state only makes the limits stricter.
  *
  * @param term the term of the latest observed leader; 0 before the first
  * @param changes when the leader changes of the last hour were observed, oldest first
  * @param recovering the members in their recovery period, by ID
- * @param standingDownUntil when protection resumes; null unless a recent move failed or did not help
+ * @param standingDownUntil when protection resumes; null unless a recent move failed or did not
+ *     help
  */
 public record ProtectionState(
     long term,
@@ -26,9 +29,7 @@ public record ProtectionState(
     Map<String, Recovery> recovering,
     @Nullable Instant standingDownUntil) {
 
-  /**
-   * The initial state, before any observation.
-   */
+  /** The initial state, before any observation. */
   public static final ProtectionState EMPTY = new ProtectionState(0, List.of(), Map.of(), null);
 
   /**
@@ -47,7 +48,8 @@ public record ProtectionState(
   /**
    * Returns the state updated with a new situation.
    *
-   * @param blind the time since a leader was last seen; null if none was seen since the process started
+   * @param blind the time since a leader was last seen; null if none was seen since the process
+   *     started
    */
   ProtectionState after(Situation situation, @Nullable Duration blind) {
     Instant now = situation.now();
@@ -73,7 +75,9 @@ public record ProtectionState(
   }
 
   /**
-   * Estimates the number of leader changes up to a new term. Without pre-vote, a partitioned member can raise the term by dozens in one election. A new leader is never moved right away, so the time without a known leader limits how many moves such a jump can hide.
+   * Estimates the number of leader changes up to a new term. Without pre-vote, a partitioned member
+   * can raise the term by dozens in one election. A new leader is never moved right away, so the
+   * time without a known leader limits how many moves such a jump can hide.
    */
   private int changesUpTo(long newTerm, @Nullable Duration blind) {
     long possible = blind == null ? Long.MAX_VALUE : 1 + blind.dividedBy(ProtectionPolicy.SETTLED);
@@ -92,7 +96,7 @@ public record ProtectionState(
       Recovery period = next.get(member.id());
       if (period != null && member.problem() != null) {
         next.put(member.id(), new Recovery(period.since, now));
-      } else if (ProtectionPolicy.sickAlone(member, situation)) {
+      } else if (ProtectionPolicy.unhealthyAlone(member, situation)) {
         next.put(member.id(), new Recovery(now, now));
       }
     }
@@ -106,9 +110,7 @@ public record ProtectionState(
     return time.isAfter(latest) ? latest : time;
   }
 
-  /**
-   * Returns a copy in which protection is paused for one recovery period from {@code now}.
-   */
+  /** Returns a copy in which protection is paused for one recovery period from {@code now}. */
   public ProtectionState standingDown(Instant now) {
     return new ProtectionState(term, changes, recovering, now.plus(ProtectionPolicy.RECOVERY));
   }

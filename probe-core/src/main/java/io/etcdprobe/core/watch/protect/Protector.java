@@ -26,32 +26,31 @@ import org.jspecify.annotations.Nullable;
 public final class Protector {
 
   /**
-   * The time after a move at which it is reviewed. The test writes of the last 5s show whether it helped.
+   * The time after a move at which it is reviewed. The test writes of the last 5s show whether it
+   * helped.
    */
   private static final Duration REVIEW_AFTER = Duration.ofSeconds(10);
 
   /** Writes that take less than half of etcd's default heartbeat interval need no help. */
   private static final long FAST_NANOS = 50_000_000;
 
-  /**
-   * A move away from a slow leader must reduce the write latency to this fraction.
-   */
+  /** A move away from a slow leader must reduce the write latency to this fraction. */
   private static final double IMPROVED = 0.75;
 
   private static final int KEPT_EVENTS = 5;
 
   /**
-   * A member that should not lead, and the median write latency while it led (null if not measured).
+   * A member that should not lead, and the median write latency while it led (null if not
+   * measured).
    */
   private record Case(Reason reason, Member member, @Nullable Long beforeNanos) {}
 
-  /**
-   * A pending check of whether writes improved after a member lost the leadership.
-   */
+  /** A pending check of whether writes improved after a member lost the leadership. */
   private record Review(Case of, String successor, Instant since, boolean requested) {}
 
   /**
-   * A decision that was reported. It is not reported again until the problem ends or the term changes.
+   * A decision that was reported. It is not reported again until the problem ends or the term
+   * changes.
    */
   private record Reported(String member, Reason reason) {}
 
@@ -63,16 +62,15 @@ public final class Protector {
   private List<Member> members = List.of();
   private @Nullable Instant leaderSeen;
 
-  /**
-   * The current leader's problem, or null if it has none.
-   */
+  /** The current leader's problem, or null if it has none. */
   private @Nullable Case open;
 
   /** The move whose request has not returned yet. */
   private @Nullable Decision moving;
 
   /**
-   * The problem that a move was requested for. Cleared when the leader changes or the request fails.
+   * The problem that a move was requested for. Cleared when the leader changes or the request
+   * fails.
    */
   private @Nullable Case requested;
 
@@ -90,9 +88,11 @@ public final class Protector {
   }
 
   /**
-   * Processes the next situation and returns the move to request, if any. The caller must report the result to {@link #finished}. A dry run never returns a move.
+   * Processes the next situation and returns the move to request, if any. The caller must report
+   * the result to {@link #finished}. A dry run never returns a move.
    *
-   * @param local the ID of the only member whose leadership this process may move; empty while that ID is unknown; null for any member
+   * @param local the ID of the only member whose leadership this process may move; empty while that
+   *     ID is unknown; null for any member
    */
   public Optional<Decision> update(Situation situation, @Nullable String local) {
     Instant now = situation.now();
@@ -104,7 +104,7 @@ public final class Protector {
       leaderChanged(situation);
     }
     reviewMove(situation);
-    reported.removeIf(said -> !troubled(said.member, situation));
+    reported.removeIf(entry -> !troubled(entry.member, situation));
     // After a successful request, the readings show the old leader for a moment.
     if (moving != null || requested != null) {
       return Optional.empty();
@@ -131,10 +131,11 @@ public final class Protector {
   }
 
   /**
-   * Schedules the review of a move. Every sidecar reviews it, so that the sidecar on the new leader also pauses protection if the move did not help.
+   * Schedules the review of a move. Every sidecar reviews it, so that the sidecar on the new leader
+   * also pauses protection if the move did not help.
    */
   private void leaderChanged(Situation situation) {
-    reported.removeIf(said -> said.reason != Reason.FOLLOWER);
+    reported.removeIf(entry -> entry.reason != Reason.FOLLOWER);
     // A manual move for another reason does not have to make writes faster.
     boolean sick = open != null && state.recovering().containsKey(open.member.id());
     Case left = requested != null ? requested : sick ? open : null;
@@ -239,7 +240,9 @@ public final class Protector {
   }
 
   /**
-   * Returns the highest acceptable write latency after a move, in nanoseconds. A move that only prevents the next stall cannot make writes faster, but it must not more than double their latency.
+   * Returns the highest acceptable write latency after a move, in nanoseconds. A move that only
+   * prevents the next stall cannot make writes faster, but it must not more than double their
+   * latency.
    */
   private static double acceptable(Case reviewed, long beforeNanos) {
     Situation.Problem problem = reviewed.member.problem();
@@ -278,15 +281,14 @@ public final class Protector {
   }
 
   /**
-   * Returns whether a decision or review is pending, which needs readings of all members every second.
+   * Returns whether a decision or review is pending, which needs readings of all members every
+   * second.
    */
   public boolean attentive() {
     return open != null || review != null || moving != null;
   }
 
-  /**
-   * Returns the state to save across restarts.
-   */
+  /** Returns the state to save across restarts. */
   public ProtectionState state() {
     return state;
   }

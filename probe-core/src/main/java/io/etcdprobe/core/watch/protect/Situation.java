@@ -29,9 +29,7 @@ public record Situation(
     boolean planned,
     Hold hold) {
 
-  /**
-   * The result of reading the key that {@code can-stop --hold} sets.
-   */
+  /** The result of reading the key that {@code can-stop --hold} sets. */
   public enum Hold {
     NONE,
     ACTIVE,
@@ -47,7 +45,8 @@ public record Situation(
    * @param id the member's ID, in lower-case hexadecimal
    * @param problem its disk or CPU finding; null if it has none
    * @param delays its recent delays; null without recent metrics that cover at least 5s
-   * @param obstacle another reason why it should not lead, as a phrase that follows its name; null if there is none
+   * @param obstacle another reason why it should not lead, as a phrase that follows its name; null
+   *     if there is none
    * @param heard the minimum number of peers that it receives messages from; null if not known yet
    * @param unheard the IDs of the peers that it is known not to receive messages from
    * @param writesNanos the latencies of the test writes through it in the last 5s
@@ -75,15 +74,14 @@ public record Situation(
    *
    * @param reason {@link Reason#DISK} or {@link Reason#CPU}
    * @param nanos the length of the delay
-   * @param confirmed whether the problem has lasted 5s, and either continues or was a stall long enough to trigger an election
+   * @param confirmed whether the problem has lasted 5s, and either continues or was a stall long
+   *     enough to trigger an election
    * @param hanging whether the member is stuck right now
    */
   public record Problem(
       Reason reason, Symptom symptom, long nanos, boolean confirmed, boolean hanging) {}
 
-  /**
-   * A member's recent delay for each {@link Symptom}.
-   */
+  /** A member's recent delay for each {@link Symptom}. */
   public record Delays(long meanFsyncNanos, long longestStallNanos, long latenessNanos) {
 
     long of(Symptom symptom) {
@@ -109,7 +107,8 @@ public record Situation(
   }
 
   /**
-   * Returns the median latency of the test writes through the other voters in nanoseconds, or null if there are none.
+   * Returns the median latency of the test writes through the other voters in nanoseconds, or null
+   * if there are none.
    */
   @Nullable Long writeNanosExcept(String id) {
     long[] writes =

@@ -35,17 +35,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Extracts the {@link Situation} that leadership protection needs from an evaluation.
- */
+/** Extracts the {@link Situation} that leadership protection needs from an evaluation. */
 public final class SituationReader {
 
   private static final Set<Cause> PROBLEMS =
       EnumSet.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.CPU_STARVED);
 
-  /**
-   * Causes that affect the cluster equally, regardless of which member leads.
-   */
+  /** Causes that affect the cluster equally, regardless of which member leads. */
   private static final Set<Cause> IRRELEVANT = EnumSet.of(Cause.QUOTA, Cause.FRAGMENTATION);
 
   private final Facts facts;
@@ -93,7 +89,8 @@ public final class SituationReader {
   }
 
   /**
-   * Returns the leader's Raft reading, or a follower's if the leader hangs. Returns null if neither is available.
+   * Returns the leader's Raft reading, or a follower's if the leader hangs. Returns null if neither
+   * is available.
    */
   private @Nullable RaftReading leaderReading(List<Member> members) {
     MemberWindow leader = cluster.leader().orElse(null);
@@ -140,7 +137,9 @@ public final class SituationReader {
   }
 
   /**
-   * Returns a member's disk or CPU problem, or null. A finding starts at the first INFO suspicion and stays open after its cause is gone, so the readings decide whether the problem has lasted and continues.
+   * Returns a member's disk or CPU problem, or null. A finding starts at the first INFO suspicion
+   * and stays open after its cause is gone, so the readings decide whether the problem has lasted
+   * and continues.
    */
   private @Nullable Problem problem(MemberFacts state) {
     MemberWindow member = state.member();
@@ -186,7 +185,8 @@ public final class SituationReader {
   }
 
   /**
-   * Returns whether a stall long enough to trigger an election ended at least 5s ago. The wait shows whether the other members stalled too.
+   * Returns whether a stall long enough to trigger an election ended at least 5s ago. The wait
+   * shows whether the other members stalled too.
    */
   private boolean stalledEarlier(MemberFacts state) {
     MemberWindow member = state.member();
@@ -229,7 +229,9 @@ public final class SituationReader {
   }
 
   /**
-   * Returns a member's fdatasyncs since its latest reading of at least this age. The period can be longer, because a sidecar rarely polls other members while the cluster is healthy. After a start it can be as short as 5s. Returns null if there is no such reading, or no recent one.
+   * Returns a member's fdatasyncs since its latest reading of at least this age. The period can be
+   * longer, because a sidecar rarely polls other members while the cluster is healthy. After a
+   * start it can be as short as 5s. Returns null if there is no such reading, or no recent one.
    */
   private @Nullable Buckets fsyncs(MemberWindow member, long ageNanos) {
     MetricsReading last = Lookback.fresh(member.metrics(), now);
@@ -281,7 +283,8 @@ public final class SituationReader {
   }
 
   /**
-   * Returns whether a member is too slow to count as healthy. A follower responds only between two fdatasyncs, so a stall of half the election timeout is too long.
+   * Returns whether a member is too slow to count as healthy. A follower responds only between two
+   * fdatasyncs, so a stall of half the election timeout is too long.
    */
   private boolean isSlow(Delays delays, MemberWindow member) {
     return delays.meanFsyncNanos() > nanos(WalSyncs.SLOW_SECONDS)
@@ -305,7 +308,8 @@ public final class SituationReader {
   }
 
   /**
-   * Returns the latencies of the recent test writes. A write that timed out counts with the time that it waited.
+   * Returns the latencies of the recent test writes. A write that timed out counts with the time
+   * that it waited.
    */
   private List<Long> writes(MemberWindow member) {
     return Lookback.within(member.canary().puts(), now, Thresholds.FRESH_NANOS).stream()

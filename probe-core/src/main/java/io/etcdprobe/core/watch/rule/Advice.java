@@ -82,7 +82,8 @@ public final class Advice {
   }
 
   /**
-   * Returns a sentence that advises moving the leadership away, with a trailing space. It is empty if the member is not the leader, or if no other voter is healthier.
+   * Returns a sentence that advises moving the leadership away, with a trailing space. It is empty
+   * if the member is not the leader, or if no other voter is healthier.
    */
   public static String moveLeader(MemberWindow member, Facts facts) {
     ClusterWindow cluster = facts.window();
@@ -111,7 +112,8 @@ public final class Advice {
   }
 
   /**
-   * Returns the advice for a slow or stalling disk. Measuring the disk adds writes, so the member should give up the leadership first.
+   * Returns the advice for a slow or stalling disk. Measuring the disk adds writes, so the member
+   * should give up the leadership first.
    *
    * @param hopeless whether the disk is so slow that there is no point in measuring it
    */
@@ -125,9 +127,7 @@ public final class Advice {
             : Cause.DISK_SLOW.advice(member.name()));
   }
 
-  /**
-   * Returns advice on how to read the log of a member that is down.
-   */
+  /** Returns advice on how to read the log of a member that is down. */
   public static String readLog(String member, Facts facts) {
     String check =
         "Log in to " + member + " and check why etcd exited, such as a full disk or an OOM kill";

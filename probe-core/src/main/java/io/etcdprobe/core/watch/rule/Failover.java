@@ -23,7 +23,8 @@ public final class Failover {
   private Failover() {}
 
   /**
-   * Returns the advice, or empty if the member leads or the cluster is not proven to work without it.
+   * Returns the advice, or empty if the member leads or the cluster is not proven to work without
+   * it.
    *
    * @param fromNanos the monotonic start of the period in which the member was seen to hang
    * @param toNanos the monotonic end of that period
@@ -58,9 +59,7 @@ public final class Failover {
         .formatted(endpoint.contains("[") ? "ip6tables" : "iptables", port, port);
   }
 
-  /**
-   * Returns whether a request through another member started and succeeded within the period.
-   */
+  /** Returns whether a request through another member started and succeeded within the period. */
   private static boolean othersServed(
       MemberWindow member, ClusterWindow cluster, long fromNanos, long toNanos) {
     return cluster.members().stream()

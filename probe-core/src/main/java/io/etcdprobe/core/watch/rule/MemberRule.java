@@ -6,14 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A rule that checks each member separately and raises at most one suspicion per member.
- */
+/** A rule that checks each member separately and raises at most one suspicion per member. */
 public interface MemberRule extends Rule {
 
-  /**
-   * Returns the suspicion about a member, or null if there is none.
-   */
+  /** Returns the suspicion about a member, or null if there is none. */
   @Nullable Suspicion suspect(MemberWindow member, Facts facts);
 
   @Override

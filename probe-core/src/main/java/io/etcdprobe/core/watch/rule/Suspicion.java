@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param member the member's name, or {@link io.etcdprobe.core.finding.Finding#CLUSTER}
  * @param afterNanos how long the suspicion must last before it is reported
- * @param unrelatedToDisk whether the suspicion never explains problems of the member's disk. Either it concerns the whole machine and not necessarily the member, or the disk rules already exclude the affected periods
- * @param measured whether the problem was measured directly, so that it cannot be the effect of another problem
+ * @param unrelatedToDisk whether the suspicion never explains problems of the member's disk. Either
+ *     it concerns the whole machine and not necessarily the member, or the disk rules already
+ *     exclude the affected periods
+ * @param measured whether the problem was measured directly, so that it cannot be the effect of
+ *     another problem
  */
 public record Suspicion(
     String member,
@@ -33,47 +36,38 @@ public record Suspicion(
   }
 
   /**
-   * Creates a suspicion that is reported immediately. It has the default advice of its cause, and no text or evidence yet.
+   * Creates a suspicion that is reported immediately. It has the default advice of its cause, and
+   * no text or evidence yet.
    */
   public static Suspicion of(String member, Cause cause, Severity severity) {
     return new Suspicion(
         member, cause, severity, "", List.of(), cause.advice(member), 0, false, false);
   }
 
-  /**
-   * Creates a suspicion about a watched member, with the default advice and no text yet.
-   */
+  /** Creates a suspicion about a watched member, with the default advice and no text yet. */
   public static Suspicion of(MemberWindow member, Cause cause, Severity severity) {
     return of(member.name(), cause, severity);
   }
 
-  /**
-   * Returns a copy with the given text.
-   */
+  /** Returns a copy with the given text. */
   public Suspicion text(String other) {
     return new Suspicion(
         member, cause, severity, other, evidence, advice, afterNanos, unrelatedToDisk, measured);
   }
 
-  /**
-   * Returns a copy with one more evidence value.
-   */
+  /** Returns a copy with one more evidence value. */
   public Suspicion evidence(String key, double value, String source) {
     return evidence(List.of(new Evidence(key, value, source)));
   }
 
-  /**
-   * Returns a copy with additional evidence.
-   */
+  /** Returns a copy with additional evidence. */
   public Suspicion evidence(List<Evidence> more) {
     List<Evidence> all = Stream.concat(evidence.stream(), more.stream()).toList();
     return new Suspicion(
         member, cause, severity, text, all, advice, afterNanos, unrelatedToDisk, measured);
   }
 
-  /**
-   * Returns a copy with advice that replaces the default advice of the cause.
-   */
+  /** Returns a copy with advice that replaces the default advice of the cause. */
   public Suspicion advice(String other) {
     return new Suspicion(
         member, cause, severity, text, evidence, other, afterNanos, unrelatedToDisk, measured);
@@ -92,33 +86,25 @@ public record Suspicion(
             .advice(Cause.CLIENT_LOAD.advice(member));
   }
 
-  /**
-   * Returns a copy that is reported only after it has lasted this long.
-   */
+  /** Returns a copy that is reported only after it has lasted this long. */
   public Suspicion after(long nanos) {
     return new Suspicion(
         member, cause, severity, text, evidence, advice, nanos, unrelatedToDisk, measured);
   }
 
-  /**
-   * Returns a copy that never explains problems of the member's disk.
-   */
+  /** Returns a copy that never explains problems of the member's disk. */
   public Suspicion asUnrelatedToDisk() {
     return new Suspicion(
         member, cause, severity, text, evidence, advice, afterNanos, true, measured);
   }
 
-  /**
-   * Returns a copy that is marked as measured directly.
-   */
+  /** Returns a copy that is marked as measured directly. */
   public Suspicion asMeasured() {
     return new Suspicion(
         member, cause, severity, text, evidence, advice, afterNanos, unrelatedToDisk, true);
   }
 
-  /**
-   * Returns a copy with the given severity.
-   */
+  /** Returns a copy with the given severity. */
   public Suspicion withSeverity(Severity other) {
     return new Suspicion(
         member, cause, other, text, evidence, advice, afterNanos, unrelatedToDisk, measured);

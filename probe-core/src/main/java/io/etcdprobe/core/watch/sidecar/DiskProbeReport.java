@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param intervalNanos the current average time between two samples, in nanoseconds
  * @param samples the number of samples since the start
  * @param failures the number of writes or syncs that failed
- * @param skipped the number of samples that were skipped because the probe backed off or a sync hung
+ * @param skipped the number of samples that were skipped because the probe backed off or a sync
+ *     hung
  * @param writtenBytes the bytes passed to the kernel since the start
  * @param bytesPerDay the bytes written per day at the full rate, including file system overhead
  * @param last when the last sample started, UTC; null if there is none
- * @param underWayNanos how long the sample in progress has taken so far, in nanoseconds; 0 if there is none
+ * @param underWayNanos how long the sample in progress has taken so far, in nanoseconds; 0 if there
+ *     is none
  * @param latency the latencies of the last five minutes
  * @param lastStalls the latest stalls longer than a heartbeat interval, newest first, at most 20
  */
@@ -51,16 +53,12 @@ public record DiskProbeReport(
     lastStalls = List.copyOf(lastStalls);
   }
 
-  /**
-   * Returns the report of a disabled probe.
-   */
+  /** Returns the report of a disabled probe. */
   public static DiskProbeReport off() {
     return withoutSamples(ProbeState.OFF, "switched off", "", 0);
   }
 
-  /**
-   * Returns the report of a probe that has not written anything.
-   */
+  /** Returns the report of a probe that has not written anything. */
   public static DiskProbeReport withoutSamples(
       ProbeState state, String reason, String directory, long intervalNanos) {
     return new DiskProbeReport(

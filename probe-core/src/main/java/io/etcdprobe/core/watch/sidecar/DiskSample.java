@@ -4,7 +4,9 @@ import io.etcdprobe.core.common.stall.StallOrigin;
 import java.time.Instant;
 
 /**
- * One write and fdatasync of the low-rate disk probe. The four times are monotonic nanoseconds. Both the service time and the response time are derived from them, so no correction for coordinated omission is needed.
+ * One write and fdatasync of the low-rate disk probe. The four times are monotonic nanoseconds.
+ * Both the service time and the response time are derived from them, so no correction for
+ * coordinated omission is needed.
  *
  * @param at the wall-clock time at which the sample started
  * @param intendedNanos when the sample was scheduled to start
@@ -21,30 +23,25 @@ public record DiskSample(
     long endNanos,
     StallOrigin origin) {
 
-  /**
-   * Returns the duration of write(2) in nanoseconds.
-   */
+  /** Returns the duration of write(2) in nanoseconds. */
   public long writeNanos() {
     return writtenNanos - startNanos;
   }
 
-  /**
-   * Returns the duration of fdatasync(2) in nanoseconds, as in etcd's wal_fsync histogram.
-   */
+  /** Returns the duration of fdatasync(2) in nanoseconds, as in etcd's wal_fsync histogram. */
   public long fsyncNanos() {
     return endNanos - writtenNanos;
   }
 
   /**
-   * Returns the duration of the write and the fdatasync in nanoseconds. etcd's Raft loop would have been blocked this long.
+   * Returns the duration of the write and the fdatasync in nanoseconds. etcd's Raft loop would have
+   * been blocked this long.
    */
   public long serviceNanos() {
     return endNanos - startNanos;
   }
 
-  /**
-   * Returns the nanoseconds from the scheduled start to the end of the sample.
-   */
+  /** Returns the nanoseconds from the scheduled start to the end of the sample. */
   public long responseNanos() {
     return endNanos - intendedNanos;
   }

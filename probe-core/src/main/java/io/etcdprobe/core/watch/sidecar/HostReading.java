@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reading of a member's machine. The counters are cumulative, so subtract two readings to get the activity between them. Null means unavailable.
+ * One reading of a member's machine. The counters are cumulative, so subtract two readings to get
+ * the activity between them. Null means unavailable.
  *
  * @param volume the volume of the probe's directory
  * @param cpus the number of CPUs
@@ -24,9 +25,7 @@ public record HostReading(
     @Nullable Device device,
     @Nullable MemberVolumes memberVolumes) {
 
-  /**
-   * Creates a reading without the member's own volumes.
-   */
+  /** Creates a reading without the member's own volumes. */
   public HostReading(
       Volume volume,
       int cpus,
@@ -37,16 +36,12 @@ public record HostReading(
     this(volume, cpus, busyNanos, stealNanos, pressure, device, null);
   }
 
-  /**
-   * Returns a copy with the member's own volumes.
-   */
+  /** Returns a copy with the member's own volumes. */
   public HostReading with(@Nullable MemberVolumes volumes) {
     return new HostReading(volume, cpus, busyNanos, stealNanos, pressure, device, volumes);
   }
 
-  /**
-   * Returns the block device of the WAL, or the probe's device if that is unknown.
-   */
+  /** Returns the block device of the WAL, or the probe's device if that is unknown. */
   public @Nullable Device walDevice() {
     Device known = memberVolumes == null ? null : memberVolumes.ofWal().device();
     return known == null ? device : known;
@@ -72,9 +67,7 @@ public record HostReading(
       warnings = List.copyOf(warnings);
     }
 
-    /**
-     * Returns the bytes available for a new file, or null if the file system reports no size.
-     */
+    /** Returns the bytes available for a new file, or null if the file system reports no size. */
     public @Nullable Long usableBytes() {
       if (readOnly || (freeInodes != null && freeInodes == 0)) {
         return 0L;

@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * The connections of the local member to its peers at one moment.
  *
- * @param here whether a process listens on the member's peer port in this network namespace. If not, the member's connections are in another namespace and the list is meaningless
+ * @param here whether a process listens on the member's peer port in this network namespace. If
+ *     not, the member's connections are in another namespace and the list is meaningless
  * @param connections the connections whose other end is known to be a peer
  */
 public record PeerReading(boolean here, List<PeerConnection> connections) {
@@ -14,9 +15,7 @@ public record PeerReading(boolean here, List<PeerConnection> connections) {
     connections = List.copyOf(connections);
   }
 
-  /**
-   * Returns the connections to one peer.
-   */
+  /** Returns the connections to one peer. */
   public List<TcpConnection> to(String peer) {
     return connections.stream()
         .filter(connection -> connection.peer().equals(peer))

@@ -2,28 +2,16 @@ package io.etcdprobe.core.watch.sidecar;
 
 import io.etcdprobe.core.common.json.Keyed;
 
-/**
- * The state of the low-rate disk probe.
- */
+/** The state of the low-rate disk probe. */
 public enum ProbeState implements Keyed {
-  /**
-   * The probe has no sample yet.
-   */
+  /** The probe has no sample yet. */
   STARTING,
-  /**
-   * The probe samples at its full rate.
-   */
+  /** The probe samples at its full rate. */
   RUNNING,
-  /**
-   * The disk is slow or failing, so the probe samples less often to avoid adding load.
-   */
+  /** The disk is slow or failing, so the probe samples less often to avoid adding load. */
   BACKING_OFF,
-  /**
-   * The user has disabled the probe.
-   */
+  /** The user has disabled the probe. */
   OFF,
-  /**
-   * The probe cannot write, and retries periodically.
-   */
+  /** The probe cannot write, and retries periodically. */
   FAILED;
 }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param openDescriptors the number of open file descriptors
  * @param gcCount the number of garbage collections
  * @param gcNanos the time spent in garbage collections, in nanoseconds
- * @param longestDelayNanos the longest wake-up delay of a sleeping thread in the last 15s, in nanoseconds. It shows a pause of this process or its machine
+ * @param longestDelayNanos the longest wake-up delay of a sleeping thread in the last 15s, in
+ *     nanoseconds. It shows a pause of this process or its machine
  * @param droppedEvents the number of events that could not be written
  * @param startSeconds when the process started, in seconds since the epoch; null if unknown
  */

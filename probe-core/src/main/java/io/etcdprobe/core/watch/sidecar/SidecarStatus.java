@@ -9,7 +9,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The full status of a sidecar, as served in JSON. Durations are in nanoseconds, and null means that a value is unknown.
+ * The full status of a sidecar, as served in JSON. Durations are in nanoseconds, and null means
+ * that a value is unknown.
  *
  * @param tool the program that produced this result
  * @param member the etcd name of the local member
@@ -42,9 +43,12 @@ public record SidecarStatus(
    *
    * @param heartbeat the heartbeat interval, in nanoseconds
    * @param election the election timeout, in nanoseconds
-   * @param lateHeartbeatNanos the delay at which a heartbeat counts as late (two heartbeat intervals), in nanoseconds
-   * @param leadershipAtRiskNanos the stall that can trigger an election (the election timeout minus one heartbeat interval), in nanoseconds
-   * @param leadershipLostNanos the stall that certainly triggers an election (twice the election timeout minus one heartbeat interval), in nanoseconds
+   * @param lateHeartbeatNanos the delay at which a heartbeat counts as late (two heartbeat
+   *     intervals), in nanoseconds
+   * @param leadershipAtRiskNanos the stall that can trigger an election (the election timeout minus
+   *     one heartbeat interval), in nanoseconds
+   * @param leadershipLostNanos the stall that certainly triggers an election (twice the election
+   *     timeout minus one heartbeat interval), in nanoseconds
    * @param origin where the timing values came from
    */
   public record Timing(
@@ -55,9 +59,7 @@ public record SidecarStatus(
       long leadershipLostNanos,
       MemberTiming.Origin origin) {}
 
-  /**
-   * Converts a report to its JSON form.
-   */
+  /** Converts a report to its JSON form. */
   public static SidecarStatus of(SidecarReport report) {
     return new SidecarStatus(
         new Build("etcd-probe", report.version(), report.revision()),

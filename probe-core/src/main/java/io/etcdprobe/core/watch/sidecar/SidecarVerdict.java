@@ -11,7 +11,8 @@ import io.etcdprobe.core.finding.WatchReport;
 public record SidecarVerdict(String member, WatchReport watch) {
 
   /**
-   * Returns the part of the report about the sidecar's local member. The member's name is unknown until it has responded once. Until then, the only watched member is used, if there is just one.
+   * Returns the part of the report about the sidecar's local member. The member's name is unknown
+   * until it has responded once. Until then, the only watched member is used, if there is just one.
    */
   public WatchReport local() {
     boolean only = member.isEmpty() && watch.members().size() == 1;

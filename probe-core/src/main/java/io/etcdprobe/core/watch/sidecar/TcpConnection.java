@@ -4,7 +4,8 @@ package io.etcdprobe.core.watch.sidecar;
  * A TCP socket with its kernel statistics (Linux inet_diag and tcp_info).
  *
  * @param id the kernel's unique number for the socket (its cookie)
- * @param localAddress the local address without a zone. An IPv4-mapped IPv6 address is written as IPv4
+ * @param localAddress the local address without a zone. An IPv4-mapped IPv6 address is written as
+ *     IPv4
  * @param localPort 1 to 65535
  * @param remoteAddress the remote address in the same format; meaningless without a connection
  * @param remotePort 0 without a connection
@@ -23,21 +24,13 @@ public record TcpConnection(
     Path path,
     Receiving receiving) {
 
-  /**
-   * The TCP states that etcd-probe distinguishes.
-   */
+  /** The TCP states that etcd-probe distinguishes. */
   public enum State {
-    /**
-     * The socket accepts connections.
-     */
+    /** The socket accepts connections. */
     LISTENING,
-    /**
-     * The socket waits for the response to its connection request.
-     */
+    /** The socket waits for the response to its connection request. */
     DIALLING,
-    /**
-     * The connection is established.
-     */
+    /** The connection is established. */
     OPEN
   }
 
@@ -46,10 +39,12 @@ public record TcpConnection(
    *
    * @param queuedBytes the bytes that the process wrote and the other host has not acknowledged
    * @param unackedSegments the number of segments that are in flight or lost
-   * @param timeouts the number of consecutive retransmission timeouts of the same segment; 0 if the last segment was acknowledged
+   * @param timeouts the number of consecutive retransmission timeouts of the same segment; 0 if the
+   *     last segment was acknowledged
    * @param sentSegments the number of data segments sent, including retransmissions
    * @param resentSegments the number of retransmitted segments
-   * @param duplicateSegments the number of segments that the other host reported as received twice (DSACK, RFC 2883); 0 before Linux 4.19
+   * @param duplicateSegments the number of segments that the other host reported as received twice
+   *     (DSACK, RFC 2883); 0 before Linux 4.19
    * @param acknowledgedAgoNanos the time since the last acknowledgment, in nanoseconds
    */
   public record Sending(
@@ -75,7 +70,8 @@ public record TcpConnection(
    * The kernel's statistics of the network path.
    *
    * @param roundTripNanos the smoothed round-trip time; 0 if none was measured
-   * @param leastRoundTripNanos the shortest round-trip time of the last few minutes; 0 if none was measured
+   * @param leastRoundTripNanos the shortest round-trip time of the last few minutes; 0 if none was
+   *     measured
    * @param resendNanos the retransmission timeout (RTO)
    * @param segmentBytes the maximum data size of one segment
    * @param mtuBytes the path MTU as known to the kernel
@@ -95,9 +91,7 @@ public record TcpConnection(
    */
   public record Receiving(long bytes, long agoNanos) {}
 
-  /**
-   * Returns whether the connection is established.
-   */
+  /** Returns whether the connection is established. */
   public boolean open() {
     return state == State.OPEN;
   }

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recent responses of a cluster's members, with the cluster's membership, alarms and election timing.
+ * The recent responses of a cluster's members, with the cluster's membership, alarms and election
+ * timing.
  *
  * @param nowNanos the monotonic time of the evaluation
  * @param now the wall-clock time of the evaluation
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param alarms the active alarms
  * @param otherwise the election timing to use for members that do not report their own
  * @param leaderChangesNanos the monotonic times of the leader changes, oldest first
- * @param leaderMovesNanos the leader changes that were requested with {@code etcdctl move-leader}. A change is added only once that is proven, usually within a polling interval
+ * @param leaderMovesNanos the leader changes that were requested with {@code etcdctl move-leader}.
+ *     A change is added only once that is proven, usually within a polling interval
  * @param probeDelays the recent delays of the probe itself, oldest first
  * @param clockStepNanos how far the probe's wall clock jumped recently; 0 if it did not
  * @param kubernetes the readings about API servers; null before the first result
@@ -51,9 +53,7 @@ public record ClusterWindow(
     List<CertificateChain> certificates,
     DataComparison comparison) {
 
-  /**
-   * Indicates whether another member could take over the leadership.
-   */
+  /** Indicates whether another member could take over the leadership. */
   public enum OtherVoters {
     /** The leader is the only member that votes. */
     NONE,
@@ -63,9 +63,7 @@ public record ClusterWindow(
     UNKNOWN
   }
 
-  /**
-   * Copies the lists and fills in a missing comparison.
-   */
+  /** Copies the lists and fills in a missing comparison. */
   public ClusterWindow {
     members = List.copyOf(members);
     alarms = List.copyOf(alarms);
@@ -77,29 +75,24 @@ public record ClusterWindow(
     leaderMovesNanos = List.copyOf(leaderMovesNanos);
   }
 
-  /**
-   * Returns the known number of voting members. See {@link Membership}.
-   */
+  /** Returns the known number of voting members. See {@link Membership}. */
   public int voters() {
     return membership.voters();
   }
 
-  /**
-   * Returns the number of voters that form a quorum.
-   */
+  /** Returns the number of voters that form a quorum. */
   public int quorum() {
     return membership.quorum();
   }
 
-  /**
-   * Returns a member's heartbeat interval and election timeout.
-   */
+  /** Returns a member's heartbeat interval and election timeout. */
   public ElectionTiming timing(MemberWindow member) {
     return knownTiming(member).timing();
   }
 
   /**
-   * Returns a member's election timing and its source. The member's own setting comes first, then the user's, and then that of the other members, because etcd requires the same timing on all.
+   * Returns a member's election timing and its source. The member's own setting comes first, then
+   * the user's, and then that of the other members, because etcd requires the same timing on all.
    */
   public MemberTiming knownTiming(MemberWindow member) {
     ElectionTiming own = member.timing();
@@ -121,7 +114,8 @@ public record ClusterWindow(
   }
 
   /**
-   * Returns the members without disk metrics, whose disks may be the cause of slow requests. Unresponsive members are excluded, because no request waits for their disks.
+   * Returns the members without disk metrics, whose disks may be the cause of slow requests.
+   * Unresponsive members are excluded, because no request waits for their disks.
    */
   public List<MemberWindow> disksUnseen() {
     return members.stream()
@@ -130,7 +124,8 @@ public record ClusterWindow(
   }
 
   /**
-   * Returns whether the cluster has voters other than this member. Without permission to list members, it uses the leader's replication progress.
+   * Returns whether the cluster has voters other than this member. Without permission to list
+   * members, it uses the leader's replication progress.
    */
   public OtherVoters otherVoters(MemberWindow member) {
     if (voters() > 1) {
@@ -150,14 +145,16 @@ public record ClusterWindow(
   }
 
   /**
-   * Returns whether the leader changed within the given time. Planned moves count, because etcd drops proposals during those too (raft.go, stepLeader).
+   * Returns whether the leader changed within the given time. Planned moves count, because etcd
+   * drops proposals during those too (raft.go, stepLeader).
    */
   public boolean leaderChangedWithin(long nanos) {
     return leaderChangesNanos.stream().anyMatch(change -> nowNanos - change < nanos);
   }
 
   /**
-   * Returns the name of the watched or unwatched member with this ID, or the ID itself if there is none.
+   * Returns the name of the watched or unwatched member with this ID, or the ID itself if there is
+   * none.
    */
   public String displayName(String id) {
     return Stream.concat(
@@ -170,7 +167,8 @@ public record ClusterWindow(
   }
 
   /**
-   * Returns the leader according to recent responses. If several members claim to lead, the highest term wins.
+   * Returns the leader according to recent responses. If several members claim to lead, the highest
+   * term wins.
    */
   public Optional<MemberWindow> leader() {
     MemberWindow leader = null;
@@ -186,7 +184,8 @@ public record ClusterWindow(
   }
 
   /**
-   * Returns the leader's ID, even if only its followers respond. Returns an empty string if there is no leader.
+   * Returns the leader's ID, even if only its followers respond. Returns an empty string if there
+   * is no leader.
    */
   public String leaderId() {
     return members.stream()
@@ -197,23 +196,17 @@ public record ClusterWindow(
         .orElse("");
   }
 
-  /**
-   * Converts a wall-clock time to monotonic nanoseconds.
-   */
+  /** Converts a wall-clock time to monotonic nanoseconds. */
   public long nanosAt(Instant time) {
     return nowNanos - Duration.between(time, now).toNanos();
   }
 
-  /**
-   * Converts monotonic nanoseconds to a wall-clock time.
-   */
+  /** Converts monotonic nanoseconds to a wall-clock time. */
   public Instant instantAt(long nanos) {
     return now.minusNanos(nowNanos - nanos);
   }
 
-  /**
-   * Returns whether this member is the leader.
-   */
+  /** Returns whether this member is the leader. */
   public boolean leads(MemberWindow member) {
     return leader().filter(member::is).isPresent();
   }

@@ -13,9 +13,7 @@ import java.util.Map;
  */
 public record DataComparison(List<RevisionRead> revisions, Map<String, DataHash> hashes) {
 
-  /**
-   * A comparison without any readings.
-   */
+  /** A comparison without any readings. */
   public static final DataComparison NONE = new DataComparison(List.of(), Map.of());
 
   public DataComparison {

@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DatabaseSize(long nanos, double inUseBytes) {
 
-  /**
-   * Returns the size from a metrics reading, or null if the reading lacks it.
-   */
+  /** Returns the size from a metrics reading, or null if the reading lacks it. */
   public static @Nullable DatabaseSize of(ReadResult<MetricsReading> metrics) {
     MetricsReading reading = metrics.answer();
     double inUse = reading == null ? Double.NaN : reading.value(EtcdMetric.DB_IN_USE);

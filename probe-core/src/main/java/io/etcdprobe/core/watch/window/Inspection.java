@@ -9,7 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Readings that matter only before a member is stopped, and that are taken rarely or on demand. The maps are keyed by member ID. A reading that was not taken yet is absent.
+ * Readings that matter only before a member is stopped, and that are taken rarely or on demand. The
+ * maps are keyed by member ID. A reading that was not taken yet is absent.
  *
  * @param certificates the peer certificates of the members whose peer URL uses https
  * @param v2Stores the state of each watched member's v2 store
@@ -22,9 +23,7 @@ public record Inspection(
     boolean hashing,
     @Nullable ReadResult<Optional<StopHold>> hold) {
 
-  /**
-   * An inspection without any readings.
-   */
+  /** An inspection without any readings. */
   public static final Inspection NONE = new Inspection(Map.of(), Map.of(), false, null);
 
   public Inspection {

@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Provides queries over lists of results that are ordered by time, oldest first.
- */
+/** Provides queries over lists of results that are ordered by time, oldest first. */
 public final class Lookback {
 
   public static final long SECOND = 1_000_000_000L;
@@ -25,9 +23,7 @@ public final class Lookback {
 
   private Lookback() {}
 
-  /**
-   * Returns the last successful response regardless of its age, or null if there is none.
-   */
+  /** Returns the last successful response regardless of its age, or null if there is none. */
   public static <T> @Nullable T last(List<ReadResult<T>> outcomes) {
     for (int i = outcomes.size() - 1; i >= 0; i--) {
       if (outcomes.get(i).ok()) {
@@ -37,9 +33,7 @@ public final class Lookback {
     return null;
   }
 
-  /**
-   * Returns the response to the last request, or null if that request failed or is too old.
-   */
+  /** Returns the response to the last request, or null if that request failed or is too old. */
   public static <T> @Nullable T fresh(List<ReadResult<T>> outcomes, long now) {
     if (outcomes.isEmpty()) {
       return null;
@@ -48,9 +42,7 @@ public final class Lookback {
     return now - last.endNanos() <= Thresholds.FRESH_NANOS ? last.answer() : null;
   }
 
-  /**
-   * Returns the results of the requests that ended within the last {@code nanos}.
-   */
+  /** Returns the results of the requests that ended within the last {@code nanos}. */
   public static <T> List<ReadResult<T>> within(List<ReadResult<T>> outcomes, long now, long nanos) {
     List<ReadResult<T>> recent = new ArrayList<>();
     for (ReadResult<T> outcome : outcomes) {
@@ -61,9 +53,7 @@ public final class Lookback {
     return recent;
   }
 
-  /**
-   * Returns the successful responses that arrived within the last {@code nanos}.
-   */
+  /** Returns the successful responses that arrived within the last {@code nanos}. */
   public static <T> List<T> answers(List<ReadResult<T>> outcomes, long now, long nanos) {
     List<T> answers = new ArrayList<>();
     for (ReadResult<T> outcome : within(outcomes, now, nanos)) {
@@ -76,7 +66,8 @@ public final class Lookback {
   }
 
   /**
-   * Returns how long a source has been failing continuously, in nanoseconds from the start of the first failed request. Returns 0 if the last request succeeded or was only denied.
+   * Returns how long a source has been failing continuously, in nanoseconds from the start of the
+   * first failed request. Returns 0 if the last request succeeded or was only denied.
    */
   public static <T> long failing(List<ReadResult<T>> outcomes, long now) {
     long since = now;
@@ -87,7 +78,9 @@ public final class Lookback {
   }
 
   /**
-   * Returns how long requests have been timing out continuously, in nanoseconds. Returns 0 if the last request succeeded. Also returns 0 if it was refused or aborted, because its wait is then unknown.
+   * Returns how long requests have been timing out continuously, in nanoseconds. Returns 0 if the
+   * last request succeeded. Also returns 0 if it was refused or aborted, because its wait is then
+   * unknown.
    */
   public static <T> long unanswered(List<ReadResult<T>> outcomes, long now) {
     long since = now;
@@ -102,7 +95,9 @@ public final class Lookback {
   }
 
   /**
-   * Returns whether a process is starting. That is the case if its port refused connections, and it has not responded since or first responded within the last {@code nanos}. A starting member reads its log and waits for its peers.
+   * Returns whether a process is starting. That is the case if its port refused connections, and it
+   * has not responded since or first responded within the last {@code nanos}. A starting member
+   * reads its log and waits for its peers.
    */
   public static <T> boolean startedWithin(List<ReadResult<T>> outcomes, long now, long nanos) {
     ReadResult<T> refused = null;
@@ -120,7 +115,8 @@ public final class Lookback {
   }
 
   /**
-   * Returns how many of a source's latest requests failed in a row. Denied requests do not count as failures.
+   * Returns how many of a source's latest requests failed in a row. Denied requests do not count as
+   * failures.
    */
   public static <T> int failures(List<ReadResult<T>> outcomes) {
     int failures = 0;
@@ -135,9 +131,7 @@ public final class Lookback {
     return error != null && !error.refusal();
   }
 
-  /**
-   * Returns whether the last request is recent and failed authentication or authorization.
-   */
+  /** Returns whether the last request is recent and failed authentication or authorization. */
   public static <T> boolean refuses(List<ReadResult<T>> outcomes, long now) {
     ReadError error = outcomes.isEmpty() ? null : outcomes.getLast().error();
     return error != null
@@ -146,7 +140,9 @@ public final class Lookback {
   }
 
   /**
-   * Returns whether the latest request that needs the quorum is recent and reached the quorum. A permission error counts too, because etcd checks permissions only after the quorum has confirmed the request (v3_server.go, Range; apply_auth.go, Put).
+   * Returns whether the latest request that needs the quorum is recent and reached the quorum. A
+   * permission error counts too, because etcd checks permissions only after the quorum has
+   * confirmed the request (v3_server.go, Range; apply_auth.go, Put).
    */
   public static boolean decided(List<ReadResult<Long>> outcomes, long now) {
     ReadError error = outcomes.isEmpty() ? null : outcomes.getLast().error();
@@ -155,9 +151,7 @@ public final class Lookback {
         : error.kind() == ReadError.Kind.FORBIDDEN && refuses(outcomes, now);
   }
 
-  /**
-   * Returns the median duration of the requests in nanoseconds, or 0 if there are none.
-   */
+  /** Returns the median duration of the requests in nanoseconds, or 0 if there are none. */
   public static <T> long median(List<ReadResult<T>> outcomes) {
     long[] times = outcomes.stream().mapToLong(ReadResult::nanos).sorted().toArray();
     return times.length == 0 ? 0 : times[times.length / 2];
@@ -172,14 +166,16 @@ public final class Lookback {
   public record Step(long fromNanos, long toNanos, Buckets events) {}
 
   /**
-   * Returns the events that a histogram recorded within the last {@code nanos}, or null if unknown. A step across a restart is excluded.
+   * Returns the events that a histogram recorded within the last {@code nanos}, or null if unknown.
+   * A step across a restart is excluded.
    */
   public static @Nullable Buckets growth(MemberWindow member, String family, long now, long nanos) {
     return sum(steps(member, family, now, nanos));
   }
 
   /**
-   * Estimates the slowest event of a step. The step's faster events are assumed to be like those in nearby steps that had no event nearly as slow.
+   * Estimates the slowest event of a step. The step's faster events are assumed to be like those in
+   * nearby steps that had no event nearly as slow.
    *
    * @return the duration in the histogram's unit
    */
@@ -199,9 +195,7 @@ public final class Lookback {
     return step.events().slowestAbout(count < Thresholds.ENOUGH_SAMPLES ? Double.NaN : sum / count);
   }
 
-  /**
-   * Returns the events of all steps combined, or null if there are no steps.
-   */
+  /** Returns the events of all steps combined, or null if there are no steps. */
   public static @Nullable Buckets sum(List<Step> steps) {
     Buckets sum = null;
     for (Step step : steps) {
@@ -211,14 +205,16 @@ public final class Lookback {
   }
 
   /**
-   * Returns one step for each pair of consecutive readings, including steps without events. A step across a restart is excluded.
+   * Returns one step for each pair of consecutive readings, including steps without events. A step
+   * across a restart is excluded.
    */
   public static List<Step> steps(MemberWindow member, String family, long now, long nanos) {
     return steps(member, family, now, nanos, (before, after) -> true);
   }
 
   /**
-   * Returns the {@link #steps} with an event that may have reached the limit. It allocates nothing for the many other steps, because minutes of readings are searched every second.
+   * Returns the {@link #steps} with an event that may have reached the limit. It allocates nothing
+   * for the many other steps, because minutes of readings are searched every second.
    *
    * @param limit the threshold, in the histogram's unit
    */
@@ -233,7 +229,9 @@ public final class Lookback {
   }
 
   /**
-   * Extends a window to the start of a long gap between two readings, if the gap ends within the window. Otherwise no window would contain a stall of a member that was rarely polled until then.
+   * Extends a window to the start of a long gap between two readings, if the gap ends within the
+   * window. Otherwise no window would contain a stall of a member that was rarely polled until
+   * then.
    */
   private static long sinceGap(List<ReadResult<MetricsReading>> pages, long now, long nanos) {
     for (int i = pages.size() - 1; i > 0 && now - pages.get(i).endNanos() <= nanos; i--) {
@@ -288,9 +286,7 @@ public final class Lookback {
         : now.since(then);
   }
 
-  /**
-   * Returns the increase of a counter within the last {@code nanos}, or 0 if unknown.
-   */
+  /** Returns the increase of a counter within the last {@code nanos}, or 0 if unknown. */
   public static double growthOf(MemberWindow member, String family, long now, long nanos) {
     List<MetricsReading> readings = answers(member.metrics(), now, nanos);
     double sum = 0;

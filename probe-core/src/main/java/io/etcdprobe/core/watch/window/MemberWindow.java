@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param status the results of Maintenance.Status
  * @param metrics the results of {@code /metrics}
  * @param raft the Raft state from {@code /debug/vars}
- * @param live whether {@code raft} comes from {@code /debug/vars}. If the member does not serve that, {@code raft} is derived from {@code status}, which may wait for other work
+ * @param live whether {@code raft} comes from {@code /debug/vars}. If the member does not serve
+ *     that, {@code raft} is derived from {@code status}, which may wait for other work
  * @param health the results of {@code /health}
  * @param canary the writes and reads of the canary key
  * @param stalls the member's stalls of the last day that were longer than a heartbeat interval
@@ -57,7 +58,8 @@ public record MemberWindow(
    * @param linearizable the reads through this member that need the quorum
    * @param serializable the reads that this member serves alone
    * @param putWaitingNanos how long the write in progress has waited; 0 if there is none
-   * @param linearizableWaitingNanos how long the linearizable read in progress has waited; 0 if there is none
+   * @param linearizableWaitingNanos how long the linearizable read in progress has waited; 0 if
+   *     there is none
    */
   public record CanaryResults(
       List<ReadResult<Long>> puts,
@@ -102,9 +104,7 @@ public record MemberWindow(
     sizes = List.copyOf(sizes);
   }
 
-  /**
-   * Returns the election timing from the member's flags, or null if unknown.
-   */
+  /** Returns the election timing from the member's flags, or null if unknown. */
   public @Nullable ElectionTiming timing() {
     if (local.start() != null && local.start().timing() != null) {
       return local.start().timing();
@@ -114,7 +114,9 @@ public record MemberWindow(
   }
 
   /**
-   * Returns the lowest latency of a request that needs no other member, in nanoseconds, or 0 if none succeeded. This approximates the round-trip time between the member and the probe, which may be on another continent.
+   * Returns the lowest latency of a request that needs no other member, in nanoseconds, or 0 if
+   * none succeeded. This approximates the round-trip time between the member and the probe, which
+   * may be on another continent.
    */
   public long distanceNanos() {
     return Stream.of(raft, canary.serializable())
@@ -126,7 +128,8 @@ public record MemberWindow(
   }
 
   /**
-   * Returns whether disk metrics are available, either from the fdatasync histogram in one of the last two responses or from the low-rate disk probe.
+   * Returns whether disk metrics are available, either from the fdatasync histogram in one of the
+   * last two responses or from the low-rate disk probe.
    */
   public boolean diskSeen() {
     if (local.probe() != null && local.probe().samples() > 0) {
@@ -143,7 +146,8 @@ public record MemberWindow(
   }
 
   /**
-   * Returns the member's etcd version, or an empty string if unknown. Falls back to the metrics, because the status may require root.
+   * Returns the member's etcd version, or an empty string if unknown. Falls back to the metrics,
+   * because the status may require root.
    */
   public String version() {
     StatusReading last = Lookback.last(status);
@@ -151,16 +155,12 @@ public record MemberWindow(
     return last != null ? last.version() : page != null ? page.serverVersion() : "";
   }
 
-  /**
-   * Returns whether both windows belong to the same member.
-   */
+  /** Returns whether both windows belong to the same member. */
   public boolean is(MemberWindow other) {
     return endpoint.equals(other.endpoint);
   }
 
-  /**
-   * Returns whether the member reported itself as the leader between two monotonic times.
-   */
+  /** Returns whether the member reported itself as the leader between two monotonic times. */
   public boolean ledBetween(long fromNanos, long toNanos) {
     return raft.stream()
         .anyMatch(result ->

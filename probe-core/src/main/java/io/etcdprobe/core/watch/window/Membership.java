@@ -6,9 +6,11 @@ import java.util.List;
 /**
  * The known members of a cluster.
  *
- * @param voters the number of voting members, including those that have never started. Without the member list, this is the number of known voters, which may be 0
+ * @param voters the number of voting members, including those that have never started. Without the
+ *     member list, this is the number of known voters, which may be 0
  * @param learners the number of non-voting members
- * @param known whether the data comes from the cluster's member list; if not, there may be more members
+ * @param known whether the data comes from the cluster's member list; if not, there may be more
+ *     members
  * @param unwatched the listed members that are not watched, except those that have never started
  * @param neverStarted the members that were added but have never started
  */
@@ -23,7 +25,8 @@ public record Membership(
    * A member that was added but has never started, so the cluster lists it without a name.
    *
    * @param member the entry in the member list
-   * @param seenNanos how long it has been listed without a name, from the first such response to the latest
+   * @param seenNanos how long it has been listed without a name, from the first such response to
+   *     the latest
    */
   public record NeverStarted(MemberInfo member, long seenNanos) {}
 
@@ -32,16 +35,12 @@ public record Membership(
     neverStarted = List.copyOf(neverStarted);
   }
 
-  /**
-   * Returns a membership with this many listed voters, all of which have started.
-   */
+  /** Returns a membership with this many listed voters, all of which have started. */
   public static Membership of(int voters) {
     return new Membership(voters, 0, true, List.of(), List.of());
   }
 
-  /**
-   * Returns the number of voters that form a quorum, or 1 if no voter is known.
-   */
+  /** Returns the number of voters that form a quorum, or 1 if no voter is known. */
   public int quorum() {
     return voters / 2 + 1;
   }

@@ -8,9 +8,7 @@ package io.etcdprobe.core.watch.window;
  */
 public record ProbeDelay(long endNanos, long nanos) {
 
-  /**
-   * The shortest delay that is recorded. Shorter delays are normal scheduling jitter.
-   */
+  /** The shortest delay that is recorded. Shorter delays are normal scheduling jitter. */
   public static final long SHORTEST_NANOS = 20_000_000;
 
   /** How long a delay is kept. */

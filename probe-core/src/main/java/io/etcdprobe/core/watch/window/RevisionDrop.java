@@ -9,7 +9,8 @@ import java.util.Map;
  * @param from the highest revision that a quorum returned before the drop
  * @param to the first revision that a quorum returned after the drop
  * @param keysBefore the creation revision of each API server's key before the drop, by address
- * @param keysAfter the creation revision of the first key that each API server wrote after the drop, by address
+ * @param keysAfter the creation revision of the first key that each API server wrote after the
+ *     drop, by address
  */
 public record RevisionDrop(
     long atNanos, long from, long to, Map<String, Long> keysBefore, Map<String, Long> keysAfter) {

@@ -12,9 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * Simulates jobs on a machine and checks which process is named as the cause of a stall.
- */
+/** Simulates jobs on a machine and checks which process is named as the cause of a stall. */
 class AttributionTest {
 
   private static List<String> names(Attribution found) {
@@ -58,7 +56,8 @@ class AttributionTest {
   }
 
   /**
-   * Writes before the first reading may have gone to another disk, so they do not count as steady use of this disk.
+   * Writes before the first reading may have gone to another disk, so they do not count as steady
+   * use of this disk.
    */
   @Test
   void doesNotMentionProcessForWritesBeforeFirstReading() {
@@ -76,7 +75,8 @@ class AttributionTest {
   }
 
   /**
-   * The disks have received none of the old writes since the first reading, so those writes are not pending writeback.
+   * The disks have received none of the old writes since the first reading, so those writes are not
+   * pending writeback.
    */
   @Test
   void doesNotAttributeUnexplainedLoadToWritesBeforeFirstReading() {
@@ -185,7 +185,8 @@ class AttributionTest {
   }
 
   /**
-   * The database's writes reach the disk immediately, as before, while untar's writes wait in the page cache.
+   * The database's writes reach the disk immediately, as before, while untar's writes wait in the
+   * page cache.
    */
   @Test
   void doesNotBlameSteadySyncingWriterForAnotherProcessWriteback() {
@@ -210,9 +211,7 @@ class AttributionTest {
     assertThat(found).isEqualTo(Attribution.of(State.UNACCOUNTED));
   }
 
-  /**
-   * The load comes from a source without an account, such as kernel swapping or file serving.
-   */
+  /** The load comes from a source without an account, such as kernel swapping or file serving. */
   @Test
   void namesNoProcessForPagesDeletedJustBeforeTheStall() {
     Attribution found =
@@ -256,15 +255,13 @@ class AttributionTest {
     assertThat(names(found)).containsExactly("backup");
   }
 
-  /**
-   * Runs 300 random scenarios with varying numbers, rates and periods of steady writers.
-   */
+  /** Runs 300 random scenarios with varying numbers, rates and periods of steady writers. */
   @Test
   void namesTheNewWriterAndNeverASteadyWriter() {
     Random random = new Random(44);
     int first = 0;
-    int plays = 300;
-    for (int play = 0; play < plays; play++) {
+    int runs = 300;
+    for (int run = 0; run < runs; run++) {
       ScriptedMachine machine = new ScriptedMachine();
       double all = 0;
       for (int i = 0; i < 1 + random.nextInt(12); i++) {
@@ -279,10 +276,10 @@ class AttributionTest {
       machine.writes("culprit", began, 2000, 5 + 1.5 * all);
       Attribution found = machine.attribute(stall, stall + 1 + random.nextInt(20));
       List<String> named = found.state() == State.MORE ? names(found) : List.of();
-      assertThat(named).as("play %s", play).noneMatch(name -> name.startsWith("steady"));
+      assertThat(named).as("play %s", run).noneMatch(name -> name.startsWith("steady"));
       first += named.equals(List.of("culprit")) ? 1 : 0;
     }
-    assertThat(first).isGreaterThanOrEqualTo(plays * 95 / 100);
+    assertThat(first).isGreaterThanOrEqualTo(runs * 95 / 100);
   }
 
   @Test
@@ -356,7 +353,8 @@ class AttributionTest {
   }
 
   /**
-   * The CPUs are saturated and the total cannot rise, so only the finding triggers a reading after the process becomes busy.
+   * The CPUs are saturated and the total cannot rise, so only the finding triggers a reading after
+   * the process becomes busy.
    */
   @Test
   void namesExistingProcessThatStartsUsingSaturatedCpus() {

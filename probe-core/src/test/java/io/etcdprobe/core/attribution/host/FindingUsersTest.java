@@ -227,7 +227,8 @@ class FindingUsersTest {
   }
 
   /**
-   * The disk stalls first. Then etcd writes a short burst, and the unrelated job "late" starts. The stalls pause for 5s in between.
+   * The disk stalls first. Then etcd writes a short burst, and the unrelated job "late" starts. The
+   * stalls pause for 5s in between.
    */
   @Test
   void blamesNoProcessUntilADiskThatStalledOnItsOwnHasRecovered() {

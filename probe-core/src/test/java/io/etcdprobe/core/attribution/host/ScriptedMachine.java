@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Simulates a machine whose jobs write to one disk on a schedule. Like a sidecar, it reads the per-process counters every 15s. It reads them every second for 10s after the disk becomes busy, and after the problem starts. All times are in seconds.
+ * Simulates a machine whose jobs write to one disk on a schedule. Like a sidecar, it reads the
+ * per-process counters every 15s. It reads them every second for 10s after the disk becomes busy,
+ * and after the problem starts. All times are in seconds.
  */
 final class ScriptedMachine {
 
@@ -14,7 +16,8 @@ final class ScriptedMachine {
   private static final int NEVER = 1_000_000;
 
   /**
-   * A job that writes during the first {@code active} seconds of each period. Its writes reach the disk {@code delay} seconds later.
+   * A job that writes during the first {@code active} seconds of each period. Its writes reach the
+   * disk {@code delay} seconds later.
    */
   private record Job(
       Account account,
@@ -31,9 +34,7 @@ final class ScriptedMachine {
       return runs ? megabytes * 1e6 : 0;
     }
 
-    /**
-     * Returns the bytes that the job has written but that have not reached the disk yet.
-     */
+    /** Returns the bytes that the job has written but that have not reached the disk yet. */
     double dirty(int second) {
       double bytes = 0;
       for (int i = Math.max(0, second - delay); i < second; i++) {
@@ -52,33 +53,25 @@ final class ScriptedMachine {
     return writes(name, from, to, megabytes, 1, 1);
   }
 
-  /**
-   * Adds a job that writes during the first {@code active} seconds of each period.
-   */
+  /** Adds a job that writes during the first {@code active} seconds of each period. */
   ScriptedMachine writes(String name, int from, int to, double megabytes, int period, int active) {
     jobs.add(new Job(account(name), from, to, megabytes, period, active, 0, NEVER));
     return this;
   }
 
-  /**
-   * Adds a job whose writes stay in the page cache for {@code delay} seconds.
-   */
+  /** Adds a job whose writes stay in the page cache for {@code delay} seconds. */
   ScriptedMachine writesBack(String name, int from, int to, double megabytes, int delay) {
     jobs.add(new Job(account(name), from, to, megabytes, 1, 1, delay, NEVER));
     return this;
   }
 
-  /**
-   * Adds a job whose file is deleted before the kernel writes it to the disk.
-   */
+  /** Adds a job whose file is deleted before the kernel writes it to the disk. */
   ScriptedMachine deletes(String name, int from, int to, double megabytes, int deleted) {
     jobs.add(new Job(account(name), from, to, megabytes, 1, 1, NEVER, deleted));
     return this;
   }
 
-  /**
-   * Adds disk writes that do not appear in the counters of any process.
-   */
+  /** Adds disk writes that do not appear in the counters of any process. */
   ScriptedMachine unseen(int from, double megabytes) {
     unseenFrom = from;
     unseenMegabytes = megabytes;
@@ -90,7 +83,8 @@ final class ScriptedMachine {
   }
 
   /**
-   * Runs the simulation until second {@code now}. The counters are read every second after the problem starts at {@code begin}.
+   * Runs the simulation until second {@code now}. The counters are read every second after the
+   * problem starts at {@code begin}.
    */
   UsageHistory until(int begin, int now) {
     double total = 0;
@@ -135,9 +129,7 @@ final class ScriptedMachine {
     return users;
   }
 
-  /**
-   * Returns the attribution for a disk stall that lasts from {@code begin} to {@code now}.
-   */
+  /** Returns the attribution for a disk stall that lasts from {@code begin} to {@code now}. */
   Attribution attribute(int begin, int now) {
     return until(begin, now)
         .attribute(Resource.DISK, Stalls.of(begin * SECOND, now * SECOND), Set.of());

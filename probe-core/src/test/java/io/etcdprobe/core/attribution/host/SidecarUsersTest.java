@@ -52,9 +52,7 @@ class SidecarUsersTest {
         MIDNIGHT.plusSeconds(15));
   }
 
-  /**
-   * The sidecar reported the same disk problem 8s earlier, with a different cause.
-   */
+  /** The sidecar reported the same disk problem 8s earlier, with a different cause. */
   @Test
   void copiesContributorsFromASidecarFindingAboutTheSameDisk() {
     Finding slow = finding("m3", Cause.DISK_SLOW, 7).with("Meanwhile tar ...", List.of(writer(1)));
@@ -82,7 +80,8 @@ class SidecarUsersTest {
   }
 
   /**
-   * If the sidecar names no process, the user should check the underlying storage or the sidecar's permissions.
+   * If the sidecar names no process, the user should check the underlying storage or the sidecar's
+   * permissions.
    */
   @ParameterizedTest
   @EnumSource

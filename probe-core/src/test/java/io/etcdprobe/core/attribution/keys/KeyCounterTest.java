@@ -95,9 +95,7 @@ class KeyCounterTest {
     assertThat(new KeyCounter().over(SECOND).groups()).isEmpty();
   }
 
-  /**
-   * Compares the result with exact counts, using far more keys than the counter can track.
-   */
+  /** Compares the result with exact counts, using far more keys than the counter can track. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void neverOvercountsAndUndercountsOnlyWithinTheReportedError(long seed) {
@@ -140,14 +138,14 @@ class KeyCounterTest {
 
   @Test
   void tracksALimitedNumberOfNamesForAMillionKeys() {
-    HeavyHitters figure = new HeavyHitters(100);
+    HeavyHitters hitters = new HeavyHitters(100);
     for (int i = 0; i < 1_000_000; i++) {
-      figure.add("key" + i, 1);
-      figure.add("busy", i % 10 == 0 ? 1 : 0);
-      assertThat(figure.items().size()).isLessThanOrEqualTo(200);
+      hitters.add("key" + i, 1);
+      hitters.add("busy", i % 10 == 0 ? 1 : 0);
+      assertThat(hitters.items().size()).isLessThanOrEqualTo(200);
     }
 
-    assertThat(figure.error()).isLessThanOrEqualTo(1_100_000 / 100);
-    assertThat(figure.weight("busy")).isBetween(100_000 - figure.error(), 100_000L);
+    assertThat(hitters.error()).isLessThanOrEqualTo(1_100_000 / 100);
+    assertThat(hitters.weight("busy")).isBetween(100_000 - hitters.error(), 100_000L);
   }
 }

@@ -88,7 +88,7 @@ class KeyNameTest {
   void truncatesLongKeysAtACharacterBoundary() {
     String euros = "€".repeat(500_000);
 
-    assertThat(name(euros)).isEqualTo("€".repeat(KeyName.LONGEST / 3) + "...");
+    assertThat(name(euros)).isEqualTo("€".repeat(KeyName.MAX_KEY_BYTES / 3) + "...");
   }
 
   @Test
@@ -103,7 +103,7 @@ class KeyNameTest {
       for (byte[] each : new byte[][] {key, both}) {
         String name = KeyName.of(each);
         assertThat(name).doesNotContainPattern("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
-        assertThat(name.length()).isLessThanOrEqualTo(4 * KeyName.LONGEST);
+        assertThat(name.length()).isLessThanOrEqualTo(4 * KeyName.MAX_KEY_BYTES);
         assertThat(KeyName.groups(name)).hasSizeLessThanOrEqualTo(3).doesNotContain(name);
       }
     }

@@ -23,9 +23,7 @@ class SlowRequestsTest {
     return new SlowRequestGroup(Access.WRITE, keys, user, 1, 1, 0, 300_000, 0);
   }
 
-  /**
-   * Merges the requests one log line at a time, in the same way as an event accumulates them.
-   */
+  /** Merges the requests one log line at a time, in the same way as an event accumulates them. */
   private static List<SlowRequestGroup> joined(List<SlowRequestGroup> lines) {
     List<SlowRequestGroup> all = List.of();
     for (SlowRequestGroup line : lines) {
@@ -33,7 +31,7 @@ class SlowRequestsTest {
       sum.add(all);
       sum.add(List.of(line));
       all = sum.groups();
-      assertThat(all).hasSizeLessThanOrEqualTo(SlowRequests.MOST);
+      assertThat(all).hasSizeLessThanOrEqualTo(SlowRequests.MAX_ENTRIES);
     }
     return all;
   }
@@ -70,9 +68,7 @@ class SlowRequestsTest {
                 + " 1000 reads of leases/kube-node-lease/* (450 B on average)");
   }
 
-  /**
-   * Listing namespaces one by one is not the same as listing all namespaces in one request.
-   */
+  /** Listing namespaces one by one is not the same as listing all namespaces in one request. */
   @Test
   void doesNotMergeListsOfDifferentNamespaces() {
     List<SlowRequestGroup> lines = new ArrayList<>();
@@ -100,9 +96,7 @@ class SlowRequestsTest {
     assertThat(text(List.of(), 10)).isEmpty();
   }
 
-  /**
-   * The log line of a failed request has no size.
-   */
+  /** The log line of a failed request has no size. */
   @Test
   void averagesOnlyResponsesWithAKnownSize() {
     SlowRequestGroup failed = new SlowRequestGroup(Access.LIST, "pods/*", null, 1, 0, 0, 0, 0);

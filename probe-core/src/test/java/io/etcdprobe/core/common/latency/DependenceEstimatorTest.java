@@ -52,6 +52,6 @@ class DependenceEstimatorTest {
       log.add(interval);
       all.add(interval);
     }
-    return log.alike(all);
+    return log.dependence(all);
   }
 }

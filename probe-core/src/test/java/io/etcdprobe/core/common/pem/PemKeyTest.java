@@ -37,7 +37,8 @@ class PemKeyTest {
   }
 
   /**
-   * Extracts the key from a PKCS#8 structure. It is the last element, after the version and the algorithm.
+   * Extracts the key from a PKCS#8 structure. It is the last element, after the version and the
+   * algorithm.
    */
   private static byte[] inner(byte[] pkcs8, int algorithmBytes) {
     int start = 4 + 3 + 2 + algorithmBytes + 4;

@@ -7,14 +7,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Checks the statistics against values from published tables.
- */
+/** Checks the statistics against values from published tables. */
 class ComparisonStatisticsTest {
 
-  /**
-   * With 7 degrees of freedom, Student's t is 2.3646 for an error of 5% and 3.4995 for 1%.
-   */
+  /** With 7 degrees of freedom, Student's t is 2.3646 for an error of 5% and 3.4995 for 1%. */
   @ParameterizedTest
   @CsvSource({"8, 2.3646, 3.4995", "2, 12.7062, 63.6567", "31, 2.0423, 2.7500"})
   void widensAnIntervalAccordingToStudentsT(int values, double fivePercent, double onePercent) {
@@ -22,9 +18,7 @@ class ComparisonStatisticsTest {
         .isCloseTo(onePercent / fivePercent, within(1e-4));
   }
 
-  /**
-   * For 20 of 30 events, the Clopper-Pearson interval of the proportion is 0.4719 to 0.8271.
-   */
+  /** For 20 of 30 events, the Clopper-Pearson interval of the proportion is 0.4719 to 0.8271. */
   @Test
   void computesConfidenceBoundsForARatioOfEventRates() {
     assertThat(EventRatio.low(10, 1, 20, 1, 0.025)).isCloseTo(0.4719 / 0.5281, within(1e-3));

@@ -36,9 +36,7 @@ class SettledMeanTest {
     assertThat(SettledMean.of(new double[] {90, 91, 90, 91, 90, 0, 0, 0}).from()).isZero();
   }
 
-  /**
-   * Only later values can show whether the last value is the start of a drop.
-   */
+  /** Only later values can show whether the last value is the start of a drop. */
   @Test
   void includesTheLastValueInTheInterval() {
     SettledMean mean = SettledMean.of(new double[] {90, 91, 90, 89, 90, 91, 90, 10});
@@ -53,9 +51,7 @@ class SettledMeanTest {
     assertThat(SettledMean.of(new double[] {5, 5}).high()).isInfinite();
   }
 
-  /**
-   * The values are correlated, so they carry less information than independent values.
-   */
+  /** The values are correlated, so they carry less information than independent values. */
   @Test
   void missesTheTrueMeanInUnder5PercentOfRuns() {
     Random random = new Random(7);

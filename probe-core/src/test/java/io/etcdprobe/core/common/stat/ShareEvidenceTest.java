@@ -32,9 +32,7 @@ class ShareEvidenceTest {
     assertThat(PERCENT.above(3, 3)).isGreaterThan(-Math.log(0.01 / 3));
   }
 
-  /**
-   * If the true fraction equals the limit, the expected value of the likelihood ratio is 1.
-   */
+  /** If the true fraction equals the limit, the expected value of the likelihood ratio is 1. */
   @Test
   void hasAnExpectedLikelihoodRatioOfOneAtTheLimit() {
     for (int n : new int[] {1, 10, 300}) {

@@ -3,9 +3,14 @@ package io.etcdprobe.core.common.timing;
 import java.util.SplittableRandom;
 
 /**
- * Simulates a cluster whose leader has a stalling Raft loop. It does not use the formulas under test. Instead, it follows etcd's code (server/etcdserver/raft.go, raft/raft.go) in small time steps.
+ * Simulates a cluster whose leader has a stalling Raft loop. It does not use the formulas under
+ * test. Instead, it follows etcd's code (server/etcdserver/raft.go, raft/raft.go) in small time
+ * steps.
  *
- * <p>The leader's loop handles batches and a ticker that buffers one tick. If both are ready, each is equally likely to go first. A batch sends the heartbeats of earlier ticks and then stalls. Followers tick independently and choose a random timeout once per term. Their vote requests do not affect the other members (PreVote).
+ * <p>The leader's loop handles batches and a ticker that buffers one tick. If both are ready, each
+ * is equally likely to go first. A batch sends the heartbeats of earlier ticks and then stalls.
+ * Followers tick independently and choose a random timeout once per term. Their vote requests do
+ * not affect the other members (PreVote).
  */
 final class RaftTicks {
 
@@ -20,13 +25,12 @@ final class RaftTicks {
   private final double[] heard;
 
   /**
-   * Whether each follower has requested votes during this stall. A follower that got no votes retries only much later.
+   * Whether each follower has requested votes during this stall. A follower that got no votes
+   * retries only much later.
    */
   private final boolean[] asked;
 
-  /**
-   * The simulated time, in heartbeat intervals.
-   */
+  /** The simulated time, in heartbeat intervals. */
   private double now;
 
   private boolean tickDue;
@@ -58,9 +62,7 @@ final class RaftTicks {
     }
   }
 
-  /**
-   * Simulates an idle Raft loop, which handles each tick and sends heartbeats immediately.
-   */
+  /** Simulates an idle Raft loop, which handles each tick and sends heartbeats immediately. */
   void idle(double ticks) {
     for (double end = now + ticks; now < end; now += 1.0 / STEPS) {
       tick();
@@ -106,9 +108,7 @@ final class RaftTicks {
     }
   }
 
-  /**
-   * Handles a pending tick and sends any heartbeat that is due, as an idle loop does.
-   */
+  /** Handles a pending tick and sends any heartbeat that is due, as an idle loop does. */
   private void serve() {
     takeTick();
     if (heartbeatDue) {
@@ -123,9 +123,7 @@ final class RaftTicks {
     }
   }
 
-  /**
-   * Sends the pending messages. Any message resets the election timer of a follower.
-   */
+  /** Sends the pending messages. Any message resets the election timer of a follower. */
   private void send() {
     if (heartbeatDue) {
       heartbeatDue = false;
@@ -155,9 +153,7 @@ final class RaftTicks {
     return false;
   }
 
-  /**
-   * Returns the number of ticks since a follower last received a message from the leader.
-   */
+  /** Returns the number of ticks since a follower last received a message from the leader. */
   private long elapsed(int follower) {
     return (long)
         (Math.floor(now - phase[follower]) - Math.floor(heard[follower] - phase[follower]));

@@ -8,9 +8,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Compares the stall formulas with a tick-by-tick simulation of a cluster.
- */
+/** Compares the stall formulas with a tick-by-tick simulation of a cluster. */
 class StallLawsTest {
 
   private static final ElectionTiming TIMING = ElectionTiming.DEFAULT;

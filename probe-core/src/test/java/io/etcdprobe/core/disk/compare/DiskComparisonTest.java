@@ -18,12 +18,11 @@ class DiskComparisonTest {
   private static final SimulatedDisk DISK = new SimulatedDisk(NANOS, 10, 0);
   private static final int PAIRS = 100;
 
-  /**
-   * Covers disks whose latencies are correlated for up to 2s.
-   */
+  /** Covers disks whose latencies are correlated for up to 2s. */
   @ParameterizedTest
   @CsvSource({"10, 0, 40", "100, 0, 40", "300, 0, 40", "100, 0, 10"})
-  void rarelyReportsAFalseDifferenceWithCorrelatedLatencies(int neighbours, int seconds, int length) {
+  void rarelyReportsAFalseDifferenceWithCorrelatedLatencies(
+      int neighbours, int seconds, int length) {
     reportsAFalseDifferenceInAtMostFivePercentOfComparisons(neighbours, seconds, length);
   }
 
@@ -175,9 +174,7 @@ class DiskComparisonTest {
     assertThat(minute.summary()).doesNotContain("too short");
   }
 
-  /**
-   * Below its IOPS cap, a capped disk has the same latencies as an uncapped one.
-   */
+  /** Below its IOPS cap, a capped disk has the same latencies as an uncapped one. */
   @Test
   void detectsTheDiskWithAnIopsCap() {
     DiskReport free = SimulatedDisk.inBurst(DISK.run(40, 1), 2_800);

@@ -46,9 +46,7 @@ record SimulatedDisk(double nanos, int neighbours, int seconds, double stallsPer
     return new SimulatedDisk(nanos * factor, neighbours, seconds, stallsPerMinute);
   }
 
-  /**
-   * Returns the report of a run of {@code length} seconds. The same seed gives the same report.
-   */
+  /** Returns the report of a run of {@code length} seconds. The same seed gives the same report. */
   DiskReport run(int length, long seed) {
     RandomGenerator random = new SplittableRandom(seed);
     Recorded fsync = new Recorded();
@@ -81,27 +79,21 @@ record SimulatedDisk(double nanos, int neighbours, int seconds, double stallsPer
     return report(length * SECOND, START.plusSeconds(seed), fsync, commit, stalls);
   }
 
-  /**
-   * Returns a copy of the report with a warning about busy CPUs.
-   */
+  /** Returns a copy of the report with a warning about busy CPUs. */
   static DiskReport onBusyHost(DiskReport run) {
     return RecordBuilder.from(run)
         .with("warnings", List.of(new TargetWarning("cpu-contention", "busy", false)))
         .build();
   }
 
-  /**
-   * Returns a copy of the report with a warning about a cgroup write limit.
-   */
+  /** Returns a copy of the report with a warning about a cgroup write limit. */
   static DiskReport limited(DiskReport run) {
     return RecordBuilder.from(run)
         .with("warnings", List.of(new TargetWarning("io-limit", "only 120 writes a second", false)))
         .build();
   }
 
-  /**
-   * Returns a copy of the report with a 150ms host pause every 2s.
-   */
+  /** Returns a copy of the report with a 150ms host pause every 2s. */
   static DiskReport onPausedHost(DiskReport run) {
     List<Stall> pauses = new ArrayList<>();
     for (long at = 0; at < run.workload().measuredNanos(); at += 2 * SECOND) {
@@ -111,9 +103,7 @@ record SimulatedDisk(double nanos, int neighbours, int seconds, double stallsPer
     return RecordBuilder.from(run).with("stalls", pauses).with("stallCount", pauses.size()).build();
   }
 
-  /**
-   * Returns a copy of the report with the given rate of back-to-back writes.
-   */
+  /** Returns a copy of the report with the given rate of back-to-back writes. */
   static DiskReport inBurst(DiskReport run, double perSecond) {
     SequentialIops writes =
         new SequentialIops(
@@ -158,7 +148,8 @@ record SimulatedDisk(double nanos, int neighbours, int seconds, double stallsPer
     private final DependenceEstimator blocks = new DependenceEstimator();
 
     /**
-     * Creates a small histogram, which is faster to read. It has microsecond resolution and grows only for stalls.
+     * Creates a small histogram, which is faster to read. It has microsecond resolution and grows
+     * only for stalls.
      */
     private static Histogram empty() {
       Histogram histogram = new Histogram(1000, 2_000_000, 3);
@@ -177,7 +168,7 @@ record SimulatedDisk(double nanos, int neighbours, int seconds, double stallsPer
     }
 
     SampleDependence alike() {
-      return blocks.alike(all);
+      return blocks.dependence(all);
     }
   }
 }

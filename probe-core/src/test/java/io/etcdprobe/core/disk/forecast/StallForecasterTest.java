@@ -59,7 +59,8 @@ class StallForecasterTest {
 
   @ParameterizedTest
   @CsvSource({"3,0.4,400", "3,1.5,250", "5,1,300"})
-  void confidenceIntervalsCoverTheTrueValuesInMostRuns(int members, double perSecond, double meanMillis) {
+  void confidenceIntervalsCoverTheTrueValuesInMostRuns(
+      int members, double perSecond, double meanMillis) {
     Truth truth = truth(members, perSecond, meanMillis);
     int runs = 200;
     int late = 0;
@@ -217,9 +218,7 @@ class StallForecasterTest {
         .isInstanceOf(IllegalArgumentException.class);
   }
 
-  /**
-   * The true values per day, which a forecast should match.
-   */
+  /** The true values per day, which a forecast should match. */
   private record Truth(double late, double losses, double seconds) {}
 
   private static Truth truth(int members, double perSecond, double meanMillis) {

@@ -7,7 +7,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the parsing of log lines from kube-apiserver, kubeadm, k3s and other clients. The lines are synthetic, but follow gRPC's format.
+ * Tests the parsing of log lines from kube-apiserver, kubeadm, k3s and other clients. The lines are
+ * synthetic, but follow gRPC's format.
  */
 class ClientLogErrorTest {
 

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class IncidentJudgeTest {
 
-  /**
-   * Returns a scenario in which leader a stalls for 1.5s and b is elected.
-   */
+  /** Returns a scenario in which leader a stalls for 1.5s and b is elected. */
   private static Story stalledLeader() {
     return Story.of("a", "b", "c")
         .then(-60, "b", EventType.LEADER_FOUND, "a")
@@ -51,7 +49,8 @@ class IncidentJudgeTest {
   }
 
   /**
-   * The member finishes sending the snapshot first. The disk stalls later, when the client's copy is flushed.
+   * The member finishes sending the snapshot first. The disk stalls later, when the client's copy
+   * is flushed.
    */
   @Test
   void blamesASnapshotOnlyIfTheDiskStalledSoonAfterIt() {
@@ -117,7 +116,8 @@ class IncidentJudgeTest {
   }
 
   /**
-   * Some log lines of etcd 3.4 have only whole seconds, so their events can be anywhere within that second.
+   * Some log lines of etcd 3.4 have only whole seconds, so their events can be anywhere within that
+   * second.
    */
   @Test
   void doesNotTreatStartupWithWholeSecondTimestampsAsAnIncident() {
@@ -149,7 +149,8 @@ class IncidentJudgeTest {
   }
 
   /**
-   * These events come from a scenario run with a paused leader. The errors on both sides would also fit a network fault.
+   * These events come from a scenario run with a paused leader. The errors on both sides would also
+   * fit a network fault.
    */
   @Test
   void doesNotMistakeAPausedLeaderForAPartitionedOne() {
@@ -187,7 +188,8 @@ class IncidentJudgeTest {
   }
 
   /**
-   * The timings are modeled on scenario runs. In every case, the leader had a long fdatasync in progress.
+   * The timings are modeled on scenario runs. In every case, the leader had a long fdatasync in
+   * progress.
    */
   @Test
   void distinguishesALeaderPausedDuringAWriteFromOneWithAHungDisk() {
@@ -203,9 +205,7 @@ class IncidentJudgeTest {
     return culprit.cause();
   }
 
-  /**
-   * A log that starts after the election does not show when the old leader learned of it.
-   */
+  /** A log that starts after the election does not show when the old leader learned of it. */
   @Test
   void doesNotMistakeALogThatStartsLateForAPause() {
     Story story =
@@ -220,7 +220,8 @@ class IncidentJudgeTest {
   }
 
   /**
-   * These events come from scenario runs with a paused and a partitioned follower, with adjusted times.
+   * These events come from scenario runs with a paused and a partitioned follower, with adjusted
+   * times.
    */
   @Test
   void distinguishesAPausedMemberFromAPartitionedOne() {
@@ -255,9 +256,7 @@ class IncidentJudgeTest {
     assertThat(only(powerless).culprit().orElseThrow().cause()).isEqualTo(Cause.MEMBER_DOWN);
   }
 
-  /**
-   * A log that ends long before the incident does not show why the member was lost.
-   */
+  /** A log that ends long before the incident does not show why the member was lost. */
   @Test
   void asksForNewerLogsWhenALogEndsLongBeforeTheIncident() {
     Story story =
@@ -347,9 +346,7 @@ class IncidentJudgeTest {
     assertThat(culprit.cause()).isEqualTo(Cause.QUOTA);
   }
 
-  /**
-   * A recording watch repeats its warning every 10s while the problem lasts.
-   */
+  /** A recording watch repeats its warning every 10s while the problem lasts. */
   @Test
   void mergesAnHourOfWatchWarningsIntoOneCause() {
     Story story =
@@ -406,9 +403,7 @@ class IncidentJudgeTest {
     assertThat(incident.leftOut()).isGreaterThan(4000);
   }
 
-  /**
-   * Members that are stopped by a signal close their connections.
-   */
+  /** Members that are stopped by a signal close their connections. */
   @Test
   void reportsLostQuorumWhenTwoMembersAreStopped() {
     Story story =
@@ -467,9 +462,7 @@ class IncidentJudgeTest {
     assertThat(only(succeeded).culprit().map(Culprit::member)).isNotEqualTo(Optional.of("c"));
   }
 
-  /**
-   * Leader a was paused for longer than c's election timeout, but not as long as b's.
-   */
+  /** Leader a was paused for longer than c's election timeout, but not as long as b's. */
   @Test
   void doesNotBlameTheFirstMemberToNoticeAnUnresponsiveLeader() {
     Story cutOff =
@@ -486,9 +479,7 @@ class IncidentJudgeTest {
     assertThat(only(silent).culprit()).isEmpty();
   }
 
-  /**
-   * When a paused member resumes, it finds that all its peers have dropped their connections.
-   */
+  /** When a paused member resumes, it finds that all its peers have dropped their connections. */
   @Test
   void doesNotBlamePeersThatAllDisconnectAtOnce() {
     Story story = Story.of("a");

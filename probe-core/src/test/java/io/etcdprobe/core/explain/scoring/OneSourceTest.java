@@ -10,9 +10,7 @@ import java.util.List;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests which conclusions can be drawn from the log of a single member.
- */
+/** Tests which conclusions can be drawn from the log of a single member. */
 class OneSourceTest {
 
   private static String answer(Story story) {
@@ -43,9 +41,7 @@ class OneSourceTest {
     assertThat(answer(inTurn)).isEqualTo("nobody");
   }
 
-  /**
-   * A peer closes its stale connections when it returns.
-   */
+  /** A peer closes its stale connections when it returns. */
   @Test
   void doesNotMistakeAReturningPeerForOneThatExited() {
     Story ended =
@@ -64,9 +60,7 @@ class OneSourceTest {
     assertThat(answer(back)).isEqualTo("nobody");
   }
 
-  /**
-   * In a rolling restart, the leader transfers its leadership and then closes its connections.
-   */
+  /** In a rolling restart, the leader transfers its leadership and then closes its connections. */
   @Test
   void blamesTheStoppingLeaderAndNotAMemberRestartedEarlier() {
     Story story =
@@ -100,9 +94,7 @@ class OneSourceTest {
     assertThat(answer(story.then(10.1, "a", EventType.PEER_ACTIVE, "c"))).isEqualTo("nobody");
   }
 
-  /**
-   * Without a quorum, a member gets no responses, regardless of where the fault is.
-   */
+  /** Without a quorum, a member gets no responses, regardless of where the fault is. */
   @Test
   void doesNotReportAPartitionWhenAMemberNeverReachedItsPeers() {
     Story story =
@@ -129,9 +121,7 @@ class OneSourceTest {
         .startsWith("the log of b ");
   }
 
-  /**
-   * Late heartbeats alone cannot distinguish a slow disk from CPU starvation.
-   */
+  /** Late heartbeats alone cannot distinguish a slow disk from CPU starvation. */
   @Test
   void reportsBothCausesWhenTheLogFitsEither() {
     Story story = Story.of("a");
@@ -145,9 +135,7 @@ class OneSourceTest {
     assertThat(culprit.advice()).contains("etcd-probe disk", "cgroup limits");
   }
 
-  /**
-   * The member logs these requests only when the stall ends, which is long after the election.
-   */
+  /** The member logs these requests only when the stall ends, which is long after the election. */
   @Test
   void assignsRequestsBlockedByADiskStallToTheSameIncident() {
     Story story =
@@ -185,9 +173,7 @@ class OneSourceTest {
     assertThat(answer(many)).isEqualTo("a: disk-stall");
   }
 
-  /**
-   * Tools retry adding a member until it works. The rejected attempts do not delay heartbeats.
-   */
+  /** Tools retry adding a member until it works. The rejected attempts do not delay heartbeats. */
   @Test
   void doesNotBlameARejectedMembershipChangeForLateHeartbeats() {
     Story story = Story.of("a").then(4, "a", EventType.CHANGE_REFUSED);
@@ -198,9 +184,7 @@ class OneSourceTest {
     assertThat(answer(story)).isEqualTo("a: disk-stall");
   }
 
-  /**
-   * A start does not imply an earlier exit if the log shows why the new process is stuck.
-   */
+  /** A start does not imply an earlier exit if the log shows why the new process is stuck. */
   @Test
   void reportsWhyAMemberIsStuckAfterStarting() {
     Story locked =
@@ -212,9 +196,7 @@ class OneSourceTest {
     assertThat(answer(nameless)).isEqualTo("a: name-lookup");
   }
 
-  /**
-   * A container's log begins when it starts, and DNS learns the container's name only later.
-   */
+  /** A container's log begins when it starts, and DNS learns the container's name only later. */
   @Test
   void reportsMemberDownWhenPeersSawThePreviousProcessExit() {
     for (EventType waits : List.of(EventType.NAME_UNRESOLVED, EventType.DATABASE_LOCKED)) {
@@ -230,9 +212,7 @@ class OneSourceTest {
     }
   }
 
-  /**
-   * Only leaders send heartbeats, so this log must be the leader's.
-   */
+  /** Only leaders send heartbeats, so this log must be the leader's. */
   @Test
   void doesNotAskForTheLeaderLogWhenItWasAlreadyRead() {
     Story story =

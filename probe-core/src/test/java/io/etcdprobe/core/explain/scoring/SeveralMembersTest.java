@@ -194,7 +194,8 @@ class SeveralMembersTest {
   }
 
   /**
-   * Member c refuses connections, or its host is off. A disk stall on b then makes leader a lose its quorum.
+   * Member c refuses connections, or its host is off. A disk stall on b then makes leader a lose
+   * its quorum.
    */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

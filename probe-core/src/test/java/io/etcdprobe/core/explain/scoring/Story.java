@@ -10,9 +10,7 @@ import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Builds the log events of a test cluster. Times are in seconds from an arbitrary origin.
- */
+/** Builds the log events of a test cluster. Times are in seconds from an arbitrary origin. */
 final class Story {
 
   static final long BEGIN = 1_700_000_000_000_000_000L;
@@ -21,15 +19,14 @@ final class Story {
   private final List<MemberCoverage> witnesses = new ArrayList<>();
 
   /**
-   * Creates a scenario whose members have logs from one hour before the origin to one hour after it.
+   * Creates a scenario whose members have logs from one hour before the origin to one hour after
+   * it.
    */
   static Story of(String... members) {
     return since(-3600, members);
   }
 
-  /**
-   * Creates a scenario whose members have logs that start at the given second.
-   */
+  /** Creates a scenario whose members have logs that start at the given second. */
   static Story since(double second, String... members) {
     Story story = new Story();
     for (String member : members) {
@@ -38,17 +35,13 @@ final class Story {
     return story;
   }
 
-  /**
-   * Adds a member whose log starts at the given second.
-   */
+  /** Adds a member whose log starts at the given second. */
   Story and(double second, String member) {
     witnesses.add(MemberCoverage.ofLog(member, null, at(second), at(3600)));
     return this;
   }
 
-  /**
-   * Adds a member whose log starts one hour before the origin and ends at the given second.
-   */
+  /** Adds a member whose log starts one hour before the origin and ends at the given second. */
   Story until(double second, String member) {
     witnesses.add(MemberCoverage.ofLog(member, null, at(-3600), at(second)));
     return this;
@@ -70,9 +63,7 @@ final class Story {
     return add(second, second, member, sign, peer, seconds);
   }
 
-  /**
-   * Adds an event whose log line includes an error message.
-   */
+  /** Adds an event whose log line includes an error message. */
   Story quoted(double second, String member, EventType sign, String peer, String quote) {
     eventStore.add(
         Event.of(
@@ -88,9 +79,7 @@ final class Story {
     return this;
   }
 
-  /**
-   * Adds an event that happened at an unknown time between the two given seconds.
-   */
+  /** Adds an event that happened at an unknown time between the two given seconds. */
   Story within(double from, double to, String member, EventType sign) {
     return within(from, to, member, sign, "");
   }

@@ -20,15 +20,14 @@ import org.junit.jupiter.api.Test;
 
 class ApiServersTest {
 
-  /**
-   * Returns a member whose revision is 10 for ten seconds, and then 20.
-   */
+  /** Returns a member whose revision is 10 for ten seconds, and then 20. */
   private static Samples up(Samples member) {
     return member.revision(10).healthy(10).revision(20).healthy(10);
   }
 
   /**
-   * Returns a cluster with API servers on the nodes of m2 and m3. Member m3 goes down after five seconds.
+   * Returns a cluster with API servers on the nodes of m2 and m3. Member m3 goes down after five
+   * seconds.
    */
   private static ClusterWindow cluster(ApiServerKeys.Key... keys) {
     Samples down = follower("m3").revision(10).healthy(5).silent(ReadError.Kind.REFUSED, 15);

@@ -18,22 +18,19 @@ class QuotaForecastTest {
   private static final double MB = 1e6;
   private static final double GB = 1e9;
 
-  /**
-   * Gives the database bytes in use at each second.
-   */
-  private interface Course {
+  /** Gives the database bytes in use at each second. */
+  private interface SizeCurve {
     double at(int second);
   }
 
-  /**
-   * Returns the forecasts that a continuous watch would make every two seconds.
-   */
-  private static List<Optional<QuotaForecast>> forecasts(double quota, int seconds, Course course) {
+  /** Returns the forecasts that a continuous watch would make every two seconds. */
+  private static List<Optional<QuotaForecast>> forecasts(
+      double quota, int seconds, SizeCurve curve) {
     List<DatabaseSize> sizes = new ArrayList<>();
     List<Optional<QuotaForecast>> forecasts = new ArrayList<>();
     for (int second = 0; second <= seconds; second += 2) {
       long now = second * SECOND;
-      sizes.add(new DatabaseSize(now, course.at(second)));
+      sizes.add(new DatabaseSize(now, curve.at(second)));
       sizes.removeIf(size -> now - size.nanos() > QuotaForecast.KEPT_NANOS);
       forecasts.add(QuotaForecast.of(sizes, quota));
     }
@@ -43,8 +40,8 @@ class QuotaForecastTest {
   /**
    * Returns the second at which a forecast first predicts less than four hours, or -1 if none does.
    */
-  private static int firstWord(double quota, int seconds, Course course) {
-    List<Optional<QuotaForecast>> forecasts = forecasts(quota, seconds, course);
+  private static int firstWarningSecond(double quota, int seconds, SizeCurve curve) {
+    List<Optional<QuotaForecast>> forecasts = forecasts(quota, seconds, curve);
     for (int i = 0; i < forecasts.size(); i++) {
       if (forecasts.get(i).filter(each -> each.secondsLeft() < 4 * 3600).isPresent()) {
         return 2 * i;
@@ -54,20 +51,21 @@ class QuotaForecastTest {
   }
 
   /**
-   * There is no compaction. In the first case, which comes from a real incident, the quota is reached after 81s.
+   * There is no compaction. In the first case, which comes from a real incident, the quota is
+   * reached after 81s.
    */
   @ParameterizedTest
   @CsvSource({"200, 2.4, 8", "2000, 10, 15", "2000, 4, 30", "2000, 1, 660", "8000, 1, 660"})
   void warnsEarlyWhenWritesRapidlyFillTheDatabase(double quotaMb, double mbPerSecond, int latest) {
     int quietSeconds = 400;
 
-    int word =
-        firstWord(
+    int warningSecond =
+        firstWarningSecond(
             quotaMb * MB,
             2000,
             second -> 5 * MB + mbPerSecond * MB * Math.max(0, second - quietSeconds));
 
-    assertThat(word - quietSeconds).isBetween(8, latest + 2);
+    assertThat(warningSecond - quietSeconds).isBetween(8, latest + 2);
   }
 
   @Test
@@ -81,43 +79,44 @@ class QuotaForecastTest {
   }
 
   /**
-   * Every five minutes, the API server compacts up to the revision of the previous compaction. The load starts at different times between two compactions and never fills the quota.
+   * Every five minutes, the API server compacts up to the revision of the previous compaction. The
+   * load starts at different times between two compactions and never fills the quota.
    */
   @ParameterizedTest
   @ValueSource(ints = {0, 20, 60, 150, 240, 280, 298})
   void doesNotWarnIfCompactionKeepsUpWithTheLoad(int phase) {
     for (double mbPerSecond : new double[] {0.2, 2.9}) {
       int begin = 600 + phase;
-      Course course =
+      SizeCurve curve =
           second -> {
             int keptFrom = Math.max(begin, (second / 300 - 1) * 300);
             return 50 * MB + mbPerSecond * MB * Math.max(0, second - keptFrom);
           };
 
-      assertThat(firstWord(2 * GB, 4200, course)).as("%s MB/s", mbPerSecond).isEqualTo(-1);
+      assertThat(firstWarningSecond(2 * GB, 4200, curve)).as("%s MB/s", mbPerSecond).isEqualTo(-1);
     }
   }
 
   @Test
   void doesNotWarnIfASteadyLoadRisesForOneMinute() {
-    Course course =
+    SizeCurve curve =
         second -> {
           int keptFrom = Math.max(0, (second / 300 - 1) * 300);
           double more = 0.4 * MB * Math.clamp(second - 1810L, 0, 60);
           return 100 * MB + 2 * MB * (second - keptFrom) + (second < 2100 ? more : 0);
         };
 
-    assertThat(firstWord(2 * GB, 3000, course)).isEqualTo(-1);
+    assertThat(firstWarningSecond(2 * GB, 3000, curve)).isEqualTo(-1);
   }
 
   @Test
   void warnsIfCompactionFreesLessThanIsWritten() {
     // Each second adds 0.3 MB of permanent data and 0.5 MB of old revisions.
-    Course course =
+    SizeCurve curve =
         second ->
             50 * MB + 0.3 * MB * second + 0.5 * MB * (second - Math.max(0, second / 300 - 1) * 300);
 
-    List<Optional<QuotaForecast>> forecasts = forecasts(2 * GB, 1500, course);
+    List<Optional<QuotaForecast>> forecasts = forecasts(2 * GB, 1500, curve);
 
     QuotaForecast last = forecasts.getLast().orElseThrow();
     assertThat(last.bytesPerSecond()).isBetween(0.29 * MB, 0.31 * MB);
@@ -126,10 +125,12 @@ class QuotaForecastTest {
 
   @Test
   void doesNotTreatOneOffGrowthAsATrend() {
-    assertThat(firstWord(2 * GB, 3000, second -> second < 900 ? 20 * MB : 1.5 * GB)).isEqualTo(-1);
+    assertThat(firstWarningSecond(2 * GB, 3000, second -> second < 900 ? 20 * MB : 1.5 * GB))
+        .isEqualTo(-1);
     // The database grows by 80 MB within ten seconds.
     assertThat(
-            firstWord(2 * GB, 3000, second -> 20 * MB + 8 * MB * Math.clamp(second - 900L, 0, 10)))
+            firstWarningSecond(
+                2 * GB, 3000, second -> 20 * MB + 8 * MB * Math.clamp(second - 900L, 0, 10)))
         .isEqualTo(-1);
   }
 
@@ -137,7 +138,7 @@ class QuotaForecastTest {
   void doesNotWarnAboutSmallFluctuationsInSize() {
     Random random = new Random(3);
 
-    assertThat(firstWord(0.2 * GB, 7200, second -> 150 * MB + MB * random.nextDouble()))
+    assertThat(firstWarningSecond(0.2 * GB, 7200, second -> 150 * MB + MB * random.nextDouble()))
         .isEqualTo(-1);
   }
 

@@ -63,9 +63,7 @@ class WalByteCountingTest {
     assertThat(WalByteCounting.of(member.window())).isEqualTo(WalByteCounting.ONCE);
   }
 
-  /**
-   * Adds fdatasync calls of 50ms that each increase the WAL byte counter by 400 kB.
-   */
+  /** Adds fdatasync calls of 50ms that each increase the WAL byte counter by 400 kB. */
   private static Samples large(Samples member) {
     double bytes = 0;
     member.value(EtcdMetric.WAL_BYTES, bytes).healthy(4);

@@ -33,9 +33,7 @@ class HeatmapRecorderTest {
     return new HeatmapRecorder(directory, HeatmapRecorder.FINE);
   }
 
-  /**
-   * Adds one fdatasync per minute, from {@code from} (inclusive) to {@code to} (exclusive).
-   */
+  /** Adds one fdatasync per minute, from {@code from} (inclusive) to {@code to} (exclusive). */
   private static void fill(HeatmapRecorder recorder, Instant from, Instant to, long nanos) {
     for (Instant at = from; at.isBefore(to); at = at.plusSeconds(60)) {
       recorder.add(at.toEpochMilli(), nanos);
@@ -228,7 +226,8 @@ class HeatmapRecorderTest {
   }
 
   /**
-   * The test measures total allocation, which is an upper limit for the memory that the recorder retains.
+   * The test measures total allocation, which is an upper limit for the memory that the recorder
+   * retains.
    */
   @Test
   void usesUnder300KilobytesAndAllocatesNothingWhileCounting() {

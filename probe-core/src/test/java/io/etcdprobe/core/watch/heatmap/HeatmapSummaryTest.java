@@ -14,14 +14,10 @@ class HeatmapSummaryTest {
 
   private static final long MILLI = 1_000_000;
 
-  /**
-   * The duration of each fdatasync, keyed by its start time in milliseconds.
-   */
+  /** The duration of each fdatasync, keyed by its start time in milliseconds. */
   private final NavigableMap<Long, Long> fdatasyncs = new TreeMap<>();
 
-  /**
-   * Adds one 2ms fdatasync per minute between two times of day.
-   */
+  /** Adds one 2ms fdatasync per minute between two times of day. */
   private void quick(String from, String to) {
     repeated(from, to, Duration.ofMinutes(1), 2 * MILLI);
   }

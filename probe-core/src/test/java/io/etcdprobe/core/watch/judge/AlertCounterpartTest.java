@@ -20,15 +20,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Checks that the rules detect every condition that triggers one of etcd's own alerts (contrib/mixin), and much earlier.
+ * Checks that the rules detect every condition that triggers one of etcd's own alerts
+ * (contrib/mixin), and much earlier.
  */
 class AlertCounterpartTest {
 
   private static final double[] TRIP_BOUNDS = {0.1, 0.2, 0.4, Double.POSITIVE_INFINITY};
 
-  /**
-   * etcd's alerts, each with a cluster that would trigger the alert after its pending period.
-   */
+  /** etcd's alerts, each with a cluster that would trigger the alert after its pending period. */
   enum Alert {
     MEMBERS_DOWN(
         Cause.MEMBER_DOWN,
@@ -162,7 +161,8 @@ class AlertCounterpartTest {
   }
 
   /**
-   * Returns a member whose database grows by 4 MB/s. That is 1.2 GB in five minutes, with a quota of 2 GB.
+   * Returns a member whose database grows by 4 MB/s. That is 1.2 GB in five minutes, with a quota
+   * of 2 GB.
    */
   private static Samples growing() {
     Samples member = follower("m3");
@@ -173,9 +173,7 @@ class AlertCounterpartTest {
     return member;
   }
 
-  /**
-   * Adds 10s of reads that are as slow as the links to the other members.
-   */
+  /** Adds 10s of reads that are as slow as the links to the other members. */
   private static Samples far(Samples member) {
     for (int second = 0; second < 10; second++) {
       member.fsync(0.001).second(2_000_000, 162_000_000, 160_000_000, 1_000_000);

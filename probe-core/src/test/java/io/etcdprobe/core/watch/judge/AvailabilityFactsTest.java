@@ -46,7 +46,8 @@ class AvailabilityFactsTest {
             .toList();
     return AvailabilityFacts.of(
         Facts.of(
-            Samples.enrolled(window, new Membership(listed.size(), 0, true, unwatched, List.of()))),
+            Samples.withMembership(
+                window, new Membership(listed.size(), 0, true, unwatched, List.of()))),
         list(listed),
         List.of(),
         Inspection.NONE);
@@ -56,9 +57,7 @@ class AvailabilityFactsTest {
     return ReadResult.answered(0, 0, listed);
   }
 
-  /**
-   * Describes each member's state and marks the leader.
-   */
+  /** Describes each member's state and marks the leader. */
   private static String states(ClusterAvailability cluster) {
     return cluster.members().stream()
         .map(member ->
@@ -67,7 +66,8 @@ class AvailabilityFactsTest {
   }
 
   /**
-   * Returns a leader that commits one entry per second. m2 keeps up, and m3 lags by {@code behind} entries, or is stuck if that is negative.
+   * Returns a leader that commits one entry per second. m2 keeps up, and m3 lags by {@code behind}
+   * entries, or is stuck if that is negative.
    */
   private static Samples leading(int seconds, long behind) {
     Samples leader = leader();
@@ -238,7 +238,7 @@ class AvailabilityFactsTest {
 
   @Test
   void usesOldestRequiredReadingAsTimeOfLastProof() {
-    Samples rarelyPolled = follower("m2").healthy(15).askedEvery(8);
+    Samples rarelyPolled = follower("m2").healthy(15).polledEvery(8);
 
     MemberAvailability member = facts(THREE, leader().healthy(15), rarelyPolled).members().get(1);
 

@@ -29,9 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the problems that can be detected only on the member's own machine.
- */
+/** Tests the problems that can be detected only on the member's own machine. */
 class BesideTheMemberTest {
 
   private static final long GB = 1_000_000_000L;
@@ -107,9 +105,7 @@ class BesideTheMemberTest {
     assertThat(judge(member)).isEmpty();
   }
 
-  /**
-   * Saving a snapshot or defragmenting uses disk space only once.
-   */
+  /** Saving a snapshot or defragmenting uses disk space only once. */
   @ParameterizedTest
   @ValueSource(ints = {30, 60, 100, 110, 119, 125, 145, 150, 170, 178, 185, 200, 239})
   void doesNotTreatOneOffGrowthAsATrend(int when) {
@@ -123,7 +119,8 @@ class BesideTheMemberTest {
   }
 
   /**
-   * The probe reaches the local member without a network, so an unresponsive peer cannot explain the pause.
+   * The probe reaches the local member without a network, so an unresponsive peer cannot explain
+   * the pause.
    */
   @Test
   void detectsPauseOfLocalMemberWhileAnotherIsUnresponsive() {
@@ -136,9 +133,7 @@ class BesideTheMemberTest {
         .contains(tuple("m1", Cause.CPU_STARVED));
   }
 
-  /**
-   * The probe's machine has lost its route, so the local member has also lost its peers.
-   */
+  /** The probe's machine has lost its route, so the local member has also lost its peers. */
   @Test
   void reportsNoMemberDownWhenLocalMachineHasNoNetwork() {
     Samples local = follower("m1").machine(lacking(0, 0, 0, 0)).healthy(15);
@@ -152,9 +147,7 @@ class BesideTheMemberTest {
         .containsExactly(Cause.NO_LEADER);
   }
 
-  /**
-   * A CPU shortage on the machine does not explain half a second spent waiting for the disk.
-   */
+  /** A CPU shortage on the machine does not explain half a second spent waiting for the disk. */
   @ParameterizedTest
   @CsvSource({"0.0, 0.7", "0.15, 0.2"})
   void reportsSlowDiskDespiteCpuShortage(double steal, double cpu) {
@@ -181,7 +174,8 @@ class BesideTheMemberTest {
     "0.0, 0.7, 0.1, INFO",
     "0.0, 0.2, 0.3, WARNING"
   })
-  void reportsCpuAndMemoryShortageOfTheMachine(double steal, double cpu, double memory, String severity) {
+  void reportsCpuAndMemoryShortageOfTheMachine(
+      double steal, double cpu, double memory, String severity) {
     Samples member = leader();
     for (int second = 0; second < 20; second++) {
       member.machine(lacking(second, steal, cpu, memory)).healthy(1);
@@ -199,9 +193,7 @@ class BesideTheMemberTest {
     }
   }
 
-  /**
-   * A 2 MB metrics page takes longer to serve when Prometheus scrapes it at the same time.
-   */
+  /** A 2 MB metrics page takes longer to serve when Prometheus scrapes it at the same time. */
   @Test
   void doesNotTreatSlowMetricsResponseAsPause() {
     Samples leader = leader().machine(lacking(0, 0, 0, 0)).healthy(20).lateMetrics(400 * MS);
@@ -299,8 +291,7 @@ class BesideTheMemberTest {
             + " the file system.",
         "40 | -1 | writes in 40ms on average, so the device is slow."
       })
-  void locatesDelayFromDeviceWriteAndFlushLatency(
-      int write, int flush, String said) {
+  void locatesDelayFromDeviceWriteAndFlushLatency(int write, int flush, String expected) {
     Samples slow = leader().healthy(4);
     for (int second = 1; second <= 14; second++) {
       for (int i = 0; i < 10; i++) {
@@ -329,11 +320,12 @@ class BesideTheMemberTest {
 
     assertThat(judge(slow, follower("m2").healthy(18), follower("m3").healthy(18)))
         .singleElement()
-        .satisfies(one -> assertThat(one.advice()).startsWith("Device vda " + said));
+        .satisfies(one -> assertThat(one.advice()).startsWith("Device vda " + expected));
   }
 
   /**
-   * Returns the reading of a machine with four CPUs at the given second, with these fractions of steal time, CPU pressure and memory pressure.
+   * Returns the reading of a machine with four CPUs at the given second, with these fractions of
+   * steal time, CPU pressure and memory pressure.
    */
   private static HostReading lacking(int second, double steal, double cpu, double memory) {
     long passed = second * SECOND;

@@ -111,9 +111,7 @@ class ClusterJudgeTest {
         .satisfies(suspicion -> assertThat(suspicion.severity()).isEqualTo(Severity.WARNING));
   }
 
-  /**
-   * etcd records a stall when it ends, and by then another member may be the leader.
-   */
+  /** etcd records a stall when it ends, and by then another member may be the leader. */
   @ParameterizedTest
   @CsvSource({"StateFollower, m2, CRITICAL", "StateLeader, leader, CRITICAL"})
   void ratesStallThatTriggeredAnElectionAsCritical(
@@ -138,9 +136,9 @@ class ClusterJudgeTest {
       }
       leader.fsync(second == 20 ? 0.95 : 0.0001).second(2 * MS, 2 * MS, 3 * MS, MS);
     }
-    Samples quickly = leader.askedEvery(8);
+    Samples polled = leader.polledEvery(8);
 
-    assertThat(judge(quickly, follower("m2").healthy(30), follower("m3").healthy(30)))
+    assertThat(judge(polled, follower("m2").healthy(30), follower("m3").healthy(30)))
         .singleElement()
         .satisfies(suspicion -> assertThat(suspicion.cause()).isEqualTo(Cause.DISK_STALL))
         .satisfies(suspicion -> assertThat(suspicion.severity()).isEqualTo(Severity.CRITICAL));
@@ -155,16 +153,14 @@ class ClusterJudgeTest {
       }
       leader.fsync(second == 25 ? 0.55 : 0.00095).second(2 * MS, 2 * MS, 3 * MS, MS);
     }
-    Samples quickly = leader.askedEvery(2);
+    Samples polled = leader.polledEvery(2);
 
-    assertThat(judge(quickly, follower("m2").healthy(30), follower("m3").healthy(30)))
+    assertThat(judge(polled, follower("m2").healthy(30), follower("m3").healthy(30)))
         .singleElement()
         .satisfies(suspicion -> assertThat(suspicion.severity()).isEqualTo(Severity.WARNING));
   }
 
-  /**
-   * On a throttled volume most fsyncs are fast, but the Raft loop is blocked 80% of the time.
-   */
+  /** On a throttled volume most fsyncs are fast, but the Raft loop is blocked 80% of the time. */
   @Test
   void warnsAboutIntermittentlySlowDisk() {
     Samples slow = leader();
@@ -336,9 +332,7 @@ class ClusterJudgeTest {
     }
   }
 
-  /**
-   * A single response without a leader may come from a brief election.
-   */
+  /** A single response without a leader may come from a brief election. */
   @Test
   void doesNotReportPartitionAfterSingleResponseWithoutLeader() {
     Samples once = follower("m2").healthy(20).state("StateFollower", "0").healthy(1).unwatched(2);
@@ -436,7 +430,7 @@ class ClusterJudgeTest {
             cluster(
                 List.of(),
                 List.of((seconds - led) * SECOND),
-                leader().healthy(20).hanging(hanging).askedEvery(every),
+                leader().healthy(20).hanging(hanging).polledEvery(every),
                 follower("m2").healthy(seconds),
                 follower("m3").healthy(seconds)));
 
@@ -459,8 +453,7 @@ class ClusterJudgeTest {
     "m3,NETWORK_MTU,true",
     "m2,NETWORK_LOSS,true",
   })
-  void doesNotReportPartitionCausedByMtuBlackHole(
-      String member, Cause cause, boolean cutOff) {
+  void doesNotReportPartitionCausedByMtuBlackHole(String member, Cause cause, boolean cutOff) {
     Samples candidate = follower("m2").healthy(20).state("StateCandidate", "0").healthy(4);
     ClusterWindow window = cluster(leader().healthy(24), candidate, follower("m3").healthy(24));
     Finding found = new Finding(member, cause, Severity.WARNING, Instant.EPOCH, "", List.of(), "");
@@ -505,9 +498,7 @@ class ClusterJudgeTest {
         .containsExactly(org.assertj.core.groups.Tuple.tuple("m2", Cause.NETWORK_SLOW));
   }
 
-  /**
-   * The measured read latency includes the time that the probe needs to notice the response.
-   */
+  /** The measured read latency includes the time that the probe needs to notice the response. */
   @ParameterizedTest
   @CsvSource({"30, true", "120, false"})
   void doesNotMistakeCpuStarvedProbeForSlowLinks(long ownDelay, boolean named) {
@@ -522,9 +513,7 @@ class ClusterJudgeTest {
         .isEqualTo(named ? List.of(Cause.NETWORK_SLOW) : List.of());
   }
 
-  /**
-   * A linearizable read waits for a CPU far more often than a serializable read.
-   */
+  /** A linearizable read waits for a CPU far more often than a serializable read. */
   @ParameterizedTest
   @CsvSource({"1, true", "4, true", "12, false", "20, false"})
   void doesNotMistakeSaturatedCpusForSlowLinks(long alone, boolean named) {
@@ -542,9 +531,7 @@ class ClusterJudgeTest {
         .isEqualTo(named ? List.of(Cause.NETWORK_SLOW) : List.of());
   }
 
-  /**
-   * Uses the view of a sidecar next to m2, which rarely polls the other members.
-   */
+  /** Uses the view of a sidecar next to m2, which rarely polls the other members. */
   @ParameterizedTest
   @CsvSource({"405, m1", "3, m2"})
   void blamesLeaderWhenRareReadsThroughOtherMembersAreAlsoSlow(long millis, String named) {
@@ -556,8 +543,8 @@ class ClusterJudgeTest {
       members[1].fsync(0.001).second(2 * MS, 410 * MS, 405 * MS, MS);
       members[2].fsync(0.001).second(2 * MS, millis * MS, millis * MS, MS);
     }
-    members[0].askedEvery(5);
-    members[2].askedEvery(5);
+    members[0].polledEvery(5);
+    members[2].polledEvery(5);
 
     assertThat(judge(members))
         .extracting(Suspicion::member, Suspicion::cause)
@@ -656,9 +643,7 @@ class ClusterJudgeTest {
     assertThat(judge(leader().healthy(35), follower("m2").healthy(35), late.healthy(5))).isEmpty();
   }
 
-  /**
-   * Requests that need no other member were slow at the same time, so the cause was a busy CPU.
-   */
+  /** Requests that need no other member were slow at the same time, so the cause was a busy CPU. */
   @Test
   void doesNotMistakePastCpuSpikeForPacketLoss() {
     Samples late = follower("m3").healthy(15);
@@ -697,9 +682,9 @@ class ClusterJudgeTest {
           .healthy(30)
           .roundTrips("m3", AlertCounterpartTest.trips(16))
           .healthy(10)
-          .askedEvery(4),
-      follower("m2").healthy(55).askedEvery(4),
-      follower("m3").healthy(55).askedEvery(4)
+          .polledEvery(4),
+      follower("m2").healthy(55).polledEvery(4),
+      follower("m3").healthy(55).polledEvery(4)
     };
 
     assertThat(judge(healed)).isEmpty();
@@ -731,7 +716,8 @@ class ClusterJudgeTest {
   }
 
   /**
-   * Returns a cluster in which two readings show slow round trips between the two followers. No read uses that link.
+   * Returns a cluster in which two readings show slow round trips between the two followers. No
+   * read uses that link.
    */
   private static Samples[] slowTwice(int secondsApart) {
     return new Samples[] {
@@ -747,9 +733,7 @@ class ClusterJudgeTest {
     };
   }
 
-  /**
-   * Both readings may describe the same moment, because etcd records two kinds of round trips.
-   */
+  /** Both readings may describe the same moment, because etcd records two kinds of round trips. */
   @Test
   void ignoresRoundTripsThatWereSlowOnlyBriefly() {
     assertThat(judge(slowTwice(20))).isEmpty();
@@ -770,9 +754,7 @@ class ClusterJudgeTest {
             org.assertj.core.groups.Tuple.tuple("m3", Cause.NETWORK_SLOW));
   }
 
-  /**
-   * etcd keeps recording the last round-trip time to a peer that is down.
-   */
+  /** etcd keeps recording the last round-trip time to a peer that is down. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void doesNotReportSlowNetworkBecausePeerIsDown(boolean gauge) {
@@ -789,9 +771,7 @@ class ClusterJudgeTest {
         .containsExactly(org.assertj.core.groups.Tuple.tuple("m3", Cause.MEMBER_DOWN));
   }
 
-  /**
-   * m3 is running and the probe reaches it, but m2 has no connection to it.
-   */
+  /** m3 is running and the probe reaches it, but m2 has no connection to it. */
   @Test
   void doesNotReportDisconnectedLinkAsSlow() {
     Samples[] members = slowTwice(30);
@@ -801,7 +781,8 @@ class ClusterJudgeTest {
   }
 
   /**
-   * Half a minute after a member's links have recovered, etcd still reports the old round-trip times.
+   * Half a minute after a member's links have recovered, etcd still reports the old round-trip
+   * times.
    */
   @Test
   void ignoresRoundTripsOfFollowerWhoseLinksRecentlyRecovered() {
@@ -828,9 +809,7 @@ class ClusterJudgeTest {
     assertThat(judge(leader().healthy(65), other, paused)).isEmpty();
   }
 
-  /**
-   * A new member opens its port before it serves requests.
-   */
+  /** A new member opens its port before it serves requests. */
   @Test
   void doesNotMistakeStartingMemberForPausedMember() {
     Samples[] members = {
@@ -854,9 +833,7 @@ class ClusterJudgeTest {
         .contains(org.assertj.core.groups.Tuple.tuple("m4", Cause.CPU_STARVED));
   }
 
-  /**
-   * A sidecar shares the CPU with its member, so it yields many times during one evaluation.
-   */
+  /** A sidecar shares the CPU with its member, so it yields many times during one evaluation. */
   @Test
   void yieldsBetweenRules() {
     AtomicInteger moments = new AtomicInteger();
@@ -971,7 +948,8 @@ class ClusterJudgeTest {
   }
 
   /**
-   * No read uses the link between two followers. Only etcd's smoothed round-trip time describes that link, and it is still falling when reads have been fast for a while.
+   * No read uses the link between two followers. Only etcd's smoothed round-trip time describes
+   * that link, and it is still falling when reads have been fast for a while.
    */
   @ParameterizedTest
   @ValueSource(ints = {8, 21, 30})
@@ -1002,7 +980,8 @@ class ClusterJudgeTest {
   }
 
   /**
-   * Clients and health checks send requests to a learner as to any member, and the learner rejects them.
+   * Clients and health checks send requests to a learner as to any member, and the learner rejects
+   * them.
    */
   @Test
   void doesNotReportLearnerAsOverloadedForRejectingRequests() {
@@ -1017,7 +996,8 @@ class ClusterJudgeTest {
   }
 
   /**
-   * Requests of the probe that etcd rightly rejects have another gRPC code, so the Unavailable errors must come from other clients.
+   * Requests of the probe that etcd rightly rejects have another gRPC code, so the Unavailable
+   * errors must come from other clients.
    */
   @ParameterizedTest
   @CsvSource({"UNAVAILABLE,false", "FORBIDDEN,true", "NO_SPACE,true"})

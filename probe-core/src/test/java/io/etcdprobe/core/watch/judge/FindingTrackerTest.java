@@ -60,9 +60,9 @@ class FindingTrackerTest {
     at(0, slow(Severity.WARNING, 0));
     assertThat(at(6)).isEmpty();
 
-    assertThat(tracker.lately()).extracting(Finding::cause).containsExactly(Cause.DISK_SLOW);
+    assertThat(tracker.recent()).extracting(Finding::cause).containsExactly(Cause.DISK_SLOW);
     at(26);
-    assertThat(tracker.lately()).isEmpty();
+    assertThat(tracker.recent()).isEmpty();
   }
 
   @Test
@@ -70,7 +70,7 @@ class FindingTrackerTest {
     at(0, slow(Severity.WARNING, 2));
     at(6);
 
-    assertThat(tracker.lately()).isEmpty();
+    assertThat(tracker.recent()).isEmpty();
   }
 
   @Test

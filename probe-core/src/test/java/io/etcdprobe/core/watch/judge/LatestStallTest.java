@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class LatestStallTest {
   /**
-   * Returns how many seconds ago the latest stall started and ended, or an empty list if there is none.
+   * Returns how many seconds ago the latest stall started and ended, or an empty list if there is
+   * none.
    */
   private static List<Long> secondsAgo(Samples leader) {
     ClusterWindow cluster = Samples.cluster(leader);

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Checks that the rules draw no conclusions from missing data, such as unknown election timing or missing disk metrics.
+ * Checks that the rules draw no conclusions from missing data, such as unknown election timing or
+ * missing disk metrics.
  */
 class NotSeenTest {
 
@@ -76,9 +77,7 @@ class NotSeenTest {
     }
   }
 
-  /**
-   * etcd expects the same timing on all members, and the timing of the local member is known.
-   */
+  /** etcd expects the same timing on all members, and the timing of the local member is known. */
   @Test
   void usesTimingReportedByAnotherMember() {
     Samples leader = Samples.leader().healthy(30).fsync(1.2).healthy(5);
@@ -102,9 +101,7 @@ class NotSeenTest {
     assertThat(cluster.knownTiming(cluster.members().getFirst())).isEqualTo(MemberTiming.ASSUMED);
   }
 
-  /**
-   * Makes every fourth request take 900ms, as after a lost packet or a disk stall.
-   */
+  /** Makes every fourth request take 900ms, as after a lost packet or a disk stall. */
   private static Samples late(Samples member) {
     member.healthy(10);
     for (int i = 0; i < 20; i++) {
@@ -136,9 +133,7 @@ class NotSeenTest {
         .doesNotContain("lost");
   }
 
-  /**
-   * This happens on an RKE2 node, where the probe cannot read the metrics of the other members.
-   */
+  /** This happens on an RKE2 node, where the probe cannot read the metrics of the other members. */
   @Test
   void doesNotBlameNetworkWithoutLeadersDiskMetrics() {
     List<Suspicion> found =
@@ -153,7 +148,8 @@ class NotSeenTest {
   }
 
   /**
-   * A few dozen samples are too few for a p99. m2 has enough if all fdatasyncs since its start count.
+   * A few dozen samples are too few for a p99. m2 has enough if all fdatasyncs since its start
+   * count.
    */
   @Test
   void omitsP99WhenThereAreTooFewFdatasyncs() {

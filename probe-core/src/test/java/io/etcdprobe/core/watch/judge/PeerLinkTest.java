@@ -17,15 +17,14 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how etcd's link heartbeat counters reveal broken links between followers.
- */
+/** Tests how etcd's link heartbeat counters reveal broken links between followers. */
 class PeerLinkTest {
 
   private static final double PERIOD = 5.0 / 3;
 
   /**
-   * Returns a follower that receives heartbeats from its peers. The last peer stops at second {@code cutAt}.
+   * Returns a follower that receives heartbeats from its peers. The last peer stops at second
+   * {@code cutAt}.
    */
   private static Samples follower(
       String name, int seconds, int cutAt, double period, double... phases) {

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Checks that a member that denies the probe's requests counts as up and is not reported as unhealthy.
+ * Checks that a member that denies the probe's requests counts as up and is not reported as
+ * unhealthy.
  */
 class RefusalTest {
 

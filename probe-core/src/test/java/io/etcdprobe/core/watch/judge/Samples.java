@@ -33,17 +33,13 @@ import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds a member's readings second by second. The member is healthy unless a test changes it.
- */
+/** Builds a member's readings second by second. The member is healthy unless a test changes it. */
 public final class Samples {
 
   public static final long SECOND = 1_000_000_000L;
   public static final long MS = 1_000_000L;
 
-  /**
-   * etcd's bucket bounds, which double from 1ms to 8.192s.
-   */
+  /** etcd's bucket bounds, which double from 1ms to 8.192s. */
   private static final double[] BOUNDS = bounds();
 
   private final String name;
@@ -122,18 +118,14 @@ public final class Samples {
     return this;
   }
 
-  /**
-   * Sets a histogram with a single bucket for all later readings.
-   */
+  /** Sets a histogram with a single bucket for all later readings. */
   public Samples histogram(String family, long count, double sum) {
     double[] bounds = {Double.POSITIVE_INFINITY};
     histograms.put(family, Buckets.of(bounds, new long[] {count}, sum));
     return this;
   }
 
-  /**
-   * Sets the Raft term for all later readings.
-   */
+  /** Sets the Raft term for all later readings. */
   public Samples term(long term) {
     this.term = term;
     return this;
@@ -150,17 +142,13 @@ public final class Samples {
     return this;
   }
 
-  /**
-   * Sets how many entries the member has committed but not yet synced and applied.
-   */
+  /** Sets how many entries the member has committed but not yet synced and applied. */
   public Samples unsynced(long entries) {
     unsynced = entries;
     return this;
   }
 
-  /**
-   * Sets the revision that all later reads return.
-   */
+  /** Sets the revision that all later reads return. */
   public Samples revision(long revision) {
     this.revision = revision;
     return this;
@@ -172,49 +160,37 @@ public final class Samples {
     return this;
   }
 
-  /**
-   * Makes the member run with {@code --unsafe-no-fsync}.
-   */
+  /** Makes the member run with {@code --unsafe-no-fsync}. */
   public Samples unsafe() {
     unsafe = true;
     return this;
   }
 
-  /**
-   * Sets the election timing that the member's flags show.
-   */
+  /** Sets the election timing that the member's flags show. */
   public Samples timing(ElectionTiming timing) {
     this.timing = timing;
     return this;
   }
 
-  /**
-   * Sets the error that the member's status reports from now on.
-   */
+  /** Sets the error that the member's status reports from now on. */
   public Samples error(String text) {
     errors = List.of(text);
     return this;
   }
 
-  /**
-   * Makes the member a learner.
-   */
+  /** Makes the member a learner. */
   public Samples learner() {
     learner = true;
     return this;
   }
 
-  /**
-   * Promotes the learner to a voting member.
-   */
+  /** Promotes the learner to a voting member. */
   public Samples promoted() {
     learner = false;
     return this;
   }
 
-  /**
-   * Restarts the member, which resets its disk histograms.
-   */
+  /** Restarts the member, which resets its disk histograms. */
   public Samples restart() {
     java.util.Arrays.fill(fsyncs, 0);
     java.util.Arrays.fill(commits, 0);
@@ -236,9 +212,7 @@ public final class Samples {
     return this;
   }
 
-  /**
-   * Sets the host reading that is recorded once per second from now on.
-   */
+  /** Sets the host reading that is recorded once per second from now on. */
   public Samples machine(HostReading reading) {
     machine = reading;
     return this;
@@ -249,25 +223,19 @@ public final class Samples {
     return this;
   }
 
-  /**
-   * Sets how far the member's clock is ahead of all other clocks from now on.
-   */
+  /** Sets how far the member's clock is ahead of all other clocks from now on. */
   public Samples ahead(long nanos) {
     aheadNanos = nanos;
     return this;
   }
 
-  /**
-   * Adds a past WAL stall.
-   */
+  /** Adds a past WAL stall. */
   public Samples stalled(long atNanos, long nanos) {
     stalls.add(new WalStall(atNanos, nanos));
     return this;
   }
 
-  /**
-   * Adds a past WAL stall, with the time of the last reading before it.
-   */
+  /** Adds a past WAL stall, with the time of the last reading before it. */
   public Samples stalled(long atNanos, long nanos, long afterNanos) {
     stalls.add(new WalStall(atNanos, nanos, afterNanos));
     return this;
@@ -294,9 +262,7 @@ public final class Samples {
     }
   }
 
-  /**
-   * Advances time, with ten fast fdatasyncs per second.
-   */
+  /** Advances time, with ten fast fdatasyncs per second. */
   public Samples healthy(int seconds) {
     for (int i = 0; i < seconds; i++) {
       for (int j = 0; j < 10; j++) {
@@ -308,9 +274,7 @@ public final class Samples {
     return this;
   }
 
-  /**
-   * Advances time by one second. All sources respond, with the given latencies.
-   */
+  /** Advances time by one second. All sources respond, with the given latencies. */
   public Samples second(
       long raftNanos, long putNanos, long linearizableNanos, long serializableNanos) {
     now += SECOND;
@@ -356,9 +320,7 @@ public final class Samples {
         "c", name, leaderId, term, 10_000, 10_000, 1, 1, learner, version, errors, "", null, "");
   }
 
-  /**
-   * A period in which the process is paused.
-   */
+  /** A period in which the process is paused. */
   public record Stop(long atNanos, long nanos) {
 
     public static Stop at(double seconds, double length) {
@@ -367,15 +329,16 @@ public final class Samples {
   }
 
   /**
-   * Advances time while each source is polled at its own interval and phase. The process is paused during the stops, whose times are relative to now.
+   * Advances time while each source is polled at its own interval and phase. The process is paused
+   * during the stops, whose times are relative to now.
    */
   public Samples asked(int seconds, Random random, Stop... stops) {
     long from = now;
     now += seconds * SECOND;
-    for (long[] question : questions(from, SECOND / 2, random, stops)) {
-      raft.add(ReadResult.answered(question[0], question[1], raft()));
+    for (long[] request : requests(from, SECOND / 2, random, stops)) {
+      raft.add(ReadResult.answered(request[0], request[1], raft()));
     }
-    for (long[] question : questions(from, SECOND, random, stops)) {
+    for (long[] request : requests(from, SECOND, random, stops)) {
       for (int i = 0; i < 10; i++) {
         fsync(0.0008);
         commit(0.002);
@@ -383,31 +346,29 @@ public final class Samples {
       long late = 0;
       for (Stop stop : stops) {
         late +=
-            leader && stop.nanos > 200 * MS && question[1] - from > stop.atNanos + stop.nanos
+            leader && stop.nanos > 200 * MS && request[1] - from > stop.atNanos + stop.nanos
                 ? 2
                 : 0;
       }
       values.put(EtcdMetric.HEARTBEAT_SEND_FAILURES, (double) late);
-      metrics.add(ReadResult.answered(question[0], question[1], metrics()));
+      metrics.add(ReadResult.answered(request[0], request[1], metrics()));
     }
-    for (long[] question : questions(from, 4 * SECOND, random, stops)) {
-      status.add(ReadResult.answered(question[0], question[1], status()));
+    for (long[] request : requests(from, 4 * SECOND, random, stops)) {
+      status.add(ReadResult.answered(request[0], request[1], status()));
     }
-    read(puts, questions(from, SECOND, random, stops));
-    read(linearizable, questions(from, SECOND, random, stops));
-    read(serializable, questions(from, 4 * SECOND, random, stops));
+    read(puts, requests(from, SECOND, random, stops));
+    read(linearizable, requests(from, SECOND, random, stops));
+    read(serializable, requests(from, 4 * SECOND, random, stops));
     return this;
   }
 
-  private static void read(List<ReadResult<Long>> outcomes, List<long[]> questions) {
-    questions.forEach(question -> outcomes.add(ReadResult.answered(question[0], question[1], 1L)));
+  private static void read(List<ReadResult<Long>> outcomes, List<long[]> requests) {
+    requests.forEach(request -> outcomes.add(ReadResult.answered(request[0], request[1], 1L)));
   }
 
-  /**
-   * Returns the start and end time of each request.
-   */
-  private List<long[]> questions(long from, long interval, Random random, Stop... stops) {
-    List<long[]> questions = new ArrayList<>();
+  /** Returns the start and end time of each request. */
+  private List<long[]> requests(long from, long interval, Random random, Stop... stops) {
+    List<long[]> requests = new ArrayList<>();
     long at = from + random.nextLong(interval);
     while (at < now) {
       long end = at + MS + random.nextLong(2 * MS);
@@ -418,16 +379,14 @@ public final class Samples {
         }
       }
       if (end <= now) {
-        questions.add(new long[] {at, end});
+        requests.add(new long[] {at, end});
       }
       at = Math.max(at + interval, end);
     }
-    return questions;
+    return requests;
   }
 
-  /**
-   * Delays the last Raft status response without changing the start time of its request.
-   */
+  /** Delays the last Raft status response without changing the start time of its request. */
   public Samples lateRaft(long nanos) {
     ReadResult<RaftReading> last = raft.removeLast();
     raft.add(
@@ -435,9 +394,7 @@ public final class Samples {
     return this;
   }
 
-  /**
-   * Makes the last metrics request slower without changing the time of its response.
-   */
+  /** Makes the last metrics request slower without changing the time of its response. */
   public Samples lateMetrics(long nanos) {
     ReadResult<MetricsReading> last = metrics.removeLast();
     metrics.add(
@@ -445,17 +402,13 @@ public final class Samples {
     return this;
   }
 
-  /**
-   * Advances time without any requests.
-   */
+  /** Advances time without any requests. */
   public Samples unwatched(int seconds) {
     now += seconds * SECOND;
     return this;
   }
 
-  /**
-   * Advances time while requests fail with the given error.
-   */
+  /** Advances time while requests fail with the given error. */
   public Samples silent(ReadError.Kind kind, int seconds) {
     for (int i = 0; i < seconds; i++) {
       now += SECOND;
@@ -469,9 +422,7 @@ public final class Samples {
     return this;
   }
 
-  /**
-   * Advances time by one second without an fsync. Writes and linearizable reads fail.
-   */
+  /** Advances time by one second without an fsync. Writes and linearizable reads fail. */
   public Samples failing(ReadError.Kind kind) {
     second(2 * MS, MS, MS, MS);
     ReadError error = new ReadError(kind, "no");
@@ -480,9 +431,7 @@ public final class Samples {
     return this;
   }
 
-  /**
-   * Advances time without any fsync. Requests that need authentication are denied.
-   */
+  /** Advances time without any fsync. Requests that need authentication are denied. */
   public Samples refusing(ReadError.Kind kind, int seconds) {
     for (int i = 0; i < seconds; i++) {
       second(2 * MS, MS, MS, MS);
@@ -496,7 +445,8 @@ public final class Samples {
   }
 
   /**
-   * Works like {@link #refusing}, but also denies the Raft status request, as if that state came only from the gRPC status.
+   * Works like {@link #refusing}, but also denies the Raft status request, as if that state came
+   * only from the gRPC status.
    */
   public Samples refusingAll(ReadError.Kind kind, int seconds) {
     for (int i = 0; i < seconds; i++) {
@@ -508,35 +458,27 @@ public final class Samples {
     return this;
   }
 
-  /**
-   * Turns all linearizable reads into permission errors, and keeps their latency.
-   */
+  /** Turns all linearizable reads into permission errors, and keeps their latency. */
   public Samples unpermitted() {
     ReadError error = new ReadError(ReadError.Kind.FORBIDDEN, "permission denied");
     linearizable.replaceAll(read -> ReadResult.failed(read.startNanos(), read.endNanos(), error));
     return this;
   }
 
-  /**
-   * Makes the member look as if it has not responded to a status request yet.
-   */
+  /** Makes the member look as if it has not responded to a status request yet. */
   public Samples unstated() {
     stated = false;
     return this;
   }
 
-  /**
-   * Turns all metrics readings into errors with the given reason.
-   */
+  /** Turns all metrics readings into errors with the given reason. */
   public Samples withoutMetrics(String reason) {
     ReadError error = new ReadError(ReadError.Kind.NOT_ETCD, reason);
     metrics.replaceAll(asked -> ReadResult.failed(asked.startNanos(), asked.endNanos(), error));
     return this;
   }
 
-  /**
-   * Removes all metrics, and adds a status with the given database size and quota.
-   */
+  /** Removes all metrics, and adds a status with the given database size and quota. */
   public Samples unmeasured(long dbBytes, @Nullable Long quotaBytes) {
     metrics.clear();
     status.add(
@@ -552,9 +494,7 @@ public final class Samples {
     return this;
   }
 
-  /**
-   * Advances time without any fsync. Writes and linearizable reads time out.
-   */
+  /** Advances time without any fsync. Writes and linearizable reads time out. */
   public Samples hanging(int seconds) {
     for (int i = 0; i < seconds; i++) {
       second(2 * MS, MS, MS, MS);
@@ -574,7 +514,7 @@ public final class Samples {
   /**
    * Keeps only one reading per the given number of seconds, for all sources except the Raft status.
    */
-  public Samples askedEvery(int seconds) {
+  public Samples polledEvery(int seconds) {
     thin(metrics, seconds);
     thin(status, seconds);
     thin(puts, seconds);
@@ -592,16 +532,12 @@ public final class Samples {
     outcomes.addAll(kept);
   }
 
-  /**
-   * Returns the number of elapsed seconds.
-   */
+  /** Returns the number of elapsed seconds. */
   public int seconds() {
     return (int) (now / SECOND);
   }
 
-  /**
-   * Adds a reading of the kernel's statistics for the member's peer connections.
-   */
+  /** Adds a reading of the kernel's statistics for the member's peer connections. */
   public Samples peers(PeerReading reading) {
     peers.add(ReadResult.answered(now - MS, now, reading));
     return this;
@@ -625,16 +561,12 @@ public final class Samples {
         metrics.stream().map(DatabaseSize::of).filter(Objects::nonNull).toList());
   }
 
-  /**
-   * Returns the unsuppressed suspicions of a cluster without earlier findings.
-   */
+  /** Returns the unsuppressed suspicions of a cluster without earlier findings. */
   public static List<Suspicion> judge(ClusterWindow cluster) {
     return judge(cluster, List.of());
   }
 
-  /**
-   * Returns the unsuppressed suspicions of a cluster with these recent findings.
-   */
+  /** Returns the unsuppressed suspicions of a cluster with these recent findings. */
   public static List<Suspicion> judge(ClusterWindow cluster, List<Finding> recent) {
     Facts facts = Facts.of(cluster);
     return ClusterJudge.remaining(ClusterJudge.fire(facts, recent, () -> {}), facts);
@@ -668,46 +600,35 @@ public final class Samples {
         DataComparison.NONE);
   }
 
-  /**
-   * Returns a copy of the cluster in which the probe itself was just paused.
-   */
+  /** Returns a copy of the cluster in which the probe itself was just paused. */
   public static ClusterWindow ownDelay(ClusterWindow cluster, long nanos) {
     return ownDelay(cluster, nanos, cluster.nowNanos());
   }
 
-  /**
-   * Returns a copy of the cluster with a pause of the probe that ended at {@code endNanos}.
-   */
+  /** Returns a copy of the cluster with a pause of the probe that ended at {@code endNanos}. */
   public static ClusterWindow ownDelay(ClusterWindow cluster, long nanos, long endNanos) {
     return RecordBuilder.from(cluster)
         .with("probeDelays", List.of(new ProbeDelay(endNanos, nanos)))
         .build();
   }
 
-  /**
-   * Returns a copy of the cluster in which the member list could not be read.
-   */
+  /** Returns a copy of the cluster in which the member list could not be read. */
   public static ClusterWindow unlisted(ClusterWindow cluster) {
-    return enrolled(cluster, new Membership(cluster.voters(), 0, false, List.of(), List.of()));
+    return withMembership(
+        cluster, new Membership(cluster.voters(), 0, false, List.of(), List.of()));
   }
 
-  /**
-   * Returns a copy of the cluster in which the user did not specify the election timing.
-   */
+  /** Returns a copy of the cluster in which the user did not specify the election timing. */
   public static ClusterWindow assuming(ClusterWindow cluster) {
     return RecordBuilder.from(cluster).with("otherwise", MemberTiming.ASSUMED).build();
   }
 
-  /**
-   * Returns a copy of the cluster with the given membership.
-   */
-  public static ClusterWindow enrolled(ClusterWindow cluster, Membership membership) {
+  /** Returns a copy of the cluster with the given membership. */
+  public static ClusterWindow withMembership(ClusterWindow cluster, Membership membership) {
     return RecordBuilder.from(cluster).with("membership", membership).build();
   }
 
-  /**
-   * Returns a copy of the cluster in which the probe's own clock has jumped.
-   */
+  /** Returns a copy of the cluster in which the probe's own clock has jumped. */
   public static ClusterWindow clockStep(ClusterWindow cluster, long nanos) {
     return RecordBuilder.from(cluster).with("clockStepNanos", nanos).build();
   }

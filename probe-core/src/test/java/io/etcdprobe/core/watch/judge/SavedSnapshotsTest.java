@@ -10,14 +10,10 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests when a slow disk is attributed to a snapshot that a client saves.
- */
+/** Tests when a slow disk is attributed to a snapshot that a client saves. */
 class SavedSnapshotsTest {
 
-  /**
-   * Makes the leader send the whole database to a client within 3s.
-   */
+  /** Makes the leader send the whole database to a client within 3s. */
   private static Samples saving(Samples leader) {
     for (int i = 1; i <= 3; i++) {
       leader.value(EtcdMetric.SNAPSHOT_MESSAGES, 1000.0 + 3000 * i).healthy(1);

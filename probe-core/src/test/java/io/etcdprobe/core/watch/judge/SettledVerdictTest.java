@@ -43,19 +43,17 @@ class SettledVerdictTest {
         .isFalse();
   }
 
-  /**
-   * A rule waits a few seconds before it reports an unwatched member.
-   */
+  /** A rule waits a few seconds before it reports an unwatched member. */
   @Test
   void isNotSettledWhileListedMemberIsNotWatched() {
     ClusterWindow well = cluster(9, member -> {});
     MemberInfo added = new MemberInfo("4d", "", List.of(), List.of("http://10.0.0.4:2380"), false);
 
-    assertThat(settled(Samples.enrolled(well, members(List.of(), List.of())))).isTrue();
-    assertThat(settled(Samples.enrolled(well, members(List.of(added), List.of())))).isFalse();
+    assertThat(settled(Samples.withMembership(well, members(List.of(), List.of())))).isTrue();
+    assertThat(settled(Samples.withMembership(well, members(List.of(added), List.of())))).isFalse();
     assertThat(
             settled(
-                Samples.enrolled(
+                Samples.withMembership(
                     well, members(List.of(), List.of(new NeverStarted(added, SECOND))))))
         .isFalse();
   }
@@ -64,9 +62,7 @@ class SettledVerdictTest {
     return new Membership(3, 0, true, unwatched, neverStarted);
   }
 
-  /**
-   * Returns brief symptoms of a follower. None of them is enough for a finding by itself.
-   */
+  /** Returns brief symptoms of a follower. None of them is enough for a finding by itself. */
   static Stream<Arguments> signs() {
     return Stream.of(
         sign("a slow fdatasync", member -> member.fsync(0.03).healthy(1)),
@@ -94,9 +90,7 @@ class SettledVerdictTest {
     assertThat(settled(cluster(9, happens))).isFalse();
   }
 
-  /**
-   * All responses are equally slow, so none of them stands out as late.
-   */
+  /** All responses are equally slow, so none of them stands out as late. */
   @Test
   void isNotSettledWhenAllLinearizableReadsAreSlow() {
     Samples follower = Samples.follower("m2");
@@ -116,9 +110,7 @@ class SettledVerdictTest {
         .isTrue();
   }
 
-  /**
-   * The rules also ignore a response that was late because of the probe.
-   */
+  /** The rules also ignore a response that was late because of the probe. */
   @Test
   void isSettledWhenResponseWasLateBecauseProbeWasPaused() {
     ClusterWindow late = cluster(9, member -> member.second(60 * MS, 60 * MS, 60 * MS, MS));

@@ -11,9 +11,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the quota check without metrics. Since etcd 3.6, the status includes the quota.
- */
+/** Tests the quota check without metrics. Since etcd 3.6, the status includes the quota. */
 class SpaceByStatusTest {
 
   @Test

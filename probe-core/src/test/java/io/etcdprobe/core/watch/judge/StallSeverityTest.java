@@ -20,30 +20,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Checks that a stall's severity depends on its length, regardless of its cause.
- */
+/** Checks that a stall's severity depends on its length, regardless of its cause. */
 class StallSeverityTest {
 
   private static final Stop[] NONE = {};
   private static final ElectionTiming TOLD = ElectionTiming.DEFAULT;
 
-  /**
-   * The reported severity, or NONE if nothing is reported.
-   */
-  private enum Said {
+  /** The reported severity, or NONE if nothing is reported. */
+  private enum Reported {
     NONE,
     INFO,
     WARNING,
     CRITICAL
   }
 
-  private static Said severity(Cause cause, List<Suspicion> suspicions) {
+  private static Reported severity(Cause cause, List<Suspicion> suspicions) {
     return suspicions.stream()
         .filter(suspicion -> suspicion.cause() == cause)
-        .map(suspicion -> Said.valueOf(suspicion.severity().name()))
+        .map(suspicion -> Reported.valueOf(suspicion.severity().name()))
         .max(Comparator.naturalOrder())
-        .orElse(Said.NONE);
+        .orElse(Reported.NONE);
   }
 
   @ParameterizedTest
@@ -66,8 +62,12 @@ class StallSeverityTest {
     "5, 9, true, UNKNOWN, WARNING"
   })
   void ratesStallsByLengthCountAndRole(
-      double longest, int count, boolean led, ClusterWindow.OtherVoters company, String severity) {
-    StallSeverity scale = new StallSeverity(0.2, 0.9, 0.9, company);
+      double longest,
+      int count,
+      boolean led,
+      ClusterWindow.OtherVoters otherVoters,
+      String severity) {
+    StallSeverity scale = new StallSeverity(0.2, 0.9, 0.9, otherVoters);
     StallSeverity.Stalls stalls = new StallSeverity.Stalls(longest, count, led);
 
     assertThat(scale.reportable(stalls) ? scale.severity(stalls).name() : "NONE")
@@ -75,7 +75,8 @@ class StallSeverityTest {
   }
 
   /**
-   * The probe sends a request that needs no disk twice per second, which limits how precisely it measures a pause.
+   * The probe sends a request that needs no disk twice per second, which limits how precisely it
+   * measures a pause.
    */
   @ParameterizedTest
   @CsvSource({
@@ -92,19 +93,19 @@ class StallSeverityTest {
     "1.3, 1, false, WARNING, 20"
   })
   void ratesPauseLikeDiskStallOfSameLength(
-      double length, int count, boolean leads, Said severity, int plays) {
+      double length, int count, boolean leads, Reported severity, int runs) {
     int right = 0;
     for (int seed = 0; seed < 20; seed++) {
       List<Suspicion> paused = paused(length, count, leads, new Random(seed));
-      Said said = severity(Cause.CPU_STARVED, paused);
-      right += said == severity ? 1 : 0;
-      assertThat(said).as("seed %d: %s", seed, paused).isLessThanOrEqualTo(severity);
+      Reported reported = severity(Cause.CPU_STARVED, paused);
+      right += reported == severity ? 1 : 0;
+      assertThat(reported).as("seed %d: %s", seed, paused).isLessThanOrEqualTo(severity);
       assertThat(paused)
           .allSatisfy(suspicion -> assertThat(suspicion.member()).isEqualTo(leads ? "m1" : "m2"));
     }
 
     assertThat(severity(Cause.DISK_STALL, stalled(length, count, leads))).isEqualTo(severity);
-    assertThat(right).isGreaterThanOrEqualTo(plays);
+    assertThat(right).isGreaterThanOrEqualTo(runs);
   }
 
   private static List<Suspicion> paused(double length, int count, boolean leads, Random random) {
@@ -143,9 +144,7 @@ class StallSeverityTest {
         .contains("on the leader, which delays heartbeats", "3 delays in 20s");
   }
 
-  /**
-   * A lost packet is retransmitted after 200ms, and again after another 400ms.
-   */
+  /** A lost packet is retransmitted after 200ms, and again after another 400ms. */
   @ParameterizedTest
   @ValueSource(longs = {210, 230, 590})
   void doesNotMistakeOneSlowResponseForPause(long millis) {
@@ -185,13 +184,13 @@ class StallSeverityTest {
 
   @Test
   void countsLateHeartbeatsWithoutSlowFsyncAsStalls() {
-    assertThat(heartbeats(2)).isEqualTo(Said.INFO);
-    assertThat(heartbeats(3)).as("of two followers").isEqualTo(Said.INFO);
-    assertThat(heartbeats(4)).isEqualTo(Said.WARNING);
-    assertThat(heartbeats(1)).isEqualTo(Said.NONE);
+    assertThat(heartbeats(2)).isEqualTo(Reported.INFO);
+    assertThat(heartbeats(3)).as("of two followers").isEqualTo(Reported.INFO);
+    assertThat(heartbeats(4)).isEqualTo(Reported.WARNING);
+    assertThat(heartbeats(1)).isEqualTo(Reported.NONE);
   }
 
-  private static Said heartbeats(int failures) {
+  private static Reported heartbeats(int failures) {
     return severity(
         Cause.CPU_STARVED,
         Samples.judge(

@@ -38,7 +38,8 @@ class SuppressionTest {
   }
 
   /**
-   * Otherwise both suspicions would disappear, and an unhealthy cluster would be reported as healthy.
+   * Otherwise both suspicions would disappear, and an unhealthy cluster would be reported as
+   * healthy.
    */
   @Test
   void twoSuspicionsNeverSuppressEachOther() {

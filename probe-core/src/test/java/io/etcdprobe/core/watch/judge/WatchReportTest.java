@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the view of a report for a single member.
- */
+/** Tests the view of a report for a single member. */
 class WatchReportTest {
 
   @Test
@@ -53,9 +51,7 @@ class WatchReportTest {
         .containsExactly("m2");
   }
 
-  /**
-   * Returns a report on three members, of which m3 is unreachable.
-   */
+  /** Returns a report on three members, of which m3 is unreachable. */
   private static WatchReport report(WatchStatus status, Finding... findings) {
     return new WatchReport(
         Instant.EPOCH,

@@ -58,7 +58,8 @@ class ProtectorTest {
   private @Nullable String local;
 
   /**
-   * Runs until a move is requested and returns its target, or null if none is requested in the given time.
+   * Runs until a move is requested and returns its target, or null if none is requested in the
+   * given time.
    */
   private @Nullable String run(int seconds) {
     for (int i = 0; i < seconds; i++) {
@@ -105,9 +106,7 @@ class ProtectorTest {
     collect();
   }
 
-  /**
-   * Runs a successful move of the leadership from a slow m1 to m2, after which writes are fast.
-   */
+  /** Runs a successful move of the leadership from a slow m1 to m2, after which writes are fast. */
   private void moveFromSlowLeader() {
     m1.problem = SLOW;
     assertThat(run(1)).isEqualTo("m2");

@@ -27,9 +27,7 @@ class FailoverTest {
           + " -I to -D): `sudo iptables -I INPUT -p tcp --dport 2379 -j REJECT --reject-with"
           + " tcp-reset && sudo ss -K sport = :2379`";
 
-  /**
-   * Returns m2 in three states: with a hanging WAL, paused, and hanging without metrics.
-   */
+  /** Returns m2 in three states: with a hanging WAL, paused, and hanging without metrics. */
   static Stream<Samples> hanging() {
     return Stream.of(
         walHangs(),

@@ -21,9 +21,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a member that is defragmenting. The member rewrites its database while it holds the store's locks. So reads, status requests, applying entries and (since 3.5) health checks wait until it finishes (backend.go, defrag). It still serves metrics and the live Raft state, and the Raft loop still sends heartbeats.
+ * Reports a member that is defragmenting. The member rewrites its database while it holds the
+ * store's locks. So reads, status requests, applying entries and (since 3.5) health checks wait
+ * until it finishes (backend.go, defrag). It still serves metrics and the live Raft state, and the
+ * Raft loop still sends heartbeats.
  *
- * <p>Defragmentation is planned maintenance, not a fault. On a leader it is a warning if it lasts long enough to trigger an election, because all writes are then confirmed late and the leader's disk is busy with the new file. It is also a warning on two voters at once, because clients then have too few members. It is as severe as the WAL stalls that it explains.
+ * <p>Defragmentation is planned maintenance, not a fault. On a leader it is a warning if it lasts
+ * long enough to trigger an election, because all writes are then confirmed late and the leader's
+ * disk is busy with the new file. It is also a warning on two voters at once, because clients then
+ * have too few members. It is as severe as the WAL stalls that it explains.
  */
 public final class DefragmentationRule implements Rule {
 
@@ -153,9 +159,7 @@ public final class DefragmentationRule implements Rule {
     return longest;
   }
 
-  /**
-   * Describes the types of requests that were slow or timed out during the defragmentation.
-   */
+  /** Describes the types of requests that were slow or timed out during the defragmentation. */
   private static String waiting(
       MemberWindow member, Defragmentation defragmentation, ClusterWindow cluster) {
     long late = cluster.timing(member).heartbeatNanos();

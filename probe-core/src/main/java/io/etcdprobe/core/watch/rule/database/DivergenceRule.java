@@ -21,7 +21,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Reports members that hold different data ({@link Divergence}). A member is named only if it differs from a quorum of voters that agree with each other.
+ * Reports members that hold different data ({@link Divergence}). A member is named only if it
+ * differs from a quorum of voters that agree with each other.
  */
 public final class DivergenceRule implements Rule {
 
@@ -76,7 +77,8 @@ public final class DivergenceRule implements Rule {
   }
 
   /**
-   * Builds the suspicion. It shows the revisions if they prove a difference from the first member, and otherwise the hashes.
+   * Builds the suspicion. It shows the revisions if they prove a difference from the first member,
+   * and otherwise the hashes.
    */
   private static Suspicion suspicion(
       String named, String text, List<MemberWindow> members, ClusterWindow cluster) {
@@ -104,7 +106,8 @@ public final class DivergenceRule implements Rule {
   }
 
   /**
-   * Returns a member's revision. Prefers the series of comparison reads, because their revisions are from nearly the same moment.
+   * Returns a member's revision. Prefers the series of comparison reads, because their revisions
+   * are from nearly the same moment.
    */
   private static long revision(MemberWindow member, ClusterWindow cluster) {
     return cluster.comparison().revisions().reversed().stream()

@@ -24,14 +24,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports maintenance that takes time but is not a fault, so that its effects do not look like faults. It covers database snapshots sent between members (rafthttp/metrics.go, etcdserver/metrics.go), long compactions (mvcc/metrics.go), and restored or replaced data.
+ * Reports maintenance that takes time but is not a fault, so that its effects do not look like
+ * faults. It covers database snapshots sent between members (rafthttp/metrics.go,
+ * etcdserver/metrics.go), long compactions (mvcc/metrics.go), and restored or replaced data.
  *
- * <p>Most clusters are compacted every five minutes without any effect. A compaction is reported if it lasts as long as a stall that can trigger an election. The histogram of compaction pauses grows while it runs, and the histogram of whole compactions grows when it ends.
+ * <p>Most clusters are compacted every five minutes without any effect. A compaction is reported if
+ * it lasts as long as a stall that can trigger an election. The histogram of compaction pauses
+ * grows while it runs, and the histogram of whole compactions grows when it ends.
  */
 public final class MaintenanceRule implements Rule {
 
   /**
-   * A window that covers two intervals between readings, plus the time for which the second one is still reported.
+   * A window that covers two intervals between readings, plus the time for which the second one is
+   * still reported.
    */
   private static final long WINDOW_NANOS = 2 * Lookback.POLL_NANOS + Thresholds.FRESH_NANOS;
 
@@ -41,7 +46,7 @@ public final class MaintenanceRule implements Rule {
   public List<Suspicion> suspect(Facts facts) {
     ClusterWindow cluster = facts.window();
     List<Suspicion> suspicions = new ArrayList<>();
-    List<MemberWindow> anew = new ArrayList<>();
+    List<MemberWindow> replaced = new ArrayList<>();
     for (MemberWindow member : cluster.members()) {
       List<String> works = new ArrayList<>();
       List<Evidence> evidence = new ArrayList<>();
@@ -56,10 +61,10 @@ public final class MaintenanceRule implements Rule {
                 "Wait for it to finish. The member may be slow until then."));
       }
       if (termFell(member) != null) {
-        anew.add(member);
+        replaced.add(member);
       }
     }
-    restored(anew, cluster, suspicions);
+    restored(replaced, cluster, suspicions);
     return suspicions;
   }
 
@@ -93,7 +98,8 @@ public final class MaintenanceRule implements Rule {
   }
 
   /**
-   * Returns the newest reading of the same process from before the reporting period, or its oldest reading if there is none.
+   * Returns the newest reading of the same process from before the reporting period, or its oldest
+   * reading if there is none.
    */
   private static MetricsReading before(
       MemberWindow member, ClusterWindow cluster, MetricsReading now) {
@@ -115,7 +121,8 @@ public final class MaintenanceRule implements Rule {
   }
 
   /**
-   * Returns the peers with a snapshot transfer that is in progress or finished between the two readings.
+   * Returns the peers with a snapshot transfer that is in progress or finished between the two
+   * readings.
    */
   private static Set<String> peers(
       MetricsReading now, MetricsReading then, String inflight, String ended) {
@@ -152,8 +159,8 @@ public final class MaintenanceRule implements Rule {
         Lookback.steps(member, EtcdMetric.COMPACTION, cluster.nowNanos(), WINDOW_NANOS)) {
       if (step.events().count() > 0) {
         since = 0;
-        boolean lately = cluster.nowNanos() - step.toNanos() <= Thresholds.FRESH_NANOS;
-        ended = lately ? Math.max(ended, step.events().mean() / MILLIS) : ended;
+        boolean recent = cluster.nowNanos() - step.toNanos() <= Thresholds.FRESH_NANOS;
+        ended = recent ? Math.max(ended, step.events().mean() / MILLIS) : ended;
       } else if (paused(member, step)) {
         since = since == 0 ? step.toNanos() : since;
         until = step.toNanos();
@@ -171,16 +178,15 @@ public final class MaintenanceRule implements Rule {
     }
   }
 
-  /**
-   * Returns whether a histogram is known to have no new events, which is the usual case.
-   */
+  /** Returns whether a histogram is known to have no new events, which is the usual case. */
   private static boolean unchanged(List<MetricsReading> readings, String family) {
     Buckets events = readings.getLast().histogramGrowth(family, readings.getFirst());
     return events != null && events.count() == 0;
   }
 
   /**
-   * Returns whether a compaction ran during a step. A compaction records a pause after each batch of keys.
+   * Returns whether a compaction ran during a step. A compaction records a pause after each batch
+   * of keys.
    */
   private static boolean paused(MemberWindow member, Lookback.Step step) {
     Buckets before = null;
@@ -196,9 +202,7 @@ public final class MaintenanceRule implements Rule {
     return false;
   }
 
-  /**
-   * Returns the highest earlier term if the current term is lower, and otherwise null.
-   */
+  /** Returns the highest earlier term if the current term is lower, and otherwise null. */
   private static @Nullable Long termFell(MemberWindow member) {
     RaftReading last = Lookback.last(member.raft());
     if (last == null) {
@@ -213,14 +217,15 @@ public final class MaintenanceRule implements Rule {
   }
 
   /**
-   * Reports a restored cluster or a member with replaced data. A Raft term never decreases, so a lower term means that the data was replaced.
+   * Reports a restored cluster or a member with replaced data. A Raft term never decreases, so a
+   * lower term means that the data was replaced.
    */
   private static void restored(
-      List<MemberWindow> anew, ClusterWindow cluster, List<Suspicion> suspicions) {
-    boolean all = anew.size() > 1 && anew.size() >= cluster.quorum();
-    boolean alone = anew.size() == 1 && cluster.voters() == 1;
+      List<MemberWindow> replaced, ClusterWindow cluster, List<Suspicion> suspicions) {
+    boolean all = replaced.size() > 1 && replaced.size() >= cluster.quorum();
+    boolean alone = replaced.size() == 1 && cluster.voters() == 1;
     if (all || alone) {
-      MemberWindow member = anew.getFirst();
+      MemberWindow member = replaced.getFirst();
       suspicions.add(
           suspicion(
               Finding.CLUSTER,
@@ -230,7 +235,7 @@ public final class MaintenanceRule implements Rule {
                   + " or cache keys."));
       return;
     }
-    for (MemberWindow member : anew) {
+    for (MemberWindow member : replaced) {
       suspicions.add(
           suspicion(
               member.name(),

@@ -26,24 +26,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a nearly full quota, alarms and fragmentation. The thresholds come from etcd's alerts (95% of the quota, and 50% fragmentation with at least 100 MB in use), with an earlier warning.
+ * Reports a nearly full quota, alarms and fragmentation. The thresholds come from etcd's alerts
+ * (95% of the quota, and 50% fragmentation with at least 100 MB in use), with an earlier warning.
  */
 public final class QuotaRule implements Rule {
   private static final String TOO_LITTLE = "If that frees too little, raise --quota-backend-bytes.";
 
   /**
-   * How long a status stays valid, which is about twice the longest interval between status requests.
+   * How long a status stays valid, which is about twice the longest interval between status
+   * requests.
    */
   private static final long STATUS_HOLDS_NANOS = 65 * Lookback.SECOND;
 
   /**
-   * A short delay before growth is reported, so that a watch can see which keys are written. The growth itself was observed for longer.
+   * A short delay before growth is reported, so that a watch can see which keys are written. The
+   * growth itself was observed for longer.
    */
   private static final long GROWS_AFTER_NANOS = 3 * Lookback.SECOND;
 
-  /**
-   * The threshold of etcdDatabaseQuotaLowSpace in the etcd mixin.
-   */
+  /** The threshold of etcdDatabaseQuotaLowSpace in the etcd mixin. */
   private static final double FULL = 0.95;
 
   /**
@@ -54,7 +55,8 @@ public final class QuotaRule implements Rule {
   private static final double LARGEST_WRITE = 1.5 * 1024 * 1024 + 256;
 
   /**
-   * This and the next constant are the thresholds of etcdDatabaseHighFragmentationRatio in the etcd mixin.
+   * This and the next constant are the thresholds of etcdDatabaseHighFragmentationRatio in the etcd
+   * mixin.
    */
   private static final double FRAGMENTED = 0.5;
 
@@ -66,7 +68,7 @@ public final class QuotaRule implements Rule {
     List<Suspicion> suspicions = new ArrayList<>();
     for (MemberWindow member : cluster.members()) {
       MetricsReading metrics = Lookback.fresh(member.metrics(), cluster.nowNanos());
-      StatusReading status = metrics == null ? lately(member, cluster) : null;
+      StatusReading status = metrics == null ? recentStatus(member, cluster) : null;
       if (metrics != null) {
         Space space = Space.of(metrics);
         space(
@@ -108,9 +110,7 @@ public final class QuotaRule implements Rule {
           EtcdMetric.QUOTA);
     }
 
-    /**
-     * Returns the sizes from a status response, which includes the quota since etcd 3.6.
-     */
+    /** Returns the sizes from a status response, which includes the quota since etcd 3.6. */
     static Space of(StatusReading status) {
       Long quota = status.quotaBytes();
       String source = "Maintenance.Status";
@@ -125,9 +125,10 @@ public final class QuotaRule implements Rule {
   }
 
   /**
-   * Returns the latest status of a member without metrics, or null if it is too old. Status requests are rare.
+   * Returns the latest status of a member without metrics, or null if it is too old. Status
+   * requests are rare.
    */
-  private static @Nullable StatusReading lately(MemberWindow member, ClusterWindow cluster) {
+  private static @Nullable StatusReading recentStatus(MemberWindow member, ClusterWindow cluster) {
     List<StatusReading> answers =
         Lookback.answers(member.status(), cluster.nowNanos(), STATUS_HOLDS_NANOS);
     return answers.isEmpty() ? null : answers.getLast();
@@ -146,21 +147,21 @@ public final class QuotaRule implements Rule {
       List<Suspicion> suspicions) {
     double size = space.size();
     double inUse = space.inUse();
-    double part = size / space.quota();
+    double fraction = size / space.quota();
     boolean oneWriteLeft = size + LARGEST_WRITE >= space.quota();
-    boolean nearlyFull = part >= Thresholds.QUOTA_RATIO || oneWriteLeft;
+    boolean nearlyFull = fraction >= Thresholds.QUOTA_RATIO || oneWriteLeft;
     if (nearlyFull) {
       suspicions.add(
           Suspicion.of(
                   member,
                   Cause.QUOTA,
-                  part >= FULL || imminent(growth) ? Severity.CRITICAL : Severity.WARNING)
+                  fraction >= FULL || imminent(growth) ? Severity.CRITICAL : Severity.WARNING)
               .text(
                   "the database is at %s of its %s quota%s"
                       .formatted(
-                          FigureText.percent(part),
+                          FigureText.percent(fraction),
                           FigureText.bytes(space.quota()),
-                          oneWriteLeft && part < 1
+                          oneWriteLeft && fraction < 1
                               ? ", and one write of "
                                   + FigureText.bytes(space.quota() - size)
                                   + " would fill it"
@@ -235,7 +236,9 @@ public final class QuotaRule implements Rule {
   }
 
   /**
-   * Returns the suspicion for an alarm. An alarm affects the whole cluster and stays until it is disarmed, even if its member has left. The member in a CORRUPT alarm is not named, because it only differs from the leader, and the leader may be the corrupt one.
+   * Returns the suspicion for an alarm. An alarm affects the whole cluster and stays until it is
+   * disarmed, even if its member has left. The member in a CORRUPT alarm is not named, because it
+   * only differs from the leader, and the leader may be the corrupt one.
    */
   private static Suspicion alarm(Alarm alarm, String source, ClusterWindow cluster) {
     boolean space = alarm.type().equals(Alarm.NOSPACE);

@@ -24,7 +24,11 @@ import java.util.stream.Stream;
 /**
  * Reports a cluster whose revision went back, as after a restore without {@code --bump-revision}.
  *
- * <p>A client resumes its watch after the last revision that it saw, so it misses every change until the cluster passes that revision. An API server's watch cache keeps the old objects even after that. A restart of an API server is visible only as a new key, but a key that expired during the restore looks the same. So a key from before the drop proves that its API server kept running, and only a second new key after the drop counts as a restart.
+ * <p>A client resumes its watch after the last revision that it saw, so it misses every change
+ * until the cluster passes that revision. An API server's watch cache keeps the old objects even
+ * after that. A restart of an API server is visible only as a new key, but a key that expired
+ * during the restore looks the same. So a key from before the drop proves that its API server kept
+ * running, and only a second new key after the drop counts as a restart.
  */
 public final class RevisionRule implements Rule {
 
@@ -99,7 +103,8 @@ public final class RevisionRule implements Rule {
   }
 
   /**
-   * Returns the successful linearizable reads between the drop and {@code untilNanos}, newest first.
+   * Returns the successful linearizable reads between the drop and {@code untilNanos}, newest
+   * first.
    */
   private static Stream<ReadResult<Long>> reads(
       MemberWindow member, RevisionDrop drop, long untilNanos) {
@@ -130,7 +135,8 @@ public final class RevisionRule implements Rule {
   }
 
   /**
-   * Returns the API server keys that were written after the drop, without those that only the snapshot restored.
+   * Returns the API server keys that were written after the drop, without those that only the
+   * snapshot restored.
    */
   private static List<ApiServerKeys.Key> renewedKeys(ClusterWindow cluster, RevisionDrop drop) {
     KubernetesReadings readings = Objects.requireNonNull(cluster.kubernetes());
@@ -140,7 +146,8 @@ public final class RevisionRule implements Rule {
   }
 
   /**
-   * Returns whether an API server has restarted since the drop. If none had a key before the drop, all were stopped for the restore.
+   * Returns whether an API server has restarted since the drop. If none had a key before the drop,
+   * all were stopped for the restore.
    */
   private static boolean restarted(ApiServerKeys.Key key, RevisionDrop drop) {
     return drop.keysBefore().isEmpty() || !same(drop.keysAfter(), key);

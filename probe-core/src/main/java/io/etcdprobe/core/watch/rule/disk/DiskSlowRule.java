@@ -30,7 +30,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reports a slow disk, on which many fdatasyncs or backend commits take too long.
  *
- * <p>etcd's documentation recommends a WAL fsync p99 under 10ms and a backend commit p99 under 25ms (faq.md). etcd's histograms have no bucket bound at either value, so fdatasyncs are compared with 16ms, the next bound above, and commits with 64ms. A warning needs many slow events, so it comes within seconds but not after a single stall. The finding is critical if the leader's mean fdatasync takes a heartbeat interval or longer. A p99 above the limit for a minute, with 97.5% confidence, has INFO severity.
+ * <p>etcd's documentation recommends a WAL fsync p99 under 10ms and a backend commit p99 under 25ms
+ * (faq.md). etcd's histograms have no bucket bound at either value, so fdatasyncs are compared with
+ * 16ms, the next bound above, and commits with 64ms. A warning needs many slow events, so it comes
+ * within seconds but not after a single stall. The finding is critical if the leader's mean
+ * fdatasync takes a heartbeat interval or longer. A p99 above the limit for a minute, with 97.5%
+ * confidence, has INFO severity.
  */
 public final class DiskSlowRule implements MemberRule {
 
@@ -40,12 +45,14 @@ public final class DiskSlowRule implements MemberRule {
   private static final double SURE = (1 + QuantileInterval.DEFAULT_CONFIDENCE) / 2;
 
   /**
-   * The fsync p99 limit from etcd's faq.md, "What does the etcd warning apply entries took too long mean?".
+   * The fsync p99 limit from etcd's faq.md, "What does the etcd warning apply entries took too long
+   * mean?".
    */
   private static final long PROBE_LIMIT_NANOS = 10_000_000;
 
   /**
-   * A device is slow if its writes or flushes take this long on average. It is half the limit because an fdatasync needs both.
+   * A device is slow if its writes or flushes take this long on average. It is half the limit
+   * because an fdatasync needs both.
    */
   private static final double SLOW_DEVICE_NANOS = PROBE_LIMIT_NANOS / 2.0;
 
@@ -57,9 +64,9 @@ public final class DiskSlowRule implements MemberRule {
 
   private static @Nullable Suspicion slowDisk(MemberWindow member, Facts facts) {
     ClusterWindow cluster = facts.window();
-    boolean quick = quick(member, cluster);
-    Buckets shortly = quick ? null : fsyncs(member, facts, Thresholds.SHORT_WINDOW_NANOS);
-    Buckets longer = quick ? null : fsyncs(member, facts, Thresholds.WINDOW_NANOS);
+    boolean fast = fast(member, cluster);
+    Buckets shortly = fast ? null : fsyncs(member, facts, Thresholds.SHORT_WINDOW_NANOS);
+    Buckets longer = fast ? null : fsyncs(member, facts, Thresholds.WINDOW_NANOS);
     double mean = Thresholds.SLOW_FSYNC_MEAN_SECONDS + transfer(member, cluster, longer);
     if (shortly != null && isSlow(shortly, WalSyncs.SLOW_SECONDS, mean)) {
       return slow(member, facts, shortly);
@@ -76,7 +83,7 @@ public final class DiskSlowRule implements MemberRule {
         && isSlow(commits, WalSyncs.SLOW_COMMIT_SECONDS, Thresholds.SLOW_COMMIT_MEAN_SECONDS)) {
       return slowCommits(member, facts, commits);
     }
-    Buckets minute = quick ? null : fsyncs(member, facts, Thresholds.LONG_WINDOW_NANOS);
+    Buckets minute = fast ? null : fsyncs(member, facts, Thresholds.LONG_WINDOW_NANOS);
     if (minute != null && surelyTooMany(minute)) {
       return slowTail(member, minute);
     }
@@ -86,10 +93,8 @@ public final class DiskSlowRule implements MemberRule {
         : null;
   }
 
-  /**
-   * Returns whether no fdatasync was slow in the longest window of this rule.
-   */
-  private static boolean quick(MemberWindow member, ClusterWindow cluster) {
+  /** Returns whether no fdatasync was slow in the longest window of this rule. */
+  private static boolean fast(MemberWindow member, ClusterWindow cluster) {
     return Lookback.slowSteps(
             member,
             EtcdMetric.WAL_FSYNC,
@@ -110,9 +115,7 @@ public final class DiskSlowRule implements MemberRule {
     return steps;
   }
 
-  /**
-   * Returns the steps of a histogram, except those during a defragmentation.
-   */
+  /** Returns the steps of a histogram, except those during a defragmentation. */
   private static List<Lookback.Step> undisturbed(
       MemberWindow member, Facts facts, String family, long nanos) {
     List<Lookback.Step> steps =
@@ -138,7 +141,8 @@ public final class DiskSlowRule implements MemberRule {
   }
 
   /**
-   * Returns the seconds allowed for writing the bytes of an average fdatasync, at the 10 MB/s that etcd's hardware guide recommends. Large values take time on any disk.
+   * Returns the seconds allowed for writing the bytes of an average fdatasync, at the 10 MB/s that
+   * etcd's hardware guide recommends. Large values take time on any disk.
    */
   private static double transfer(
       MemberWindow member, ClusterWindow cluster, @Nullable Buckets syncs) {
@@ -159,7 +163,9 @@ public final class DiskSlowRule implements MemberRule {
   }
 
   /**
-   * Returns whether slow fdatasyncs are a minority but keep recurring, so that the Raft loop spends most of its time in them. That takes 10% of all events, in nearly every step, and not just one or two stalls.
+   * Returns whether slow fdatasyncs are a minority but keep recurring, so that the Raft loop spends
+   * most of its time in them. That takes 10% of all events, in nearly every step, and not just one
+   * or two stalls.
    */
   private static boolean isSlowAgain(
       MemberWindow member, Facts facts, Buckets events, double mean) {
@@ -226,7 +232,8 @@ public final class DiskSlowRule implements MemberRule {
   }
 
   /**
-   * Returns a note about the assumed etcd version if it affects how WAL bytes are counted, and otherwise an empty string.
+   * Returns a note about the assumed etcd version if it affects how WAL bytes are counted, and
+   * otherwise an empty string.
    */
   private static String assumption(MemberWindow member, ClusterWindow cluster, Buckets events) {
     boolean counts =
@@ -238,7 +245,10 @@ public final class DiskSlowRule implements MemberRule {
   }
 
   /**
-   * Describes the latency of the local member's block device. Both writes and flushes count, because a hypervisor that throttles a volume may delay writes but not flushes. If both are fast, the delay is above the device, such as in the file system, its other writers or cgroup limits.
+   * Describes the latency of the local member's block device. Both writes and flushes count,
+   * because a hypervisor that throttles a volume may delay writes but not flushes. If both are
+   * fast, the delay is above the device, such as in the file system, its other writers or cgroup
+   * limits.
    */
   private static String device(MemberWindow member, ClusterWindow cluster) {
     HostReading.Device before = null;
@@ -282,7 +292,8 @@ public final class DiskSlowRule implements MemberRule {
   }
 
   /**
-   * Returns the mean latency between two readings in nanoseconds, or null if it is unavailable or there were no operations.
+   * Returns the mean latency between two readings in nanoseconds, or null if it is unavailable or
+   * there were no operations.
    */
   private static @Nullable Double mean(
       @Nullable Long countBefore,

@@ -29,7 +29,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports individual fdatasyncs that stalled. No quantile shows a single 1s stall among thousands of fast fdatasyncs. Its histogram bucket does, and the increase of the sum gives its length.
+ * Reports individual fdatasyncs that stalled. No quantile shows a single 1s stall among thousands
+ * of fast fdatasyncs. Its histogram bucket does, and the increase of the sum gives its length.
  *
  * <p>{@link StallSeverity} rates the severity.
  */
@@ -38,7 +39,8 @@ public final class DiskStallRule implements MemberRule {
   /**
    * One stall of a member.
    *
-   * @param led whether the member was the leader during the stall. A stall is recorded when it ends, and by then it may have cost the member its leadership
+   * @param led whether the member was the leader during the stall. A stall is recorded when it
+   *     ends, and by then it may have cost the member its leadership
    */
   private record Length(double seconds, boolean led) {}
 
@@ -54,7 +56,8 @@ public final class DiskStallRule implements MemberRule {
   }
 
   /**
-   * Returns a member's recent stalls, except shared stalls and those caused by CPU waits or defragmentation.
+   * Returns a member's recent stalls, except shared stalls and those caused by CPU waits or
+   * defragmentation.
    */
   private static List<Length> lengths(
       MemberWindow member, Facts facts, SharedStalls shared, double atLeast) {
@@ -81,7 +84,8 @@ public final class DiskStallRule implements MemberRule {
   }
 
   /**
-   * Returns the disk probe's longest recent stall in seconds. A stall in progress counts with its length so far.
+   * Returns the disk probe's longest recent stall in seconds. A stall in progress counts with its
+   * length so far.
    */
   private static double ofProbe(MemberWindow member, Facts facts, SharedStalls shared) {
     ClusterWindow cluster = facts.window();
@@ -94,12 +98,12 @@ public final class DiskStallRule implements MemberRule {
     boolean hangs = !busy || probe.underWayNanos() >= cluster.timing(member).leadershipLostNanos();
     long longest = hangs ? probe.underWayNanos() : 0;
     for (Stall stall : probe.lastStalls()) {
-      boolean lately =
+      boolean recent =
           stall
               .at()
               .plusNanos(stall.nanos() + Thresholds.EVENT_WINDOW_NANOS)
               .isAfter(cluster.now());
-      if (lately
+      if (recent
           && stall.origin() == StallOrigin.DISK
           && !shared.has(member, stall, cluster)
           && !Defragmentation.overlaps(rewriting, stall, cluster)) {
@@ -178,7 +182,8 @@ public final class DiskStallRule implements MemberRule {
   }
 
   /**
-   * Describes the period of a member's stalls and the time of the next one. Returns an empty string if they are not periodic.
+   * Describes the period of a member's stalls and the time of the next one. Returns an empty string
+   * if they are not periodic.
    */
   private static String rhythm(MemberWindow member, ClusterWindow cluster) {
     List<Long> times = member.stalls().stream().map(WalStall::atNanos).toList();

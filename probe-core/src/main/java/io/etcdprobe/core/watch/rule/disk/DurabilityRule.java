@@ -14,7 +14,11 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a member whose writes are not durable. With {@code --unsafe-no-fsync}, a member confirms writes that are only in the kernel's memory. The flag is visible on its command line. If it is set in the environment or a configuration file, the fsync histogram reveals it instead. Such a member syncs when it creates a file but never when it appends (server/storage/wal/wal.go, sync), so entries are committed while the fsync count stays the same.
+ * Reports a member whose writes are not durable. With {@code --unsafe-no-fsync}, a member confirms
+ * writes that are only in the kernel's memory. The flag is visible on its command line. If it is
+ * set in the environment or a configuration file, the fsync histogram reveals it instead. Such a
+ * member syncs when it creates a file but never when it appends (server/storage/wal/wal.go, sync),
+ * so entries are committed while the fsync count stays the same.
  */
 public final class DurabilityRule implements MemberRule {
 

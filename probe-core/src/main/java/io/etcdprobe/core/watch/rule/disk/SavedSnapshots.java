@@ -21,30 +21,29 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 
 /**
- * Attributes a slow disk to a snapshot that a client saved ({@code etcdctl snapshot save}). Most snapshots are written to etcd's own disk without a rate limit. A snapshot is not reported if it had no effect, or if the disk was just as slow before it or long after it.
+ * Attributes a slow disk to a snapshot that a client saved ({@code etcdctl snapshot save}). Most
+ * snapshots are written to etcd's own disk without a rate limit. A snapshot is not reported if it
+ * had no effect, or if the disk was just as slow before it or long after it.
  */
 final class SavedSnapshots {
 
   private SavedSnapshots() {}
 
   /**
-   * Returns a maintenance suspicion if a snapshot caused the disk problem, and otherwise the disk suspicion unchanged.
+   * Returns a maintenance suspicion if a snapshot caused the disk problem, and otherwise the disk
+   * suspicion unchanged.
    */
   static Suspicion attribute(Suspicion disk, MemberWindow member, ClusterWindow cluster) {
     return isWarning(disk) && slowSince(member, cluster) ? suspicion(member, disk) : disk;
   }
 
-  /**
-   * Returns whether the suspicion is a disk stall, or a slow disk above INFO severity.
-   */
+  /** Returns whether the suspicion is a disk stall, or a slow disk above INFO severity. */
   private static boolean isWarning(Suspicion effect) {
     return effect.cause() == Cause.DISK_STALL
         || (effect.cause() == Cause.DISK_SLOW && effect.severity() != Severity.INFO);
   }
 
-  /**
-   * Returns whether the disk was slow only during and shortly after the latest snapshot.
-   */
+  /** Returns whether the disk was slow only during and shortly after the latest snapshot. */
   private static boolean slowSince(MemberWindow member, ClusterWindow cluster) {
     SavedSnapshot snapshot = SavedSnapshot.latest(member).orElse(null);
     if (snapshot == null) {

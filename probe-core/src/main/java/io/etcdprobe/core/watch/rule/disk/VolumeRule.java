@@ -18,41 +18,40 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the volumes of the local member's database and WAL. etcd preallocates the next WAL segment of 64,000,000 bytes, and exits if that fails (file_pipeline.go, wal.go). It also exits if it cannot write a database page. So etcd is about to exit when less than two segments are free. A warning comes earlier.
+ * Checks the volumes of the local member's database and WAL. etcd preallocates the next WAL segment
+ * of 64,000,000 bytes, and exits if that fails (file_pipeline.go, wal.go). It also exits if it
+ * cannot write a database page. So etcd is about to exit when less than two segments are free. A
+ * warning comes earlier.
  */
 public final class VolumeRule implements MemberRule {
 
   /**
-   * The size of two WAL segments (etcd's wal.go, SegmentSizeBytes), the preallocated one and the next.
+   * The size of two WAL segments (etcd's wal.go, SegmentSizeBytes), the preallocated one and the
+   * next.
    */
   private static final long TWO_SEGMENTS = 2L * 64 * 1000 * 1000;
 
-  /**
-   * The warning threshold of NodeFilesystemAlmostOutOfSpace in the node exporter's mixin.
-   */
-  private static final double LITTLE = 0.05;
+  /** The warning threshold of NodeFilesystemAlmostOutOfSpace in the node exporter's mixin. */
+  private static final double LOW_SPACE_RATIO = 0.05;
 
   /**
-   * A volume that loses less than this fraction of its free space in the trend window will not be full soon.
+   * A volume that loses less than this fraction of its free space in the trend window will not be
+   * full soon.
    */
-  private static final double LEAST_PART =
+  private static final double MIN_FRACTION =
       Thresholds.TREND_NANOS / 1e9 / QuotaForecast.HORIZON_SECONDS;
 
   /** The database file grows in steps of 16 MiB (bbolt, DefaultAllocSize). */
   private static final long TWO_GROWTH_STEPS = 32L << 20;
 
-  /**
-   * The volumes that a host reading can contain.
-   */
+  /** The volumes that a host reading can contain. */
   private enum Role {
     /**
      * The database volume. It also holds the WAL, unless there is a separate {@link #WAL} volume.
      */
     DATA,
     WAL,
-    /**
-     * The volume of the probe's directory, if it is not one of the other two.
-     */
+    /** The volume of the probe's directory, if it is not one of the other two. */
     PROBED;
 
     @Nullable Volume of(@Nullable HostReading host) {
@@ -132,7 +131,7 @@ public final class VolumeRule implements MemberRule {
                   + ", such as logs, images or backups. To see the volumes: `df -h`");
     }
     double part = (double) volume.freeBytes() / volume.sizeBytes();
-    return volume.freeBytes() >= LITTLE * volume.sizeBytes()
+    return volume.freeBytes() >= LOW_SPACE_RATIO * volume.sizeBytes()
             || volume.freeBytes() >= Thresholds.PLENTY_BYTES
         ? null
         : suspicion(member, volume, Severity.WARNING)
@@ -140,7 +139,8 @@ public final class VolumeRule implements MemberRule {
   }
 
   /**
-   * Returns the seconds until the volume is full at the rate of the last few minutes, or null if it is not filling steadily.
+   * Returns the seconds until the volume is full at the rate of the last few minutes, or null if it
+   * is not filling steadily.
    */
   private static @Nullable Double secondsUntilFull(
       MemberWindow member, Role role, Volume now, ClusterWindow cluster) {
@@ -158,7 +158,7 @@ public final class VolumeRule implements MemberRule {
         Math.min(
             then.freeBytes() - second.freeBytes(),
             Math.min(second.freeBytes() - third.freeBytes(), third.freeBytes() - now.freeBytes()));
-    if (used < then.freeBytes() * LEAST_PART || least < Thresholds.STEADY_SHARE * used / 3) {
+    if (used < then.freeBytes() * MIN_FRACTION || least < Thresholds.STEADY_SHARE * used / 3) {
       return null;
     }
     return now.freeBytes() / (used / ((cluster.nowNanos() - first.endNanos()) / 1e9));
@@ -168,9 +168,7 @@ public final class VolumeRule implements MemberRule {
     return outcome == null ? null : outcome.answer();
   }
 
-  /**
-   * Returns the latest host reading that is at least this old, or null if there is none.
-   */
+  /** Returns the latest host reading that is at least this old, or null if there is none. */
   private static @Nullable ReadResult<HostReading> before(
       MemberWindow member, ClusterWindow cluster, long age) {
     ReadResult<HostReading> found = null;

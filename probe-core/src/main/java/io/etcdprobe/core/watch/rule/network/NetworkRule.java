@@ -1,6 +1,6 @@
 package io.etcdprobe.core.watch.rule.network;
 
-import static io.etcdprobe.core.watch.fact.Retransmissions.RESENT_NANOS;
+import static io.etcdprobe.core.watch.fact.Retransmissions.RETRANSMIT_NANOS;
 
 import io.etcdprobe.core.common.latency.FigureText;
 import io.etcdprobe.core.finding.Cause;
@@ -21,11 +21,18 @@ import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /**
- * Detects network problems between members from read latencies. A linearizable read needs a response from the quorum over the member's links, while a serializable read needs no other member. If the linearizable read is slower, either the network or the disks are slow, and the disk metrics show which.
+ * Detects network problems between members from read latencies. A linearizable read needs a
+ * response from the quorum over the member's links, while a serializable read needs no other
+ * member. If the linearizable read is slower, either the network or the disks are slow, and the
+ * disk metrics show which.
  *
  * <p>Without disk metrics, the cause stays unknown ({@link Cause#SLOW_REQUESTS}).
  *
- * <p>A follower's bad links slow only its own reads. A leader's bad links slow all reads, so the finding is on the leader if all followers are affected. Links are slow if they add a median of half a heartbeat interval or more (etcd's tuning guide sets the interval to about the round-trip time). It is not a fault if members are always that far apart. Packet loss shows as some requests being slow while others are fast ({@link Retransmissions}).
+ * <p>A follower's bad links slow only its own reads. A leader's bad links slow all reads, so the
+ * finding is on the leader if all followers are affected. Links are slow if they add a median of
+ * half a heartbeat interval or more (etcd's tuning guide sets the interval to about the round-trip
+ * time). It is not a fault if members are always that far apart. Packet loss shows as some requests
+ * being slow while others are fast ({@link Retransmissions}).
  */
 public final class NetworkRule implements Rule {
 
@@ -48,8 +55,8 @@ public final class NetworkRule implements Rule {
     for (MemberWindow member : cluster.members()) {
       boolean follows = !member.is(leader);
       followers += follows && !member.raft().isEmpty() ? 1 : 0;
-      boolean well = disksSeen(member, leader, cluster) && linksHealthy(member, leader, facts);
-      switch (well ? Links.GOOD : links(member, leader, facts)) {
+      boolean healthy = disksSeen(member, leader, cluster) && linksHealthy(member, leader, facts);
+      switch (healthy ? Links.GOOD : links(member, leader, facts)) {
         case SLOW -> slow.add(member);
         case LOSING -> losing.add(member);
         case GOOD -> {}
@@ -62,7 +69,8 @@ public final class NetworkRule implements Rule {
   }
 
   /**
-   * Returns whether there are metrics for all disks that a request through a member depends on, which are its own, the leader's and those of a quorum.
+   * Returns whether there are metrics for all disks that a request through a member depends on,
+   * which are its own, the leader's and those of a quorum.
    */
   private static boolean disksSeen(
       MemberWindow member, MemberWindow leader, ClusterWindow cluster) {
@@ -97,7 +105,9 @@ public final class NetworkRule implements Rule {
   }
 
   /**
-   * Returns whether the latest read through a rarely polled member was slow. A sidecar polls other members too rarely for findings of their own. If all followers are slow, the leader is the cause.
+   * Returns whether the latest read through a rarely polled member was slow. A sidecar polls other
+   * members too rarely for findings of their own. If all followers are slow, the leader is the
+   * cause.
    */
   private static boolean lastReadSlow(
       MemberWindow member, MemberWindow leader, ClusterWindow cluster) {
@@ -111,9 +121,7 @@ public final class NetworkRule implements Rule {
     return extra - ofQuorum(member, leader, cluster) >= cluster.timing(member).heartbeatNanos() / 2;
   }
 
-  /**
-   * Returns the usual latency of a read that needs no other member, in nanoseconds.
-   */
+  /** Returns the usual latency of a read that needs no other member, in nanoseconds. */
   private static long alone(MemberWindow member, ClusterWindow cluster) {
     List<ReadResult<Long>> reads =
         Lookback.within(
@@ -122,7 +130,9 @@ public final class NetworkRule implements Rule {
   }
 
   /**
-   * Returns the nanoseconds of a follower's read that are not spent on its own link. The leader contacts a quorum for each read (etcd's v3_server.go, linearizableReadLoop), and the leader's own reads show how long that takes.
+   * Returns the nanoseconds of a follower's read that are not spent on its own link. The leader
+   * contacts a quorum for each read (etcd's v3_server.go, linearizableReadLoop), and the leader's
+   * own reads show how long that takes.
    */
   private static long ofQuorum(MemberWindow member, MemberWindow leader, ClusterWindow cluster) {
     List<ReadResult<Long>> reads = member.is(leader) ? List.of() : reads(leader, cluster);
@@ -149,7 +159,7 @@ public final class NetworkRule implements Rule {
         return Links.GOOD;
       }
       boolean otherDelays =
-          disksLookLikeLoss(facts) || facts.probe().recentlyExplains(RESENT_NANOS);
+          disksLookLikeLoss(facts) || facts.probe().recentlyExplains(RETRANSMIT_NANOS);
       if (Retransmissions.uneven(reads) && !otherDelays) {
         // Read latencies are also uneven just after a slow link has recovered.
         return slow.test(reads.getLast().nanos() - alone(member, cluster))
@@ -159,14 +169,15 @@ public final class NetworkRule implements Rule {
       return slow.test(fastestOfLatest(reads) - alone(member, cluster)) ? Links.SLOW : Links.GOOD;
     }
     // Without disk metrics the finding is only "slow requests", so less proof is needed.
-    if (disksSeen(member, leader, cluster) && facts.probe().recentlyExplains(RESENT_NANOS)) {
+    if (disksSeen(member, leader, cluster) && facts.probe().recentlyExplains(RETRANSMIT_NANOS)) {
       return Links.GOOD;
     }
     List<ReadResult<Long>> requests = requests(member, cluster);
     requests.removeIf(request ->
-        request.nanos() >= RESENT_NANOS && facts.probe().recentlyExplains(request.nanos()));
+        request.nanos() >= RETRANSMIT_NANOS && facts.probe().recentlyExplains(request.nanos()));
     long late =
-        Math.max(RESENT_NANOS, Math.round(Thresholds.WAKEUPS_PER_READ * longestCpuWait(cluster)));
+        Math.max(
+            RETRANSMIT_NANOS, Math.round(Thresholds.WAKEUPS_PER_READ * longestCpuWait(cluster)));
     boolean losing =
         Retransmissions.some(requests, member.distanceNanos() + late)
             && !lateAlone(member, cluster.nowNanos())
@@ -208,7 +219,7 @@ public final class NetworkRule implements Rule {
   /** Returns whether a disk was slow enough to delay some requests as much as a lost packet. */
   private static boolean disksLookLikeLoss(Facts facts) {
     return facts.members().stream()
-            .anyMatch(member -> member.longestFsyncSeconds() * 1e9 >= RESENT_NANOS / 2.0)
+            .anyMatch(member -> member.longestFsyncSeconds() * 1e9 >= RETRANSMIT_NANOS / 2.0)
         || LongStream.of(Thresholds.WINDOW_NANOS, Thresholds.RESPONSE_WINDOW_NANOS)
             .anyMatch(window ->
                 QuorumReads.fsyncP90Seconds(facts.window(), window)
@@ -243,15 +254,16 @@ public final class NetworkRule implements Rule {
   }
 
   /**
-   * Returns whether a request that needs no other member was also slow. That means a busy CPU, or packet loss between the member and the probe.
+   * Returns whether a request that needs no other member was also slow. That means a busy CPU, or
+   * packet loss between the member and the probe.
    */
   private static boolean lateAlone(MemberWindow member, long now) {
     long distance = member.distanceNanos();
     return Lookback.within(member.canary().serializable(), now, Thresholds.RESPONSE_WINDOW_NANOS)
             .stream()
-            .anyMatch(read -> Retransmissions.late(read, distance + RESENT_NANOS / 2))
+            .anyMatch(read -> Retransmissions.late(read, distance + RETRANSMIT_NANOS / 2))
         || Lookback.within(member.raft(), now, Thresholds.RESPONSE_WINDOW_NANOS).stream()
-            .anyMatch(answer -> Retransmissions.late(answer, distance + RESENT_NANOS));
+            .anyMatch(answer -> Retransmissions.late(answer, distance + RETRANSMIT_NANOS));
   }
 
   private static Suspicion suspicion(
@@ -303,11 +315,13 @@ public final class NetworkRule implements Rule {
   }
 
   /**
-   * Returns whether the latency comes from distance rather than a fault. The link must take less than a heartbeat interval, as etcd's tuning guide requires, and must have been about as slow in every read of the last minute.
+   * Returns whether the latency comes from distance rather than a fault. The link must take less
+   * than a heartbeat interval, as etcd's tuning guide requires, and must have been about as slow in
+   * every read of the last minute.
    */
   private static boolean usual(
       MemberWindow seen, MemberWindow leader, long extra, ClusterWindow cluster) {
-    long quickest =
+    long fastest =
         seen.canary().linearizable().stream()
                 .filter(QuorumReads::answered)
                 .mapToLong(ReadResult::nanos)
@@ -315,7 +329,7 @@ public final class NetworkRule implements Rule {
                 .orElse(0)
             - alone(seen, cluster);
     return extra - ofQuorum(seen, leader, cluster) < cluster.timing(seen).heartbeatNanos()
-        && quickest >= extra / 2;
+        && fastest >= extra / 2;
   }
 
   private static String unseen(ClusterWindow cluster) {

@@ -18,7 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks the network paths from the local member to its peers, using the kernel's TCP statistics. etcd itself reports little, and late, because its peer connections have no timeouts from 3.5.0 to 3.7.1. It notices a partitioned peer only after minutes, and never notices a path that drops large packets (see docs/decisions/0025-peer-connections.md).
+ * Checks the network paths from the local member to its peers, using the kernel's TCP statistics.
+ * etcd itself reports little, and late, because its peer connections have no timeouts from 3.5.0 to
+ * 3.7.1. It notices a partitioned peer only after minutes, and never notices a path that drops
+ * large packets (see docs/decisions/0025-peer-connections.md).
  */
 public final class PathRule implements Rule {
 
@@ -60,7 +63,8 @@ public final class PathRule implements Rule {
   }
 
   /**
-   * Blames the local member if it has several paths and all have the fault. Otherwise blames each affected peer.
+   * Blames the local member if it has several paths and all have the fault. Otherwise blames each
+   * affected peer.
    */
   private static List<Faulty> faulty(
       List<PathState> bad, MemberFacts local, ClusterWindow cluster) {
@@ -94,7 +98,7 @@ public final class PathRule implements Rule {
   private static Suspicion suspicion(Faulty faulty, MemberWindow member, ClusterWindow cluster) {
     return switch (faulty.state.fault()) {
       case CUT -> cut(faulty);
-      case HOLE -> hole(faulty);
+      case HOLE -> mtuBlackHole(faulty);
       case MUTE -> mute(faulty);
       case REFUSES_NEW -> refusesNew(faulty);
       case LOSES -> lossy(faulty);
@@ -131,7 +135,7 @@ public final class PathRule implements Rule {
         .evidence("peer_timeouts_in_a_row", timeouts(faulty.path().stuck(1)), SOCKETS);
   }
 
-  private static Suspicion hole(Faulty faulty) {
+  private static Suspicion mtuBlackHole(Faulty faulty) {
     List<TcpConnection> stuck = faulty.state.stuckByLarge();
     int segment = stuck.stream().mapToInt(tcp -> tcp.path().segmentBytes()).max().orElse(0);
     int mtu = stuck.stream().mapToInt(tcp -> tcp.path().mtuBytes()).max().orElse(0);

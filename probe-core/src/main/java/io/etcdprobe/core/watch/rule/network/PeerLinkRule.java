@@ -59,7 +59,8 @@ public final class PeerLinkRule implements Rule {
   }
 
   /**
-   * Returns whether the kernel's statistics show the broken link. They identify the peer, which gives a more precise finding.
+   * Returns whether the kernel's statistics show the broken link. They identify the peer, which
+   * gives a more precise finding.
    */
   private static boolean kernelSeesIt(Facts facts) {
     return facts.members().stream()
@@ -86,7 +87,8 @@ public final class PeerLinkRule implements Rule {
   }
 
   /**
-   * Returns the peers that have been running with a leader since the given time, or an empty list if the member itself has not.
+   * Returns the peers that have been running with a leader since the given time, or an empty list
+   * if the member itself has not.
    */
   private static List<MemberWindow> peers(MemberWindow member, ClusterWindow cluster, long since) {
     return followedSince(member, cluster, since)

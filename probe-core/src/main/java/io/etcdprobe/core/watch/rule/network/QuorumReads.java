@@ -17,7 +17,8 @@ final class QuorumReads {
   private QuorumReads() {}
 
   /**
-   * Returns the reads through a member within a window, except those before the cluster last stabilized.
+   * Returns the reads through a member within a window, except those before the cluster last
+   * stabilized.
    */
   static List<ReadResult<Long>> within(
       MemberWindow member, ClusterWindow cluster, long windowNanos) {
@@ -28,7 +29,8 @@ final class QuorumReads {
   }
 
   /**
-   * Returns the nanoseconds since the cluster stabilized after its last election or failed read, up to the window length. Requests around those events are slow for other reasons.
+   * Returns the nanoseconds since the cluster stabilized after its last election or failed read, up
+   * to the window length. Requests around those events are slow for other reasons.
    */
   static long settledNanos(MemberWindow member, ClusterWindow cluster, long windowNanos) {
     return Stream.concat(

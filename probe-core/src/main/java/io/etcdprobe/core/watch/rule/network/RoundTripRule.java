@@ -24,35 +24,38 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects slow links from the round-trip times that members measure to each other. etcd records a smoothed value twice in 30s (rafthttp/probing_status.go), so this rule finds links that are slow for minutes. etcd's own alert (etcdMemberCommunicationSlow) needs 150ms over five minutes. The finding is on the member with the most slow links.
+ * Detects slow links from the round-trip times that members measure to each other. etcd records a
+ * smoothed value twice in 30s (rafthttp/probing_status.go), so this rule finds links that are slow
+ * for minutes. etcd's own alert (etcdMemberCommunicationSlow) needs 150ms over five minutes. The
+ * finding is on the member with the most slow links.
  *
- * <p>Each new round trip, one every 4s, has a weight of 1/8, so the value stays high for a minute after a link has recovered. It counts only if it was as high 30s earlier and no read has crossed the link quickly since. Both members must be alive, because etcd keeps recording the last value of a peer that is down.
+ * <p>Each new round trip, one every 4s, has a weight of 1/8, so the value stays high for a minute
+ * after a link has recovered. It counts only if it was as high 30s earlier and no read has crossed
+ * the link quickly since. Both members must be alive, because etcd keeps recording the last value
+ * of a peer that is down.
  *
- * <p>Half of the measurements use a new connection, so the value approaches 1.5 round trips, or 2 with TLS (docs/decisions/0025-peer-connections.md). Below two heartbeat intervals it is only a hint. The kernel's statistics are used instead if they are available ({@link PathState}).
+ * <p>Half of the measurements use a new connection, so the value approaches 1.5 round trips, or 2
+ * with TLS (docs/decisions/0025-peer-connections.md). Below two heartbeat intervals it is only a
+ * hint. The kernel's statistics are used instead if they are available ({@link PathState}).
  */
 public final class RoundTripRule implements Rule {
 
   /** Long enough for three of the values that etcd records every 30s. */
   private static final long TRIPS_NANOS = 90 * Lookback.SECOND + Lookback.POLL_NANOS;
 
-  /**
-   * With TLS handshakes, the value that etcd reports approaches two round trips.
-   */
+  /** With TLS handshakes, the value that etcd reports approaches two round trips. */
   private static final double HANDSHAKES = 2;
 
-  /**
-   * Slightly less than the 30s after which etcd records the same kind of round trip again.
-   */
+  /** Slightly less than the 30s after which etcd records the same kind of round trip again. */
   private static final long APART_NANOS = 25 * Lookback.SECOND;
 
   /**
-   * A round-trip time is falling if it drops below this fraction of its earlier value. In 15s, four round trips over a recovered link reduce it by a third or more.
+   * A round-trip time is falling if it drops below this fraction of its earlier value. In 15s, four
+   * round trips over a recovered link reduce it by a third or more.
    */
   private static final double FALLING = 0.8;
 
-  /**
-   * After this time, 15 new round trips have reduced the smoothed value to an eighth.
-   */
+  /** After this time, 15 new round trips have reduced the smoothed value to an eighth. */
   private static final long FALLEN_NANOS = 60 * Lookback.SECOND;
 
   @Override
@@ -115,9 +118,7 @@ public final class RoundTripRule implements Rule {
     return suspicions;
   }
 
-  /**
-   * Returns whether both members are running and the first has a connection to the second.
-   */
+  /** Returns whether both members are running and the first has a connection to the second. */
   private static boolean connected(MemberWindow from, MemberWindow to, ClusterWindow cluster) {
     MetricsReading page = Lookback.last(from.metrics());
     return (page == null || page.byLabel(EtcdMetric.ACTIVE_PEERS).getOrDefault(to.id(), 1.0) > 0)
@@ -149,19 +150,22 @@ public final class RoundTripRule implements Rule {
   }
 
   /**
-   * Returns whether reads show that a link is fast again. No read uses a link between two followers. Its value counts as outdated if both followers respond quickly now, and one of them was paused or had a slow link to the leader in the last minute. etcd's value needs that long to fall.
+   * Returns whether reads show that a link is fast again. No read uses a link between two
+   * followers. Its value counts as outdated if both followers respond quickly now, and one of them
+   * was paused or had a slow link to the leader in the last minute. etcd's value needs that long to
+   * fall.
    */
   private static boolean healed(MemberWindow one, MemberWindow other, ClusterWindow cluster) {
     MemberWindow leader = cluster.leader().orElse(null);
     if (leader == null || one.is(leader) || other.is(leader)) {
       return fastNow(one, other, cluster);
     }
-    return (slowLately(one, cluster) || slowLately(other, cluster))
+    return (recentlySlow(one, cluster) || recentlySlow(other, cluster))
         && fastNow(one, leader, cluster)
         && fastNow(other, leader, cluster);
   }
 
-  private static boolean slowLately(MemberWindow follower, ClusterWindow cluster) {
+  private static boolean recentlySlow(MemberWindow follower, ClusterWindow cluster) {
     long now = cluster.nowNanos();
     long alone =
         Lookback.median(
@@ -178,9 +182,7 @@ public final class RoundTripRule implements Rule {
             >= Thresholds.ENOUGH_SAMPLES;
   }
 
-  /**
-   * Returns whether a follower's reads show that its link to the leader is fast.
-   */
+  /** Returns whether a follower's reads show that its link to the leader is fast. */
   private static boolean fastNow(MemberWindow one, MemberWindow other, ClusterWindow cluster) {
     MemberWindow leader = cluster.leader().orElse(null);
     if (leader == null || (!one.is(leader) && !other.is(leader))) {
@@ -205,13 +207,12 @@ public final class RoundTripRule implements Rule {
         : readings.getLast().histogramGrowth(EtcdMetric.PEER_RTT, peer, readings.getFirst());
   }
 
-  /**
-   * The mean round-trip time between two readings, in seconds.
-   */
+  /** The mean round-trip time between two readings, in seconds. */
   private record Trips(long endNanos, double mean) {}
 
   /**
-   * Returns whether the round trips were slow in two measurements and are not getting faster, as they would on a recovered link.
+   * Returns whether the round trips were slow in two measurements and are not getting faster, as
+   * they would on a recovered link.
    */
   private static boolean staySlow(
       MemberWindow member, String peer, double limit, ClusterWindow cluster) {

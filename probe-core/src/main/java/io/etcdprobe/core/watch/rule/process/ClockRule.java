@@ -22,20 +22,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports clock skew between members, and jumps of the probe's own clock. etcd itself does not need synchronized clocks, but certificates, lease times on clients and log analysis do. etcd warns at a difference of 1s or more (rafthttp/probing_status.go).
+ * Reports clock skew between members, and jumps of the probe's own clock. etcd itself does not need
+ * synchronized clocks, but certificates, lease times on clients and log analysis do. etcd warns at
+ * a difference of 1s or more (rafthttp/probing_status.go).
  *
- * <p>A response contains the member's time in whole seconds. The member read its clock between the request and the response, so one response gives the offset to slightly over a second. Many responses, at different points within a second, narrow it to about the round-trip time. Members are compared with the median clock, so a wrong clock on the probe causes no finding.
+ * <p>A response contains the member's time in whole seconds. The member read its clock between the
+ * request and the response, so one response gives the offset to slightly over a second. Many
+ * responses, at different points within a second, narrow it to about the round-trip time. Members
+ * are compared with the median clock, so a wrong clock on the probe causes no finding.
  */
 public final class ClockRule implements Rule {
 
-  /**
-   * The clock offset at which etcd logs a warning (rafthttp/probing_status.go).
-   */
+  /** The clock offset at which etcd logs a warning (rafthttp/probing_status.go). */
   private static final double APART_SECONDS = 1;
 
-  /**
-   * The possible range of a member's clock offset from the probe's clock, in seconds.
-   */
+  /** The possible range of a member's clock offset from the probe's clock, in seconds. */
   private record Bounds(double least, double most) {
     double middle() {
       return (least + most) / 2;
@@ -78,7 +79,8 @@ public final class ClockRule implements Rule {
   }
 
   /**
-   * Returns the range of a member's clock offset, or null if unknown. Falls back to the Raft state, because a sidecar rarely reads other members' metrics.
+   * Returns the range of a member's clock offset, or null if unknown. Falls back to the Raft state,
+   * because a sidecar rarely reads other members' metrics.
    */
   private static @Nullable Bounds bounds(MemberWindow member, ClusterWindow cluster) {
     Bounds bounds = bounds(member.metrics(), MetricsReading::serverSeconds, cluster);

@@ -15,9 +15,7 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reports CPU steal, memory pressure and CPU pressure on the local member's machine.
- */
+/** Reports CPU steal, memory pressure and CPU pressure on the local member's machine. */
 public final class HostRule implements MemberRule {
 
   /** The window of the kernel's shortest pressure average (Documentation/accounting/psi.rst). */
@@ -61,9 +59,7 @@ public final class HostRule implements MemberRule {
             .under(facts.of(member).ownLoad());
   }
 
-  /**
-   * Returns the increase of a time counter as a fraction of the elapsed time, or 0 if unknown.
-   */
+  /** Returns the increase of a time counter as a fraction of the elapsed time, or 0 if unknown. */
   private static double ratio(
       MemberWindow member,
       ClusterWindow cluster,

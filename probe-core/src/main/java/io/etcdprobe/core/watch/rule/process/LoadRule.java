@@ -22,19 +22,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Reports members that are overloaded without a disk, CPU or network fault.
- */
+/** Reports members that are overloaded without a disk, CPU or network fault. */
 public final class LoadRule implements Rule {
 
-  /**
-   * The critical threshold of etcdHighNumberOfFailedGRPCRequests in the etcd mixin.
-   */
+  /** The critical threshold of etcdHighNumberOfFailedGRPCRequests in the etcd mixin. */
   private static final double FAILED = 0.05;
 
-  /**
-   * The errors of the probe's own requests that the member counts as server errors.
-   */
+  /** The errors of the probe's own requests that the member counts as server errors. */
   private static final Set<ReadError.Kind> OURS =
       Set.of(ReadError.Kind.UNAVAILABLE, ReadError.Kind.TIMEOUT);
 
@@ -87,7 +81,9 @@ public final class LoadRule implements Rule {
   }
 
   /**
-   * Returns whether the pending proposals would take long to commit at the current rate (Little's law). A cluster with tens of thousands of writes per second always has hundreds in flight. Returns true if the rate is unknown.
+   * Returns whether the pending proposals would take long to commit at the current rate (Little's
+   * law). A cluster with tens of thousands of writes per second always has hundreds in flight.
+   * Returns true if the rate is unknown.
    */
   private static boolean pendLong(MemberWindow member, double pending, ClusterWindow cluster) {
     List<ReadResult<MetricsReading>> readings =
@@ -109,9 +105,11 @@ public final class LoadRule implements Rule {
   }
 
   /**
-   * Returns whether the member was a learner during the window. A learner rejects most requests ("rpc not supported for learner"), and etcd counts them as Unavailable although there is no overload.
+   * Returns whether the member was a learner during the window. A learner rejects most requests
+   * ("rpc not supported for learner"), and etcd counts them as Unavailable although there is no
+   * overload.
    */
-  private static boolean learnerLately(MemberWindow member, ClusterWindow cluster) {
+  private static boolean recentlyLearner(MemberWindow member, ClusterWindow cluster) {
     return member.learner()
         || Lookback.answers(member.status(), cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS)
             .stream()
@@ -119,7 +117,9 @@ public final class LoadRule implements Rule {
   }
 
   /**
-   * Returns how many of the probe's own requests the member counted as failed in the window. They are not evidence of overload. Permission and quota errors have other codes, so they are not included.
+   * Returns how many of the probe's own requests the member counted as failed in the window. They
+   * are not evidence of overload. Permission and quota errors have other codes, so they are not
+   * included.
    */
   private static long ourFailures(MemberWindow member, ClusterWindow cluster) {
     List<ReadResult<MetricsReading>> readings =
@@ -138,14 +138,17 @@ public final class LoadRule implements Rule {
   }
 
   /**
-   * Adds a suspicion if many requests failed with a server error. The probe's own failures and streams are excluded ({@link EtcdMetric#HANDLED}). etcd's alert (mixin, etcdHighNumberOfFailedGRPCRequests) needs 5% in five minutes. This window is shorter, so a minimum count applies too.
+   * Adds a suspicion if many requests failed with a server error. The probe's own failures and
+   * streams are excluded ({@link EtcdMetric#HANDLED}). etcd's alert (mixin,
+   * etcdHighNumberOfFailedGRPCRequests) needs 5% in five minutes. This window is shorter, so a
+   * minimum count applies too.
    */
   private static void failedRequests(
       MemberWindow member, ClusterWindow cluster, boolean elected, List<Suspicion> suspicions) {
     List<MetricsReading> readings =
         Lookback.answers(member.metrics(), cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS);
     if (elected
-        || learnerLately(member, cluster)
+        || recentlyLearner(member, cluster)
         || readings.size() < 2
         || !readings.getLast().sameProcess(readings.getFirst())) {
       return;

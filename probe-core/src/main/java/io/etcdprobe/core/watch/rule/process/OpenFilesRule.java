@@ -15,15 +15,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reports a member that is running out of client connections.
  *
- * <p>etcd reserves 150 file descriptors for itself, and each client listener accepts only as many connections as the rest of the limit allows (server/embed/etcd.go, reservedInternalFDNum). Further clients wait in the kernel's queue and get no error. The metrics count all descriptors, not just connections, so this rule fires a few dozen descriptors early.
+ * <p>etcd reserves 150 file descriptors for itself, and each client listener accepts only as many
+ * connections as the rest of the limit allows (server/embed/etcd.go, reservedInternalFDNum).
+ * Further clients wait in the kernel's queue and get no error. The metrics count all descriptors,
+ * not just connections, so this rule fires a few dozen descriptors early.
  */
 public final class OpenFilesRule implements MemberRule {
 
   private static final int RESERVED = 150;
 
-  /**
-   * The fraction of the limit at which etcd logs a warning (server/etcdserver/metrics.go).
-   */
+  /** The fraction of the limit at which etcd logs a warning (server/etcdserver/metrics.go). */
   private static final double NEARLY_FULL = 0.8;
 
   @Override

@@ -20,9 +20,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports Raft loop delays that the disk did not cause. These are pauses of the process ({@link Pause}), and late leader heartbeats without a slow fdatasync. Both are rated like disk stalls ({@link StallSeverity}).
+ * Reports Raft loop delays that the disk did not cause. These are pauses of the process ({@link
+ * Pause}), and late leader heartbeats without a slow fdatasync. Both are rated like disk stalls
+ * ({@link StallSeverity}).
  *
- * <p>The leader counts each heartbeat that it sends more than two heartbeat intervals after the previous one, once per peer (server/etcdserver/raft.go, TimeoutDetector). So the count per peer is the number of such stalls. If no fdatasync in that time took a heartbeat interval, the loop was blocked by a CPU shortage, a write(2) or a blocking log call.
+ * <p>The leader counts each heartbeat that it sends more than two heartbeat intervals after the
+ * previous one, once per peer (server/etcdserver/raft.go, TimeoutDetector). So the count per peer
+ * is the number of such stalls. If no fdatasync in that time took a heartbeat interval, the loop
+ * was blocked by a CPU shortage, a write(2) or a blocking log call.
  */
 public final class PauseRule implements MemberRule {
 
@@ -115,7 +120,8 @@ public final class PauseRule implements MemberRule {
   }
 
   /**
-   * Returns the number of leader stalls of two heartbeat intervals or more that the disk does not explain.
+   * Returns the number of leader stalls of two heartbeat intervals or more that the disk does not
+   * explain.
    */
   private static int lateHeartbeats(MemberWindow member, Facts facts) {
     ClusterWindow cluster = facts.window();

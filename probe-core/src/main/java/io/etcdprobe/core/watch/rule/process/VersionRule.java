@@ -13,7 +13,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports etcd versions with known bugs that endanger the cluster. Before 3.4.31 and 3.5.13, a leader that was blocked on its disk kept revoking leases after another leader had been elected (etcd issue 15247). Before 3.5.26, an upgrade to 3.6 can turn voters into learners (issue 19557) or bring back removed members (issue 20967). etcd's guide "Upgrade etcd from v3.5 to v3.6" requires 3.5.26 first.
+ * Reports etcd versions with known bugs that endanger the cluster. Before 3.4.31 and 3.5.13, a
+ * leader that was blocked on its disk kept revoking leases after another leader had been elected
+ * (etcd issue 15247). Before 3.5.26, an upgrade to 3.6 can turn voters into learners (issue 19557)
+ * or bring back removed members (issue 20967). etcd's guide "Upgrade etcd from v3.5 to v3.6"
+ * requires 3.5.26 first.
  */
 public final class VersionRule implements MemberRule {
 
@@ -46,9 +50,7 @@ public final class VersionRule implements MemberRule {
                 : "Update all members to 3.4.31 or later.");
   }
 
-  /**
-   * Returns whether a version can wrongly revoke leases after a disk stall (etcd issue 15247).
-   */
+  /** Returns whether a version can wrongly revoke leases after a disk stall (etcd issue 15247). */
   static boolean revokesLeases(String version) {
     Matcher matcher = VERSION.matcher(version);
     if (!matcher.matches()) {
@@ -58,9 +60,7 @@ public final class VersionRule implements MemberRule {
     return patch < (matcher.group(1).equals("4") ? FIXED_IN_34 : FIXED_IN_35);
   }
 
-  /**
-   * Returns whether an upgrade from this version to 3.6 can corrupt the member list.
-   */
+  /** Returns whether an upgrade from this version to 3.6 can corrupt the member list. */
   static boolean breaksUpgradeTo36(String version) {
     Matcher matcher = VERSION.matcher(version);
     return matcher.matches()

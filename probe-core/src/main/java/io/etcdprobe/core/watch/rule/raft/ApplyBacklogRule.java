@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reports a member that applies entries more slowly than the cluster commits them.
  *
- * <p>A member rejects every write with "etcdserver: too many requests" while its committed index is more than 5000 ahead of its applied index (server/etcdserver/v3_server.go, maxGapBetweenApplyAndCommitIndex). No flag changes that limit. The warning starts at half of it.
+ * <p>A member rejects every write with "etcdserver: too many requests" while its committed index is
+ * more than 5000 ahead of its applied index (server/etcdserver/v3_server.go,
+ * maxGapBetweenApplyAndCommitIndex). No flag changes that limit. The warning starts at half of it.
  */
 public final class ApplyBacklogRule implements MemberRule {
 

@@ -22,11 +22,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reports members that are down, partitioned or unreachable from the probe, and a cluster without a leader.
+ * Reports members that are down, partitioned or unreachable from the probe, and a cluster without a
+ * leader.
  *
- * <p>A member that its peers can reach is not down, even if the probe cannot reach it ({@link PeerReachability}). A closed connection counts against a member only if the member has responded before. Otherwise the probe may have the wrong port, scheme or certificate.
+ * <p>A member that its peers can reach is not down, even if the probe cannot reach it ({@link
+ * PeerReachability}). A closed connection counts against a member only if the member has responded
+ * before. Otherwise the probe may have the wrong port, scheme or certificate.
  *
- * <p>A member that responds but has no leader, while the others have one, is partitioned from them. The cluster has no leader if no responding member has one, or if fewer members than a quorum are left.
+ * <p>A member that responds but has no leader, while the others have one, is partitioned from them.
+ * The cluster has no leader if no responding member has one, or if fewer members than a quorum are
+ * left.
  */
 public final class AvailabilityRule implements Rule {
 
@@ -41,7 +46,12 @@ public final class AvailabilityRule implements Rule {
     for (MemberWindow member : cluster.members()) {
       RaftReading raft = Lookback.fresh(member.raft(), cluster.nowNanos());
       answered |= raft != null;
-      network |= raft != null && member.local().host().isEmpty(); // The local member is reachable without a network.
+      network |=
+          raft != null
+              && member
+                  .local()
+                  .host()
+                  .isEmpty(); // The local member is reachable without a network.
       led |= raft != null && raft.hasLeader();
     }
     for (MemberWindow member : cluster.members()) {
@@ -72,9 +82,7 @@ public final class AvailabilityRule implements Rule {
     return suspicions;
   }
 
-  /**
-   * Returns whether a member is unreachable only from the probe.
-   */
+  /** Returns whether a member is unreachable only from the probe. */
   private static boolean outOfReach(MemberWindow member, ClusterWindow cluster) {
     return PeerReachability.quorumWorksWithout(member, cluster)
         && switch (PeerReachability.of(member, cluster)) {
@@ -85,7 +93,8 @@ public final class AvailabilityRule implements Rule {
   }
 
   /**
-   * Returns whether a member's host name has never resolved on this machine. A name that resolved earlier may have disappeared with its member (Kubernetes headless services).
+   * Returns whether a member's host name has never resolved on this machine. A name that resolved
+   * earlier may have disappeared with its member (Kubernetes headless services).
    */
   private static boolean neverResolved(
       MemberWindow member, ClusterWindow cluster, ReadError error) {
@@ -108,7 +117,8 @@ public final class AvailabilityRule implements Rule {
   /**
    * Returns the suspicion that a member is down.
    *
-   * @param answered whether any member responds. If none does, the cause may be the probe's own network
+   * @param answered whether any member responds. If none does, the cause may be the probe's own
+   *     network
    */
   private static Suspicion downSuspicion(
       MemberWindow member, Facts facts, ReadError error, boolean answered) {
@@ -194,7 +204,8 @@ public final class AvailabilityRule implements Rule {
   }
 
   /**
-   * Returns whether any member has just started, and so briefly has no leader. A member that had to wait for a quorum learns of the leader slightly later than the others.
+   * Returns whether any member has just started, and so briefly has no leader. A member that had to
+   * wait for a quorum learns of the leader slightly later than the others.
    */
   private static boolean freshlyStarted(ClusterWindow cluster) {
     return cluster.members().stream()

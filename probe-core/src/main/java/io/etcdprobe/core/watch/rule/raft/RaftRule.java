@@ -23,9 +23,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reports a leader with a stuck Raft loop, members that apply nothing, lagging followers, and frequent leader changes.
+ * Reports a leader with a stuck Raft loop, members that apply nothing, lagging followers, and
+ * frequent leader changes.
  *
- * <p>A loop that is blocked on the disk freezes the gauges in the metrics, but {@code raft.status} in {@code /debug/vars} stays current. Requests are evidence only if they were accepted and then timed out. Four leader changes in 15 minutes trigger etcd's own alert (mixin, etcdHighNumberOfLeaderChanges). A rolling restart causes up to one change per member, which can exceed that count with five or seven members. Planned moves do not count.
+ * <p>A loop that is blocked on the disk freezes the gauges in the metrics, but {@code raft.status}
+ * in {@code /debug/vars} stays current. Requests are evidence only if they were accepted and then
+ * timed out. Four leader changes in 15 minutes trigger etcd's own alert (mixin,
+ * etcdHighNumberOfLeaderChanges). A rolling restart causes up to one change per member, which can
+ * exceed that count with five or seven members. Planned moves do not count.
  */
 public final class RaftRule implements Rule {
 
@@ -56,7 +61,7 @@ public final class RaftRule implements Rule {
         cluster.electionsNanos().stream()
             .filter(change -> cluster.nowNanos() - change <= FLAPPING_NANOS)
             .count();
-    if (changes >= Math.max(FLAPPING, startedLately(cluster) + 1)) {
+    if (changes >= Math.max(FLAPPING, recentlyStarted(cluster) + 1)) {
       suspicions.add(
           Suspicion.of(Finding.CLUSTER, Cause.LEADER_FLAPPING, Severity.WARNING)
               .text("the cluster elected a leader " + changes + " times in the last 15m")
@@ -91,7 +96,8 @@ public final class RaftRule implements Rule {
   }
 
   /**
-   * Returns whether reads through a follower hang, although it reports its Raft state and reads through other members succeed.
+   * Returns whether reads through a follower hang, although it reports its Raft state and reads
+   * through other members succeed.
    */
   private static boolean hangsAlone(MemberWindow member, ClusterWindow cluster) {
     long now = cluster.nowNanos();
@@ -124,10 +130,8 @@ public final class RaftRule implements Rule {
                 .orElse(Cause.SLOW_REQUESTS.advice(member.name())));
   }
 
-  /**
-   * Returns the number of members that started within the flapping window.
-   */
-  private static int startedLately(ClusterWindow cluster) {
+  /** Returns the number of members that started within the flapping window. */
+  private static int recentlyStarted(ClusterWindow cluster) {
     int started = 0;
     for (MemberWindow member : cluster.members()) {
       MetricsReading page = Lookback.last(member.metrics());
@@ -162,7 +166,7 @@ public final class RaftRule implements Rule {
       long behind = match == null ? 0 : raft.commit() - match;
       long late = lateNanos(leader, member, cluster);
       boolean tooLate = late >= Thresholds.WRITES_WITHIN_NANOS;
-      boolean many = behind >= Thresholds.LAGGING_ENTRIES && lastingly(leader, member);
+      boolean many = behind >= Thresholds.LAGGING_ENTRIES && keepsLagging(leader, member);
       if (!member.is(leader) && (many || tooLate)) {
         suspicions.add(
             Suspicion.of(
@@ -179,7 +183,9 @@ public final class RaftRule implements Rule {
   }
 
   /**
-   * Returns the minimum age, in nanoseconds, of the oldest committed entry that a voter has not confirmed. Unlike the number of entries, this does not depend on the write rate. Returns 0 if the voter does not respond or has no leader, because other rules cover that.
+   * Returns the minimum age, in nanoseconds, of the oldest committed entry that a voter has not
+   * confirmed. Unlike the number of entries, this does not depend on the write rate. Returns 0 if
+   * the voter does not respond or has no leader, because other rules cover that.
    */
   private static long lateNanos(MemberWindow leader, MemberWindow member, ClusterWindow cluster) {
     RaftReading own = Lookback.fresh(member.raft(), cluster.nowNanos());
@@ -201,7 +207,8 @@ public final class RaftRule implements Rule {
   }
 
   /**
-   * Returns whether so many members are down that the rest have no quorum. Requests then hang on a healthy leader until it steps down after an election timeout.
+   * Returns whether so many members are down that the rest have no quorum. Requests then hang on a
+   * healthy leader until it steps down after an election timeout.
    */
   private static boolean lacksQuorum(Facts facts) {
     ClusterWindow cluster = facts.window();
@@ -215,9 +222,11 @@ public final class RaftRule implements Rule {
   }
 
   /**
-   * Returns whether a follower lags by many entries in three responses, and lacks some that were committed a second ago. At thousands of writes per second, a distant follower always lacks the entries that are in flight.
+   * Returns whether a follower lags by many entries in three responses, and lacks some that were
+   * committed a second ago. At thousands of writes per second, a distant follower always lacks the
+   * entries that are in flight.
    */
-  private static boolean lastingly(MemberWindow leader, MemberWindow member) {
+  private static boolean keepsLagging(MemberWindow leader, MemberWindow member) {
     ReadResult<RaftReading> latest = leader.raft().getLast();
     Long written = null;
     boolean lacks = false;
@@ -240,7 +249,8 @@ public final class RaftRule implements Rule {
   }
 
   /**
-   * Returns the nanoseconds since the leader last synced its WAL, or 0 if its requests do not hang. Requests that hung before it became the leader do not count.
+   * Returns the nanoseconds since the leader last synced its WAL, or 0 if its requests do not hang.
+   * Requests that hung before it became the leader do not count.
    */
   private static long stuck(MemberWindow leader, ClusterWindow cluster) {
     // Reads need the Raft loop too, so hanging reads are enough evidence when nothing is written.
@@ -273,7 +283,9 @@ public final class RaftRule implements Rule {
   }
 
   /**
-   * Returns whether the Raft loop is stuck, judging by an outdated gauge. The member has been the leader for a while according to its Raft state, but the gauge that the loop sets does not show that.
+   * Returns whether the Raft loop is stuck, judging by an outdated gauge. The member has been the
+   * leader for a while according to its Raft state, but the gauge that the loop sets does not show
+   * that.
    */
   private static boolean frozen(MemberWindow leader, ClusterWindow cluster) {
     long since = cluster.nowNanos();

@@ -21,7 +21,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports members that are running but not serving yet, and the remaining quorum. A member that was replaced or down for a long time first receives the leader's whole database, or only the missing entries if the leader still has them. That takes minutes with a slow disk or network, and the member confirms no writes until then. A restarted member first reads its own data. In both cases the client port is open but does not respond, because etcd opens its listeners first and serves them only after the member is published (embed/etcd.go).
+ * Reports members that are running but not serving yet, and the remaining quorum. A member that was
+ * replaced or down for a long time first receives the leader's whole database, or only the missing
+ * entries if the leader still has them. That takes minutes with a slow disk or network, and the
+ * member confirms no writes until then. A restarted member first reads its own data. In both cases
+ * the client port is open but does not respond, because etcd opens its listeners first and serves
+ * them only after the member is published (embed/etcd.go).
  *
  * <p>The finding is a warning if the cluster cannot lose another member in that time.
  */

@@ -36,9 +36,7 @@ public final class CertificateRule implements Rule {
           "kube-etcd-healthcheck-client", "etcd-healthcheck-client",
           "kube-apiserver-etcd-client", "apiserver-etcd-client");
 
-  /**
-   * A certificate that is due for renewal, and the chain that contains it.
-   */
+  /** A certificate that is due for renewal, and the chain that contains it. */
   private record Due(CertificateChain chain, Certificate certificate, boolean authority) {}
 
   @Override
@@ -107,7 +105,8 @@ public final class CertificateRule implements Rule {
   }
 
   /**
-   * Returns the renewal advice. etcd reloads its certificates at each handshake, but reads its CAs only at startup.
+   * Returns the renewal advice. etcd reloads its certificates at each handshake, but reads its CAs
+   * only at startup.
    */
   private static String advice(List<Due> due) {
     Due first = due.getFirst();
@@ -140,7 +139,8 @@ public final class CertificateRule implements Rule {
   }
 
   /**
-   * Returns kubeadm's name for a certificate, or an empty string if kubeadm did not issue it. Other installers use the same CA name, but do not name a member's certificates after the member.
+   * Returns kubeadm's name for a certificate, or an empty string if kubeadm did not issue it. Other
+   * installers use the same CA name, but do not name a member's certificates after the member.
    */
   private static String kubeadmName(Due due) {
     String subject = due.certificate.subject();

@@ -84,7 +84,8 @@ public final class SettingsRule implements Rule {
   }
 
   /**
-   * Returns whether a rolling restart may be in progress, because a member restarted recently without the others or the start times are unknown.
+   * Returns whether a rolling restart may be in progress, because a member restarted recently
+   * without the others or the start times are unknown.
    */
   private static boolean mayBeRolling(Facts facts) {
     DoubleSummaryStatistics starts =
@@ -164,7 +165,8 @@ public final class SettingsRule implements Rule {
   }
 
   /**
-   * Adds a difference if only some members have timing flags. The others probably use the defaults, but their environment is not visible.
+   * Adds a difference if only some members have timing flags. The others probably use the defaults,
+   * but their environment is not visible.
    */
   private static void unseenTimings(
       ClusterWindow cluster, Map<ElectionTiming, List<String>> timings, List<Difference> all) {
@@ -192,7 +194,8 @@ public final class SettingsRule implements Rule {
   }
 
   /**
-   * Returns a member's election timing, or null if unknown. Prefers the command line, which is read in the same way for local and remote members.
+   * Returns a member's election timing, or null if unknown. Prefers the command line, which is read
+   * in the same way for local and remote members.
    */
   private static @Nullable ElectionTiming timing(MemberWindow member) {
     RaftReading raft = lastBeforeMetrics(member, member.raft());
@@ -240,7 +243,9 @@ public final class SettingsRule implements Rule {
   }
 
   /**
-   * Returns the last response that is not newer than the member's metrics. Only the metrics have the process start time, so a newer response could show settings from a restart that is not known yet.
+   * Returns the last response that is not newer than the member's metrics. Only the metrics have
+   * the process start time, so a newer response could show settings from a restart that is not
+   * known yet.
    */
   private static <T> @Nullable T lastBeforeMetrics(
       MemberWindow member, List<ReadResult<T>> results) {

@@ -1,6 +1,4 @@
-/**
- * Rules about the members' certificates and settings.
- */
+/** Rules about the members' certificates and settings. */
 @NullMarked
 package io.etcdprobe.core.watch.rule.setup;
 

@@ -74,15 +74,13 @@ class DefragmentationRuleTest {
         .anySatisfy(text -> assertThat(text).contains("at the same time as m2"));
   }
 
-  /**
-   * Simulates {@code etcdctl defrag --cluster}, with readings that are 5s apart.
-   */
+  /** Simulates {@code etcdctl defrag --cluster}, with readings that are 5s apart. */
   @Test
   void doesNotTreatConsecutiveDefragmentationsAsSimultaneous() {
     Samples first = rewriting(follower("m2").healthy(31), 4).value(EtcdMetric.DEFRAG_INFLIGHT, 0);
     Samples second = rewriting(follower("m3").healthy(36), 2);
 
-    assertThat(judge(cluster(leader().healthy(38), first.healthy(3).askedEvery(5), second)))
+    assertThat(judge(cluster(leader().healthy(38), first.healthy(3).polledEvery(5), second)))
         .extracting(Suspicion::member, Suspicion::cause, Suspicion::severity)
         .containsExactlyInAnyOrder(
             tuple("m2", Cause.DEFRAGMENTATION, Severity.INFO),
@@ -148,7 +146,7 @@ class DefragmentationRuleTest {
 
   @Test
   void reportsDefragmentationThatRanBetweenTwoReadings() {
-    Samples follower = follower("m2").histogram(EtcdMetric.DEFRAG, 0, 0).healthy(30).askedEvery(5);
+    Samples follower = follower("m2").histogram(EtcdMetric.DEFRAG, 0, 0).healthy(30).polledEvery(5);
     follower.histogram(EtcdMetric.DEFRAG, 1, 3.2).healthy(5);
 
     assertThat(only(cluster(leader().healthy(35), follower)).text())

@@ -22,7 +22,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that alarms are detected from every source. While NOSPACE is raised, the cluster rejects writes.
+ * Tests that alarms are detected from every source. While NOSPACE is raised, the cluster rejects
+ * writes.
  */
 class QuotaRuleTest {
 
@@ -32,9 +33,7 @@ class QuotaRuleTest {
     return Samples.judge(cluster).stream().filter(each -> each.cause() == Cause.ALARM).toList();
   }
 
-  /**
-   * In some releases, listing alarms requires root but reading the status does not.
-   */
+  /** In some releases, listing alarms requires root but reading the status does not. */
   @Test
   void detectsAlarmThatOnlyTheStatusShows() {
     ClusterWindow cluster =
@@ -71,7 +70,7 @@ class QuotaRuleTest {
     List<Alarm> raised = List.of(new Alarm("a3", "NOSPACE"), new Alarm("a4", "CORRUPT"));
     MemberInfo unwatched = new MemberInfo("a3", "m3", List.of(), List.of(), false);
     ClusterWindow cluster =
-        Samples.enrolled(
+        Samples.withMembership(
             cluster(raised, List.of(), leader().healthy(20), follower("m2").healthy(20)),
             new Membership(3, 0, true, List.of(unwatched), List.of()));
 

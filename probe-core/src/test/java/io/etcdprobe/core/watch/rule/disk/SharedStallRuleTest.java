@@ -54,9 +54,7 @@ class SharedStallRuleTest {
         .containsExactly(org.assertj.core.groups.Tuple.tuple(Cause.SHARED_STALL, Severity.WARNING));
   }
 
-  /**
-   * All members compact at the same time, even if they share no hardware.
-   */
+  /** All members compact at the same time, even if they share no hardware. */
   @Test
   void doesNotSuspectSharedHostWhenAllMembersWereCompacting() {
     Samples[] members = {leader(), follower("m2"), follower("m3")};
@@ -121,7 +119,7 @@ class SharedStallRuleTest {
 
   @Property(tries = 100)
   void rarelyReportsIndependentStallsAsShared(@ForAll Random random) {
-    int told = 0;
+    int reported = 0;
     for (int round = 0; round < 20; round++) {
       Samples[] members = {leader(), follower("m2"), follower("m3")};
       int mean = 5 + random.nextInt(40);
@@ -130,9 +128,9 @@ class SharedStallRuleTest {
           one(member, random, mean);
         }
       }
-      told += Facts.of(cluster(members)).sharedStalls().lately().isEmpty() ? 0 : 1;
+      reported += Facts.of(cluster(members)).sharedStalls().lately().isEmpty() ? 0 : 1;
     }
-    assertThat(told).isLessThan(5);
+    assertThat(reported).isLessThan(5);
   }
 
   @Test
@@ -160,9 +158,7 @@ class SharedStallRuleTest {
     }
   }
 
-  /**
-   * Adds one second with a stall, which the reading at its end shows.
-   */
+  /** Adds one second with a stall, which the reading at its end shows. */
   private static Samples stall(Samples member, double seconds) {
     member.fsync(seconds).healthy(1);
     return member.stalled(

@@ -18,13 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests networks that only look slow or lossy, and slow networks that a distant probe observes.
- */
+/** Tests networks that only look slow or lossy, and slow networks that a distant probe observes. */
 class NetworkRuleTest {
 
   /**
-   * Simulates three sites that are as far apart as etcd's guide allows with a heartbeat interval of 100ms. A read through a follower crosses two links.
+   * Simulates three sites that are as far apart as etcd's guide allows with a heartbeat interval of
+   * 100ms. A read through a follower crosses two links.
    */
   @ParameterizedTest
   @CsvSource({"40, NONE", "70, INFO", "110, WARNING"})
@@ -34,9 +33,7 @@ class NetworkRuleTest {
         .isEqualTo(severity.equals("NONE") ? List.of() : List.of("NETWORK_SLOW " + severity));
   }
 
-  /**
-   * The distance is permanent, so any warning that it suppressed would be hidden forever.
-   */
+  /** The distance is permanent, so any warning that it suppressed would be hidden forever. */
   @Test
   void distanceBetweenMembersDoesNotSuppressWarnings() {
     Samples failing = follower("m2").byLabel(EtcdMetric.HANDLED, Map.of("Unavailable", 0.0));
@@ -52,9 +49,7 @@ class NetworkRuleTest {
             tuple("m2", Cause.OVERLOAD, Severity.WARNING));
   }
 
-  /**
-   * A short watch does not know the latency before it started.
-   */
+  /** A short watch does not know the latency before it started. */
   @Test
   void reportsOnlyTheObservedPeriod() {
     assertThat(judge(stretched(70, follower("m2"))))
@@ -101,7 +96,8 @@ class NetworkRuleTest {
   }
 
   /**
-   * Uses the view of a sidecar on m2, which rarely polls the other members and may not read the test key.
+   * Uses the view of a sidecar on m2, which rarely polls the other members and may not read the
+   * test key.
    */
   @Test
   void blamesLeaderForSlowLinksEvenWithoutReadPermission() {
@@ -113,8 +109,8 @@ class NetworkRuleTest {
         follower.fsync(0.001).second(2 * MS, 2 * more * MS, 2 * more * MS, MS);
       }
     }
-    members[0].askedEvery(5);
-    members[2].askedEvery(5);
+    members[0].polledEvery(5);
+    members[2].polledEvery(5);
     List.of(members).forEach(Samples::unpermitted);
 
     assertThat(judge(members))
@@ -122,9 +118,7 @@ class NetworkRuleTest {
         .containsExactly(tuple("m1", Cause.NETWORK_SLOW));
   }
 
-  /**
-   * Every response takes 300ms or more, as if the probe were on another continent.
-   */
+  /** Every response takes 300ms or more, as if the probe were on another continent. */
   @Test
   void detectsSlowLinkFromDistantProbe() {
     Samples[] members = {leader(), follower("m2"), follower("m3")};
@@ -141,9 +135,7 @@ class NetworkRuleTest {
         .containsExactly(tuple("m2", Cause.NETWORK_SLOW));
   }
 
-  /**
-   * All of the probe's requests to m3 use the same lossy path.
-   */
+  /** All of the probe's requests to m3 use the same lossy path. */
   @Test
   void doesNotBlameMembersForPacketLossOnProbesPath() {
     Samples lossy = follower("m3").healthy(20);
@@ -157,9 +149,7 @@ class NetworkRuleTest {
         .doesNotContain(Cause.NETWORK_LOSS);
   }
 
-  /**
-   * On a path with a 60ms round trip, some responses take about 50ms longer.
-   */
+  /** On a path with a 60ms round trip, some responses take about 50ms longer. */
   @Test
   void doesNotMistakeDistantMemberForCpuStarvation() {
     Samples far = follower("m3");
@@ -170,9 +160,7 @@ class NetworkRuleTest {
     assertThat(judge(leader().healthy(30), follower("m2").healthy(30), far)).isEmpty();
   }
 
-  /**
-   * The path to the leader's site was blocked for a second, while the leader kept running.
-   */
+  /** The path to the leader's site was blocked for a second, while the leader kept running. */
   @ParameterizedTest
   @CsvSource({"0, false", "2, true"})
   void doesNotMistakeBlockedPathForPausedLeader(int lateHeartbeats, boolean paused) {
@@ -188,9 +176,7 @@ class NetworkRuleTest {
         .isEqualTo(paused ? List.of(Cause.CPU_STARVED) : List.of());
   }
 
-  /**
-   * A sidecar reads the metrics of other members every 5s.
-   */
+  /** A sidecar reads the metrics of other members every 5s. */
   @Test
   void waitsForLateHeartbeatCountBeforeReportingDistantLeaderAsPaused() {
     Samples far = leader();
@@ -198,7 +184,7 @@ class NetworkRuleTest {
       far.fsync(0.001).second((i == 20 ? 1040 : 40) * MS, 42 * MS, 42 * MS, 41 * MS);
     }
 
-    assertThat(judge(far.askedEvery(5), follower("m2").healthy(24), follower("m3").healthy(24)))
+    assertThat(judge(far.polledEvery(5), follower("m2").healthy(24), follower("m3").healthy(24)))
         .isEmpty();
   }
 

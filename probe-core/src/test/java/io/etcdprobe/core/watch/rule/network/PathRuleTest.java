@@ -34,14 +34,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the path rule with simulated connections that change every second like real ones.
- */
+/** Tests the path rule with simulated connections that change every second like real ones. */
 class PathRuleTest {
 
-  /**
-   * One connection of the leader, with the statistics that tests change.
-   */
+  /** One connection of the leader, with the statistics that tests change. */
   private static final class Stream {
     private final String peer;
     private final boolean dialled;
@@ -64,10 +60,8 @@ class PathRuleTest {
       this.port = port;
     }
 
-    /**
-     * Simulates a second in which all sent data was acknowledged.
-     */
-    void well() {
+    /** Simulates a second in which all sent data was acknowledged. */
+    void healthy() {
       sent += 10;
       queued = 0;
       unacked = 0;
@@ -76,9 +70,7 @@ class PathRuleTest {
       receivedAgo = 30 * MS;
     }
 
-    /**
-     * Simulates a second in which the oldest segment was not acknowledged.
-     */
+    /** Simulates a second in which the oldest segment was not acknowledged. */
     void unanswered(long bytes) {
       queued += bytes;
       unacked = 6;
@@ -121,13 +113,11 @@ class PathRuleTest {
       all = new ArrayList<>(List.of(messages, appends, itsMessages, itsAppends));
     }
 
-    void well() {
-      all.forEach(Stream::well);
+    void healthy() {
+      all.forEach(Stream::healthy);
     }
 
-    /**
-     * Simulates a second in which no packet gets through.
-     */
+    /** Simulates a second in which no packet gets through. */
     void cut() {
       messages.unanswered(1000);
       appends.unanswered(50);
@@ -171,15 +161,15 @@ class PathRuleTest {
 
   @Test
   void findsNothingOnHealthyPaths() {
-    seconds(30, Wire::well, Wire::well);
+    seconds(30, Wire::healthy, Wire::healthy);
 
     assertThat(found()).isEmpty();
   }
 
   @Test
   void reportsPeerThatSendsNothingBack() {
-    seconds(20, Wire::well, Wire::well);
-    seconds(3, Wire::cut, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
+    seconds(3, Wire::cut, Wire::healthy);
 
     assertThat(found())
         .singleElement()
@@ -194,7 +184,7 @@ class PathRuleTest {
 
   @Test
   void ratesPartitionAsCriticalWhenClusterCannotSpareTheMember() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     silentSecond(3, Wire::cut);
 
     assertThat(found())
@@ -205,12 +195,10 @@ class PathRuleTest {
         });
   }
 
-  /**
-   * The probe's own requests time out shortly before the partition is certain.
-   */
+  /** The probe's own requests time out shortly before the partition is certain. */
   @Test
   void doesNotReportPauseWhileHostAcknowledgesNothing() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     silentSecond(2, Wire::cut);
 
     assertThat(found()).isEmpty();
@@ -218,23 +206,23 @@ class PathRuleTest {
 
   @Test
   void reportsUnresponsiveMemberAsPausedWhileItsHostAcknowledges() {
-    seconds(20, Wire::well, Wire::well);
-    silentSecond(2, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
+    silentSecond(2, Wire::healthy);
 
     assertThat(found()).extracting(Suspicion::cause).containsExactly(Cause.CPU_STARVED);
   }
 
   @Test
   void waitsForTwoTimeoutsAndALinkHeartbeat() {
-    seconds(20, Wire::well, Wire::well);
-    seconds(2, Wire::cut, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
+    seconds(2, Wire::cut, Wire::healthy);
 
     assertThat(found()).as("2.03s may be two link heartbeats apart").isEmpty();
   }
 
   @Test
   void blamesLocalMemberWhenNoPeerResponds() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     seconds(4, Wire::cut, Wire::cut);
 
     assertThat(found())
@@ -248,13 +236,13 @@ class PathRuleTest {
 
   @Test
   void detectsPartitionWhenOnlyConnectionAttemptsRemain() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     toM2.all.clear();
     Stream dial = new Stream("m2", true, 40_010);
     dial.state = State.DIALLING;
     dial.timeouts = 1;
     toM2.all.add(dial);
-    seconds(1, wire -> {}, Wire::well);
+    seconds(1, wire -> {}, Wire::healthy);
 
     assertThat(found())
         .singleElement()
@@ -266,7 +254,7 @@ class PathRuleTest {
 
   @Test
   void ignoresIdleTimeOfConnectionsThatNeverReceivedData() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     toM2.all.clear();
     Stream fresh = new Stream("m2", false, 40_020);
     fresh.received = 0;
@@ -277,7 +265,7 @@ class PathRuleTest {
           fresh.unanswered(100);
           fresh.receivedAgo += SECOND;
         },
-        Wire::well);
+        Wire::healthy);
 
     assertThat(found())
         .singleElement()
@@ -287,9 +275,9 @@ class PathRuleTest {
 
   @Test
   void doesNotReportExitedProcessAsPartitioned() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     toM2.all.clear();
-    seconds(3, wire -> {}, Wire::well);
+    seconds(3, wire -> {}, Wire::healthy);
 
     assertThat(found()).isEmpty();
   }
@@ -298,16 +286,16 @@ class PathRuleTest {
    * Simulates an MTU black hole, in which appends hang while heartbeats and responses get through.
    */
   private static void hole(Wire wire) {
-    wire.messages.well();
-    wire.itsMessages.well();
-    wire.itsAppends.well();
+    wire.messages.healthy();
+    wire.itsMessages.healthy();
+    wire.itsAppends.healthy();
     wire.appends.unanswered(8192);
   }
 
   @Test
   void reportsMtuBlackHoleWithDirectionSizeAndFix() {
-    seconds(20, Wire::well, Wire::well);
-    seconds(3, PathRuleTest::hole, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
+    seconds(3, PathRuleTest::hole, Wire::healthy);
 
     assertThat(found())
         .singleElement()
@@ -324,7 +312,7 @@ class PathRuleTest {
 
   @Test
   void blamesLeaderWhoseLargePacketsReachNoFollower() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     seconds(4, PathRuleTest::hole, PathRuleTest::hole);
 
     assertThat(found())
@@ -336,13 +324,11 @@ class PathRuleTest {
         });
   }
 
-  /**
-   * A connection that was just opened is not stuck yet.
-   */
+  /** A connection that was just opened is not stuck yet. */
   @Test
   void doesNotBlameFollowerForLeadersRecentMtuBlackHole() {
-    seconds(20, Wire::well, Wire::well);
-    seconds(4, PathRuleTest::hole, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
+    seconds(4, PathRuleTest::hole, Wire::healthy);
     Finding leaders =
         new Finding("m1", Cause.NETWORK_MTU, Severity.CRITICAL, Instant.EPOCH, "", List.of(), "");
 
@@ -351,8 +337,8 @@ class PathRuleTest {
 
   @Test
   void reportsMtuBlackHoleWhenLargeMessagesAlsoBlockHeartbeats() {
-    seconds(20, Wire::well, Wire::well);
-    seconds(3, PathRuleTest::hole, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
+    seconds(3, PathRuleTest::hole, Wire::healthy);
     seconds(
         4,
         wire -> {
@@ -360,48 +346,46 @@ class PathRuleTest {
           wire.messages.timeouts = 3;
           wire.messages.unanswered(8192);
         },
-        Wire::well);
+        Wire::healthy);
 
     assertThat(found()).extracting(Suspicion::cause).containsExactly(Cause.NETWORK_MTU);
   }
 
   @Test
   void doesNotReportMtuBlackHoleForSmallStuckSegment() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     seconds(
         4,
         wire -> {
-          wire.well();
+          wire.healthy();
           wire.appends.timeouts = 3;
           wire.appends.unanswered(100);
         },
-        Wire::well);
+        Wire::healthy);
 
     assertThat(found()).extracting(Suspicion::cause).doesNotContain(Cause.NETWORK_MTU);
   }
 
-  /**
-   * Ten heartbeats per second queue up after the stuck one.
-   */
+  /** Ten heartbeats per second queue up after the stuck one. */
   @Test
   void doesNotReportMtuBlackHoleWhenSmallMessagesQueueUp() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     seconds(
         6,
         wire -> {
-          wire.appends.well();
-          wire.itsMessages.well();
-          wire.itsAppends.well();
+          wire.appends.healthy();
+          wire.itsMessages.healthy();
+          wire.itsAppends.healthy();
           wire.messages.unanswered(700);
         },
-        Wire::well);
+        Wire::healthy);
 
     assertThat(found()).extracting(Suspicion::cause).doesNotContain(Cause.NETWORK_MTU);
   }
 
   @Test
   void reportsPacketLossWhenOtherConnectionsAlsoRetransmit() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     seconds(
         8,
         wire -> {
@@ -409,7 +393,7 @@ class PathRuleTest {
           wire.messages.resent++;
           wire.itsMessages.resent++;
         },
-        Wire::well);
+        Wire::healthy);
 
     assertThat(found())
         .singleElement()
@@ -421,10 +405,10 @@ class PathRuleTest {
     seconds(
         20,
         wire -> {
-          wire.well();
+          wire.healthy();
           wire.messages.resent++;
         },
-        Wire::well);
+        Wire::healthy);
 
     assertThat(found())
         .singleElement()
@@ -440,12 +424,12 @@ class PathRuleTest {
     seconds(
         30,
         wire -> {
-          wire.well();
+          wire.healthy();
           // The last duplicate of each second appears only in the next reading.
           wire.messages.resent += 3;
           wire.messages.duplicates = wire.messages.resent - 1;
         },
-        Wire::well);
+        Wire::healthy);
 
     assertThat(found()).isEmpty();
     assertThat(clear(window())).isTrue();
@@ -455,7 +439,7 @@ class PathRuleTest {
   void onlyWarnsOfLossOnAllPathsOfTheLeader() {
     Consumer<Wire> lossy =
         wire -> {
-          wire.well();
+          wire.healthy();
           wire.messages.resent++;
         };
     seconds(20, lossy, lossy);
@@ -473,11 +457,11 @@ class PathRuleTest {
     seconds(
         20,
         wire -> {
-          wire.well();
+          wire.healthy();
           wire.messages.resent += 3;
           wire.messages.duplicates += 2;
         },
-        Wire::well);
+        Wire::healthy);
 
     assertThat(found())
         .singleElement()
@@ -486,16 +470,16 @@ class PathRuleTest {
 
   @Test
   void ignoresSingleBurstOfLoss() {
-    seconds(10, Wire::well, Wire::well);
+    seconds(10, Wire::healthy, Wire::healthy);
     toM2.messages.resent += 40;
-    seconds(10, Wire::well, Wire::well);
+    seconds(10, Wire::healthy, Wire::healthy);
 
     assertThat(found()).isEmpty();
   }
 
   @Test
   void reportsPausedPeerWhenItsHostAcknowledgesButItSendsNothing() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     seconds(
         3,
         wire -> {
@@ -505,7 +489,7 @@ class PathRuleTest {
             stream.receivedAgo += SECOND;
           }
         },
-        Wire::well);
+        Wire::healthy);
 
     assertThat(found())
         .singleElement()
@@ -520,18 +504,18 @@ class PathRuleTest {
 
   @Test
   void distinguishesFullConntrackTableFromPartition() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     Stream dial = new Stream("m2", true, 40_010);
     dial.state = State.DIALLING;
     dial.timeouts = 1;
     toM2.all.add(dial);
     Consumer<Wire> dialling =
         wire -> {
-          wire.all.stream().filter(stream -> stream.state == State.OPEN).forEach(Stream::well);
+          wire.all.stream().filter(stream -> stream.state == State.OPEN).forEach(Stream::healthy);
         };
-    seconds(2, dialling, Wire::well);
+    seconds(2, dialling, Wire::healthy);
     assertThat(found()).as("one slow connection").isEmpty();
-    seconds(2, dialling, Wire::well);
+    seconds(2, dialling, Wire::healthy);
 
     assertThat(found())
         .singleElement()
@@ -541,12 +525,10 @@ class PathRuleTest {
         });
   }
 
-  /**
-   * A member receives a peer's messages over connections that it opened itself.
-   */
+  /** A member receives a peer's messages over connections that it opened itself. */
   @Test
   void blamesFirewallInsteadOfPeerWhenOutgoingConnectionsFail() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     toM2.all.removeAll(List.of(toM2.itsMessages, toM2.itsAppends));
     Stream dial = new Stream("m2", true, 40_010);
     dial.state = State.DIALLING;
@@ -555,13 +537,13 @@ class PathRuleTest {
     seconds(
         6,
         wire -> {
-          wire.messages.well();
-          wire.appends.well();
+          wire.messages.healthy();
+          wire.appends.healthy();
           silence += SECOND;
           wire.messages.receivedAgo = silence;
           wire.appends.receivedAgo = silence;
         },
-        Wire::well);
+        Wire::healthy);
 
     assertThat(found())
         .singleElement()
@@ -571,7 +553,7 @@ class PathRuleTest {
   @Test
   void reportsRoundTripOfAtLeastAHeartbeatInterval() {
     toM2.all.forEach(stream -> stream.roundTrip = 120 * MS);
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
 
     assertThat(found())
         .singleElement()
@@ -584,10 +566,10 @@ class PathRuleTest {
 
   @Test
   void doesNotBlameNetworkThatKernelShowsAsHealthy() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     for (int i = 0; i < 12; i++) {
-      toM2.well();
-      toM3.well();
+      toM2.healthy();
+      toM3.healthy();
       List<PeerConnection> connections = new ArrayList<>();
       toM2.all.forEach(stream -> connections.add(stream.connection()));
       toM3.all.forEach(stream -> connections.add(stream.connection()));
@@ -599,7 +581,7 @@ class PathRuleTest {
     assertThat(judge(known)).extracting(Suspicion::cause).doesNotContain(Cause.NETWORK_SLOW);
 
     here = false;
-    seconds(1, Wire::well, Wire::well);
+    seconds(1, Wire::healthy, Wire::healthy);
     assertThat(clear(known)).isTrue();
     ClusterWindow unknown = window();
     assertThat(clear(unknown)).isFalse();
@@ -607,25 +589,26 @@ class PathRuleTest {
 
   @Test
   void detectsExitedPeerWhenAllItsConnectionsClosed() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     assertThat(Facts.of(window()).of(second.window()).exited()).isFalse();
     toM2.all.clear();
     toM2.all.add(new Stream("m2", false, 41_000));
-    seconds(2, Wire::well, Wire::well);
+    seconds(2, Wire::healthy, Wire::healthy);
 
     assertThat(Facts.of(window()).of(second.window()).exited()).isTrue();
     assertThat(Facts.of(window()).of(third.window()).exited()).isFalse();
-    seconds(30, Wire::well, Wire::well);
+    seconds(30, Wire::healthy, Wire::healthy);
     assertThat(Facts.of(window()).of(second.window()).exited()).as("long ago").isFalse();
   }
 
   /**
-   * Advances time while m2 does not respond and the other members are healthy. The callback updates m2's connections.
+   * Advances time while m2 does not respond and the other members are healthy. The callback updates
+   * m2's connections.
    */
   private void silentSecond(int count, Consumer<Wire> m2) {
     for (int i = 0; i < count; i++) {
       m2.accept(toM2);
-      toM3.well();
+      toM3.healthy();
       List<PeerConnection> connections = new ArrayList<>();
       toM2.all.forEach(stream -> connections.add(stream.connection()));
       toM3.all.forEach(stream -> connections.add(stream.connection()));
@@ -637,15 +620,15 @@ class PathRuleTest {
 
   @Test
   void reportsCpuStarvationForUnresponsiveMemberOnHealthyPath() {
-    seconds(20, Wire::well, Wire::well);
-    silentSecond(3, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
+    silentSecond(3, Wire::healthy);
 
     assertThat(found()).extracting(Suspicion::cause).containsExactly(Cause.CPU_STARVED);
   }
 
   @Test
   void reportsPartitionInsteadOfCpuStarvationOnBrokenPath() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     silentSecond(3, Wire::cut);
 
     assertThat(found()).extracting(Suspicion::cause).containsExactly(Cause.NETWORK_PARTITION);
@@ -653,21 +636,21 @@ class PathRuleTest {
 
   @Test
   void doesNotReportCpuStarvationWhileMemberWaitsForFirstSnapshot() {
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     here = false;
     leader.byLabel(EtcdMetric.SNAPSHOT_SENDING, Map.of("m9", 1.0));
-    silentSecond(3, Wire::well);
+    silentSecond(3, Wire::healthy);
     assertThat(found()).extracting(Suspicion::cause).doesNotContain(Cause.CPU_STARVED);
 
     leader.byLabel(EtcdMetric.SNAPSHOT_SENDING, Map.of("m9", 0.0));
-    silentSecond(8, Wire::well);
+    silentSecond(8, Wire::healthy);
     assertThat(found())
         .as("it has all of it and takes it in")
         .extracting(Suspicion::cause)
         .doesNotContain(Cause.CPU_STARVED);
 
     leader.byLabel(EtcdMetric.SNAPSHOT_SENDING, Map.of("m3", 1.0));
-    silentSecond(4, Wire::well);
+    silentSecond(4, Wire::healthy);
     assertThat(found())
         .as("the snapshot goes to another one, which answers")
         .extracting(Suspicion::cause)
@@ -677,7 +660,7 @@ class PathRuleTest {
   @Test
   void reportsNothingFromAnotherNetworkNamespace() {
     here = false;
-    seconds(20, Wire::well, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
     seconds(5, Wire::cut, Wire::cut);
 
     assertThat(found()).isEmpty();
@@ -685,8 +668,8 @@ class PathRuleTest {
 
   @Test
   void ignoresOldConnectionReadings() {
-    seconds(20, Wire::well, Wire::well);
-    seconds(5, Wire::cut, Wire::well);
+    seconds(20, Wire::healthy, Wire::healthy);
+    seconds(5, Wire::cut, Wire::healthy);
     for (Samples member : List.of(leader, second, third)) {
       member.healthy(4);
     }
@@ -694,9 +677,7 @@ class PathRuleTest {
     assertThat(found()).isEmpty();
   }
 
-  /**
-   * Whatever happens to the connections to m2, the healthy m3 is never blamed.
-   */
+  /** Whatever happens to the connections to m2, the healthy m3 is never blamed. */
   @Property(tries = 300)
   void neverBlamesHealthyPath(
       @ForAll @IntRange(max = 5) int stuck,
@@ -704,14 +685,14 @@ class PathRuleTest {
       @ForAll @IntRange(max = 6) int silent,
       @ForAll boolean dialling) {
     PathRuleTest test = new PathRuleTest();
-    test.seconds(15, Wire::well, Wire::well);
+    test.seconds(15, Wire::healthy, Wire::healthy);
     for (int i = 0; i < 5; i++) {
       boolean hang = i < stuck;
       boolean quiet = i < silent;
       test.seconds(
           1,
           wire -> {
-            wire.well();
+            wire.healthy();
             if (hang) {
               wire.appends.timeouts = 3;
               wire.appends.unanswered(bytes);
@@ -721,7 +702,7 @@ class PathRuleTest {
               stream.state = stream.port == 40_004 && dialling ? State.DIALLING : State.OPEN;
             }
           },
-          Wire::well);
+          Wire::healthy);
     }
 
     assertThat(test.found()).extracting(Suspicion::member).doesNotContain("m3");

@@ -56,7 +56,8 @@ class ClientLoadRuleTest {
     "0.25, 1e3, 55, true",
     "0.09, 30e6, 55, true"
   })
-  void reportsMemberOnlyIfBothBusyAndSlow(double cpus, double sentBytes, long readMillis, boolean found) {
+  void reportsMemberOnlyIfBothBusyAndSlow(
+      double cpus, double sentBytes, long readMillis, boolean found) {
     assertThat(withPeers(reading(cpus, sentBytes, readMillis, 2)))
         .filteredOn(suspicion -> suspicion.cause() == Cause.CLIENT_LOAD)
         .hasSize(found ? 1 : 0);

@@ -52,9 +52,9 @@ class ClockRuleTest {
     assertThat(
             Samples.judge(
                 cluster(
-                    leader().healthy(50).askedEvery(4),
-                    follower("m2").healthy(50).askedEvery(8),
-                    follower("m3").ahead(45 * SECOND).healthy(50).askedEvery(8))))
+                    leader().healthy(50).polledEvery(4),
+                    follower("m2").healthy(50).polledEvery(8),
+                    follower("m3").ahead(45 * SECOND).healthy(50).polledEvery(8))))
         .singleElement()
         .satisfies(one -> assertThat(one.member()).isEqualTo("m3"))
         .satisfies(one -> assertThat(one.cause()).isEqualTo(Cause.CLOCK));

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Checks that late responses count only when another member responded during the same period.
- */
+/** Checks that late responses count only when another member responded during the same period. */
 class CpuRuleTest {
 
   @ParameterizedTest
@@ -41,9 +39,7 @@ class CpuRuleTest {
         .containsExactly("m1");
   }
 
-  /**
-   * Returns a leader whose last 10 of 12 responses were late.
-   */
+  /** Returns a leader whose last 10 of 12 responses were late. */
   private static Samples late() {
     Samples member = leader().healthy(2);
     for (int i = 0; i < 10; i++) {

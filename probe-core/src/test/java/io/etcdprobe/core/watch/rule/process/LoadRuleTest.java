@@ -31,9 +31,7 @@ class LoadRuleTest {
             "600 proposals are pending, 7 failed and 5 requests were slow in the last 20s");
   }
 
-  /**
-   * At 20,000 writes per second, 600 pending proposals wait only 30ms.
-   */
+  /** At 20,000 writes per second, 600 pending proposals wait only 30ms. */
   @ParameterizedTest
   @CsvSource({"20000, false", "1000, true", "0, true"})
   void ratesPendingProposalsByTheirWaitTime(int perSecond, boolean named) {

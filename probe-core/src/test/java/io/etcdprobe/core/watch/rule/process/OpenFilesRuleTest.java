@@ -15,8 +15,7 @@ class OpenFilesRuleTest {
   /** With a limit of 1024, etcd accepts 874 connections, which is only 85% of the limit. */
   @ParameterizedTest
   @CsvSource({"699, 1024,", "700, 1024, WARNING", "874, 1024, CRITICAL", "874, 65536,", "9, NaN,"})
-  void excludesDescriptorsThatEtcdReserves(
-      double open, double limit, @Nullable Severity expected) {
+  void excludesDescriptorsThatEtcdReserves(double open, double limit, @Nullable Severity expected) {
     Samples member =
         Samples.leader()
             .value(EtcdMetric.DESCRIPTORS, open)

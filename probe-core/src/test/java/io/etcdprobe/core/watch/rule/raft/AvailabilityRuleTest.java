@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests the distinction between members that are down, unreachable only from the probe, or never started.
+ * Tests the distinction between members that are down, unreachable only from the probe, or never
+ * started.
  */
 class AvailabilityRuleTest {
 
@@ -32,9 +33,10 @@ class AvailabilityRuleTest {
   void reportsMemberAsUnreachableWhenLeaderSeesItReplicating() {
     Samples leader = writing(Samples.leader(), "m3", 10);
 
-    List<Suspicion> said = judge(leader, Samples.follower("m2").healthy(10), unmet("m3", 10));
+    List<Suspicion> found =
+        judge(leader, Samples.follower("m2").healthy(10), neverResponding("m3", 10));
 
-    assertThat(said)
+    assertThat(found)
         .singleElement()
         .satisfies(only -> {
           assertThat(only.member()).isEqualTo("m3");
@@ -59,8 +61,7 @@ class AvailabilityRuleTest {
    */
   @ParameterizedTest
   @CsvSource({"FORBIDDEN, true", "FORBIDDEN, false", "UNAUTHENTICATED, true"})
-  void doesNotReportMemberDownWhenProbeLacksPermissions(
-      ReadError.Kind refusal, boolean written) {
+  void doesNotReportMemberDownWhenProbeLacksPermissions(ReadError.Kind refusal, boolean written) {
     Samples leader = Samples.leader().byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("m3", 1.0));
     for (int i = 0; i < 10; i++) {
       long index = written ? 10_000 + i : 10_000;
@@ -91,13 +92,13 @@ class AvailabilityRuleTest {
 
   @Test
   void suggestsCheckingProbesNetworkWhenNoMemberResponds() {
-    List<Suspicion> said =
+    List<Suspicion> found =
         judge(
             Samples.leader().healthy(10).silent(ReadError.Kind.REFUSED, 5),
             Samples.follower("m2").healthy(10).silent(ReadError.Kind.REFUSED, 5));
 
-    assertThat(said).hasSize(2);
-    assertThat(said)
+    assertThat(found).hasSize(2);
+    assertThat(found)
         .allSatisfy(each ->
             assertThat(each.text())
                 .endsWith("no other member responds, so check this machine's network too"));
@@ -110,10 +111,11 @@ class AvailabilityRuleTest {
       leader.committed(10_000 + i).match("m3", Math.min(10_002, 10_000 + i)).healthy(1);
     }
 
-    List<Suspicion> said = judge(leader, Samples.follower("m2").healthy(10), unmet("m3", 10));
+    List<Suspicion> found =
+        judge(leader, Samples.follower("m2").healthy(10), neverResponding("m3", 10));
 
-    assertThat(said).extracting(Suspicion::cause).containsExactly(Cause.MEMBER_DOWN);
-    assertThat(said.getFirst().text()).contains("2 of 3 members are available (quorum is 2)");
+    assertThat(found).extracting(Suspicion::cause).containsExactly(Cause.MEMBER_DOWN);
+    assertThat(found.getFirst().text()).contains("2 of 3 members are available (quorum is 2)");
   }
 
   @Test
@@ -132,7 +134,9 @@ class AvailabilityRuleTest {
   void warnsAboutUnreachableMemberWhoseStateIsUnknown() {
     assertThat(
             judge(
-                Samples.leader().healthy(10), Samples.follower("m2").healthy(10), unmet("m3", 10)))
+                Samples.leader().healthy(10),
+                Samples.follower("m2").healthy(10),
+                neverResponding("m3", 10)))
         .singleElement()
         .satisfies(only -> {
           assertThat(only.cause()).isEqualTo(Cause.NOT_REACHABLE);
@@ -149,7 +153,7 @@ class AvailabilityRuleTest {
             .healthy(10);
     Samples leader = Samples.leader().silent(ReadError.Kind.REFUSED, 10);
 
-    assertThat(judge(follower, leader, unmet("m3", 10)))
+    assertThat(judge(follower, leader, neverResponding("m3", 10)))
         .extracting(Suspicion::member, Suspicion::cause)
         .containsExactlyInAnyOrder(
             org.assertj.core.groups.Tuple.tuple("m1", Cause.NOT_REACHABLE),
@@ -160,7 +164,7 @@ class AvailabilityRuleTest {
   void reportsUnreachableMembersAsDownWhenNothingCommits() {
     Samples leader = writing(Samples.leader(), "m3", 5).silent(ReadError.Kind.REFUSED, 5);
 
-    assertThat(judge(leader, unmet("m2", 10), unmet("m3", 10)))
+    assertThat(judge(leader, neverResponding("m2", 10), neverResponding("m3", 10)))
         .extracting(Suspicion::cause)
         .contains(Cause.MEMBER_DOWN)
         .doesNotContain(Cause.NOT_REACHABLE);
@@ -172,10 +176,10 @@ class AvailabilityRuleTest {
       names = {"OTHER", "TLS", "NOT_ETCD", "FORBIDDEN", "UNAUTHENTICATED", "GARBAGE"})
   void neverBlamesMemberForProbeConfigurationErrors(ReadError.Kind kind) {
     assertThat(judge(Samples.leader().healthy(10), Samples.follower("m2").silent(kind, 10)))
-        .filteredOn(said -> said.member().equals("m2"))
-        .allSatisfy(said -> {
-          assertThat(said.cause()).isEqualTo(Cause.NOT_REACHABLE);
-          assertThat(said.severity()).isEqualTo(Severity.INFO);
+        .filteredOn(found -> found.member().equals("m2"))
+        .allSatisfy(found -> {
+          assertThat(found.cause()).isEqualTo(Cause.NOT_REACHABLE);
+          assertThat(found.severity()).isEqualTo(Severity.INFO);
         });
   }
 
@@ -199,9 +203,9 @@ class AvailabilityRuleTest {
 
   @Test
   void warnsThatNeverStartedVoterLeavesNoMemberToSpare() {
-    List<Suspicion> said = judgeListed(false, 4 * SECOND);
+    List<Suspicion> found = judgeListed(false, 4 * SECOND);
 
-    assertThat(said)
+    assertThat(found)
         .singleElement()
         .satisfies(only -> {
           assertThat(only.member()).isEqualTo("10.0.0.4:2380");
@@ -231,14 +235,14 @@ class AvailabilityRuleTest {
     Samples leader =
         Samples.leader().byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("m2", 1.0, "m3", 0.0)).healthy(10);
 
-    List<Suspicion> said =
+    List<Suspicion> found =
         Samples.judge(
             with(
                 new Membership(3, 0, true, List.of(unwatched), List.of()),
                 leader,
                 Samples.follower("m2").healthy(10)));
 
-    assertThat(said)
+    assertThat(found)
         .singleElement()
         .satisfies(only -> {
           assertThat(only.member()).isEqualTo("m3");
@@ -255,9 +259,9 @@ class AvailabilityRuleTest {
         with(new Membership(2, 0, false, List.of(), List.of()), Samples.leader().healthy(10), lost);
 
     assertThat(Samples.judge(window))
-        .filteredOn(said -> said.cause() == Cause.MEMBER_DOWN)
+        .filteredOn(found -> found.cause() == Cause.MEMBER_DOWN)
         .singleElement()
-        .satisfies(said -> assertThat(said.text()).contains("cluster size unknown"));
+        .satisfies(found -> assertThat(found.text()).contains("cluster size unknown"));
     assertThat(Samples.judge(window)).extracting(Suspicion::member).doesNotContain(Finding.CLUSTER);
   }
 
@@ -278,16 +282,14 @@ class AvailabilityRuleTest {
   }
 
   private static ClusterWindow with(Membership membership, Samples... members) {
-    return Samples.enrolled(Samples.cluster(members), membership);
+    return Samples.withMembership(Samples.cluster(members), membership);
   }
 
   private static List<Suspicion> judge(Samples... members) {
     return Samples.judge(Samples.cluster(members));
   }
 
-  /**
-   * Makes the leader commit one entry per second, which the follower replicates immediately.
-   */
+  /** Makes the leader commit one entry per second, which the follower replicates immediately. */
   private static Samples writing(Samples leader, String follower, int seconds) {
     for (int i = 0; i < seconds; i++) {
       leader.committed(10_000 + i).match(follower, 10_000 + i).healthy(1);
@@ -295,10 +297,8 @@ class AvailabilityRuleTest {
     return leader;
   }
 
-  /**
-   * Returns a member that has never responded.
-   */
-  private static Samples unmet(String name, int seconds) {
+  /** Returns a member that has never responded. */
+  private static Samples neverResponding(String name, int seconds) {
     return Samples.follower(name).silent(ReadError.Kind.REFUSED, seconds);
   }
 }

@@ -93,7 +93,7 @@ class CommitRuleTest {
 
   @Test
   void doesNotJudgeTheClusterByOneWatchedFollower() {
-    assertThat(severities(Samples.enrolled(Samples.cluster(m2.hanging(8)), Membership.of(3))))
+    assertThat(severities(Samples.withMembership(Samples.cluster(m2.hanging(8)), Membership.of(3))))
         .isEmpty();
   }
 

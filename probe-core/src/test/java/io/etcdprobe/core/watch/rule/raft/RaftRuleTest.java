@@ -22,14 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the Raft rule, especially on busy, large or restarting clusters that have no fault.
- */
+/** Tests the Raft rule, especially on busy, large or restarting clusters that have no fault. */
 class RaftRuleTest {
 
-  /**
-   * Each restart can move the leadership, in the worst case to the member that restarts next.
-   */
+  /** Each restart can move the leadership, in the worst case to the member that restarts next. */
   @ParameterizedTest
   @CsvSource({"5, 5, false", "5, 6, true", "0, 4, true", "0, 3, false"})
   void allowsOneLeaderChangePerRestart(int restarted, int changes, boolean named) {
@@ -64,9 +60,7 @@ class RaftRuleTest {
         .isEqualTo(flapping ? List.of(Cause.LEADER_FLAPPING) : List.of());
   }
 
-  /**
-   * The leader keeps its role for one election timeout, and its requests hang during that time.
-   */
+  /** The leader keeps its role for one election timeout, and its requests hang during that time. */
   @Test
   void doesNotReportStuckLoopOnLeaderThatLostItsFollowers() {
     Samples left = leader().healthy(20).hanging(4);
@@ -80,9 +74,7 @@ class RaftRuleTest {
         .containsExactly(Cause.MEMBER_DOWN, Cause.MEMBER_DOWN, Cause.WRITES_STALLED);
   }
 
-  /**
-   * At 20,000 writes per second, 1,600 entries are in flight to a member that is 80ms away.
-   */
+  /** At 20,000 writes per second, 1,600 entries are in flight to a member that is 80ms away. */
   @ParameterizedTest
   @CsvSource({"1600, false", "40000, true"})
   void doesNotReportLagForEntriesInFlight(int behind, boolean late) {
@@ -97,9 +89,7 @@ class RaftRuleTest {
         .isEqualTo(late ? List.of(Cause.FOLLOWER_LAGGING) : List.of());
   }
 
-  /**
-   * The WAL is on a separate disk, and the database disk hangs.
-   */
+  /** The WAL is on a separate disk, and the database disk hangs. */
   @ParameterizedTest
   @CsvSource({"2, NONE", "5, CRITICAL", "8, CRITICAL"})
   void reportsLeaderThatAppliesNothing(int seconds, String severity) {
@@ -140,9 +130,7 @@ class RaftRuleTest {
     };
   }
 
-  /**
-   * On k3s without --metrics-endpoints, hanging reads are the only sign of a hanging disk.
-   */
+  /** On k3s without --metrics-endpoints, hanging reads are the only sign of a hanging disk. */
   @Test
   void reportsFollowerWithHangingReadsAndNoDiskMetrics() {
     Samples hangs = follower("m2").healthy(20).hanging(8).withoutMetrics("gRPC alone");

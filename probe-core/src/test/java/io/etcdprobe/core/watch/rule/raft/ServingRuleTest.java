@@ -18,9 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests voters that are not serving yet, and how many more members the cluster can lose.
- */
+/** Tests voters that are not serving yet, and how many more members the cluster can lose. */
 class ServingRuleTest {
 
   private static final MemberInfo NAMELESS =
@@ -40,7 +38,7 @@ class ServingRuleTest {
 
   private static List<Suspicion> notServing(ClusterWindow cluster) {
     return Samples.judge(cluster).stream()
-        .filter(said -> said.cause() == Cause.NOT_SERVING)
+        .filter(found -> found.cause() == Cause.NOT_SERVING)
         .toList();
   }
 
@@ -71,9 +69,7 @@ class ServingRuleTest {
     assertThat(Facts.of(cluster).quorum().margin()).isEqualTo(1);
   }
 
-  /**
-   * A starting member's port is open while it reads its data, but the member is not paused.
-   */
+  /** A starting member's port is open while it reads its data, but the member is not paused. */
   @Test
   void doesNotMistakeStartingMemberForHangingMember() {
     Samples starts =
@@ -90,9 +86,7 @@ class ServingRuleTest {
         });
   }
 
-  /**
-   * A leader that still has all missing entries sends them instead of a snapshot.
-   */
+  /** A leader that still has all missing entries sends them instead of a snapshot. */
   @Test
   void doesNotReportPauseOfMemberThatIsCatchingUp() {
     Samples leader = Samples.leader();
@@ -113,9 +107,7 @@ class ServingRuleTest {
         .doesNotContain(Cause.NOT_SERVING);
   }
 
-  /**
-   * The member list has a member's name only after the member has published it.
-   */
+  /** The member list has a member's name only after the member has published it. */
   @Test
   void doesNotAdviseRemovingRunningMemberWithoutAName() {
     Membership membership =
@@ -124,7 +116,7 @@ class ServingRuleTest {
     Samples leader =
         Samples.leader().byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("4d", 1.0)).healthy(12);
     ClusterWindow cluster =
-        Samples.enrolled(Samples.cluster(leader, follower("m2"), follower("m3")), membership);
+        Samples.withMembership(Samples.cluster(leader, follower("m2"), follower("m3")), membership);
 
     assertThat(Samples.judge(cluster))
         .singleElement()
@@ -136,9 +128,7 @@ class ServingRuleTest {
         });
   }
 
-  /**
-   * The probe cannot poll a member without client URLs, but its peers can still reach it.
-   */
+  /** The probe cannot poll a member without client URLs, but its peers can still reach it. */
   @Test
   void doesNotReportMemberDownWhileItReceivesSnapshotWithoutClientUrl() {
     MemberInfo unwatched = new MemberInfo("m3", "m3", List.of(), List.of(), false);
@@ -147,7 +137,7 @@ class ServingRuleTest {
       leader.committed(10_000 + i).match("m3", 0).healthy(1);
     }
     ClusterWindow cluster =
-        Samples.enrolled(
+        Samples.withMembership(
             Samples.cluster(leader, follower("m2")),
             new Membership(3, 0, true, List.of(unwatched), List.of()));
 
@@ -169,7 +159,8 @@ class ServingRuleTest {
   }
 
   /**
-   * A two-member cluster cannot lose a member even when it is healthy. That follows from its size and is not a fault.
+   * A two-member cluster cannot lose a member even when it is healthy. That follows from its size
+   * and is not a fault.
    */
   @Test
   void findsNothingInHealthyTwoMemberCluster() {

@@ -85,7 +85,7 @@ class CertificateRuleTest {
 
     WatchReport report = ClusterReport.of(readings, evaluation, evaluation.findings(), null);
 
-    assertThat(report.answering()).isZero();
+    assertThat(report.respondingCount()).isZero();
     assertThat(report.status()).isEqualTo(WatchStatus.CRITICAL);
   }
 

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Builds the response to {@code /metrics} in the same way as the Prometheus client libraries. The request headers select the text or OpenMetrics format and gzip compression. The query {@code ?name[]=...} limits the response to the named metrics or series.
+ * Builds the response to {@code /metrics} in the same way as the Prometheus client libraries. The
+ * request headers select the text or OpenMetrics format and gzip compression. The query {@code
+ * ?name[]=...} limits the response to the named metrics or series.
  */
-record MetricsAnswer(CollectorRegistry registry) {
+record MetricsResponder(CollectorRegistry registry) {
 
-  /**
-   * The initial buffer size. The metrics for three members take about 22,000 characters.
-   */
+  /** The initial buffer size. The metrics for three members take about 22,000 characters. */
   private static final int USUAL_CHARACTERS = 1 << 15;
 
   WebResponse to(URI request, Headers headers) throws IOException {
@@ -39,8 +39,8 @@ record MetricsAnswer(CollectorRegistry registry) {
             : registry.filteredMetricFamilySamples(
                 new SampleNameFilter.Builder().nameMustBeEqualTo(names).build()));
     byte[] body = text.toString().getBytes(StandardCharsets.UTF_8);
-    WebResponse answer = WebResponse.of(200, type, compressed ? gzip(body) : body);
-    return compressed ? answer.with("Content-Encoding", "gzip") : answer;
+    WebResponse response = WebResponse.of(200, type, compressed ? gzip(body) : body);
+    return compressed ? response.with("Content-Encoding", "gzip") : response;
   }
 
   private static byte[] gzip(byte[] body) throws IOException {

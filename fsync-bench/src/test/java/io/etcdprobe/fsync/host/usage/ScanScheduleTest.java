@@ -7,26 +7,25 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how often the usage of all processes is scanned.
- */
-class ReadingPaceTest {
+/** Tests how often the usage of all processes is scanned. */
+class ScanScheduleTest {
 
   private static final long SECOND = 1_000_000_000L;
   private static final long READING = 5_000_000;
 
-  private final ReadingPace pace = new ReadingPace();
+  private final ScanSchedule schedule = new ScanSchedule();
   private int readings;
 
   /**
-   * Simulates a disk whose load cycles through the given rates in MB/s, and returns the number of scans.
+   * Simulates a disk whose load cycles through the given rates in MB/s, and returns the number of
+   * scans.
    */
   private int readings(int from, int until, int... megabytes) {
     int before = readings;
     for (int second = from; second < until; second++) {
       long bytes = 1_000_000L * megabytes[second / 5 % megabytes.length];
-      if (pace.due(second * SECOND, false, new Amounts(bytes, 0, SECOND / 2, 0), 0)) {
-        pace.read(second * SECOND, READING);
+      if (schedule.due(second * SECOND, false, new Amounts(bytes, 0, SECOND / 2, 0), 0)) {
+        schedule.read(second * SECOND, READING);
         readings++;
       }
     }
@@ -51,8 +50,8 @@ class ReadingPaceTest {
   void limitsScanCostWhenDiskLoadRisesRepeatedly() {
     for (int second = 0; second < 3600; second++) {
       long bytes = second % 40 < 5 ? 60_000_000 : 0;
-      if (pace.due(second * SECOND, false, new Amounts(bytes, 0, SECOND / 2, 0), 0)) {
-        pace.read(second * SECOND, READING);
+      if (schedule.due(second * SECOND, false, new Amounts(bytes, 0, SECOND / 2, 0), 0)) {
+        schedule.read(second * SECOND, READING);
         readings++;
       }
     }
@@ -61,11 +60,12 @@ class ReadingPaceTest {
   }
 
   /**
-   * Neither steady writes nor a rise in CPU load may prevent the immediate scan when a disk job starts.
+   * Neither steady writes nor a rise in CPU load may prevent the immediate scan when a disk job
+   * starts.
    */
   @Test
   void scansImmediatelyWhenDiskJobStartsOnBusyMachine() {
-    ReadingPace costly = new ReadingPace();
+    ScanSchedule costly = new ScanSchedule();
     List<Integer> read = new ArrayList<>();
     for (int second = 0; second < 14; second++) {
       Amounts used =

@@ -2,22 +2,18 @@ package io.etcdprobe.examples.path;
 
 import java.util.List;
 
-/**
- * Lists the network fault scenarios for the preflight tests.
- */
-final class Plays {
+/** Lists the network fault scenarios for the preflight tests. */
+final class PathScenarios {
 
   private static final String TO_A = "ip daddr 10.99.1.2 ";
   private static final String TO_B = "ip daddr 10.99.2.2 ";
   private static final String BIG = "meta length > 1400 drop";
-  private static final String SOME = "numgen random mod 100 < 5 drop";
+  private static final String DROP_FIVE_PERCENT = "numgen random mod 100 < 5 drop";
 
-  private Plays() {}
+  private PathScenarios() {}
 
-  /**
-   * Returns one scenario for each kind of fault.
-   */
-  static List<Play> few() {
+  /** Returns one scenario for each kind of fault. */
+  static List<PathScenario> few() {
     List<String> kinds =
         List.of(
             "healthy by IPv6",
@@ -28,53 +24,53 @@ final class Plays {
             "nothing listens on b",
             "a link of 80 Mbit/s to b",
             "an overlay whose MTU is the underlay's");
-    return all().stream().filter(play -> kinds.contains(play.name)).toList();
+    return all().stream().filter(scenario -> kinds.contains(scenario.name)).toList();
   }
 
-  static List<Play> all() {
+  static List<PathScenario> all() {
     return List.of(
-        Play.of("healthy"),
-        Play.of("healthy by IPv6").members("a=fd99:1::2,b=[fd99:2::2]"),
-        hole("large packets to b vanish", TO_B, "a to b"),
-        hole("large packets to a vanish", TO_A, "b to a"),
-        hole("large packets vanish both ways", "", "a to b", "b to a"),
-        Play.of("large packets to b vanish by IPv6")
+        PathScenario.of("healthy"),
+        PathScenario.of("healthy by IPv6").members("a=fd99:1::2,b=[fd99:2::2]"),
+        blackHole("large packets to b vanish", TO_B, "a to b"),
+        blackHole("large packets to a vanish", TO_A, "b to a"),
+        blackHole("large packets vanish both ways", "", "a to b", "b to a"),
+        PathScenario.of("large packets to b vanish by IPv6")
             .members("a=fd99:1::2,b=fd99:2::2")
             .rule("ip6 daddr fd99:2::2 " + BIG)
             .expect("a", "b", "mtu", "critical", "a to b: packets over 1400 bytes are dropped")
             .expect("b", "a", "mtu", "critical", "a to b: packets over 1400 bytes are dropped")
             .touching("stream", "bandwidth"),
-        Play.of("a narrower link to b, and the router says so")
+        PathScenario.of("a narrower link to b, and the router says so")
             .router("ip link set tob mtu 1400")
             .host("b", "ip link set eth0 mtu 1400")
             .expect(
                 "a", "b", "mtu", "warning", "a to b: the interface MTU is 1500, the path MTU 1400")
             .expect(
                 "b", "a", "mtu", "warning", "a to b: the interface MTU is 1500, the path MTU 1400"),
-        Play.of("random loss to b")
-            .rule(TO_B + SOME)
+        PathScenario.of("random loss to b")
+            .rule(TO_B + DROP_FIVE_PERCENT)
             .expect("a", "b", "loss", "critical", "a to b: [1-9]\\d* of .*b to a: 0 of")
             .expect("b", "a", "loss", "critical", "b to a: 0 of .*a to b: [1-9]\\d* of")
             .touching("stream", "bandwidth", "burst"),
-        Play.of("random loss to a")
-            .rule(TO_A + SOME)
+        PathScenario.of("random loss to a")
+            .rule(TO_A + DROP_FIVE_PERCENT)
             .expect("a", "b", "loss", "critical", "a to b: 0 of .*b to a: [1-9]\\d* of")
             .expect("b", "a", "loss", "critical", "b to a: [1-9]\\d* of .*a to b: 0 of")
             .touching("stream", "bandwidth", "burst"),
-        Play.of("random loss both ways")
-            .rule(SOME)
+        PathScenario.of("random loss both ways")
+            .rule(DROP_FIVE_PERCENT)
             .expect("a", "b", "loss", "critical", "a to b: [1-9]\\d* of .*b to a: [1-9]\\d* of")
             .expect("b", "a", "loss", "critical", "b to a: [1-9]\\d* of .*a to b: [1-9]\\d* of")
             .touching("stream", "bandwidth", "burst"),
         outages("outages to b", TO_B, "a to b"),
         outages("outages to a", TO_A, "b to a"),
-        Play.of("a firewall drops datagrams")
+        PathScenario.of("a firewall drops datagrams")
             .rule("meta l4proto udp drop")
             .expect("a", "b", "loss", "unknown", "no UDP packet got a response")
             .expect("b", "a", "loss", "unknown", "no UDP packet got a response")
             .expect("a", "b", "mtu", "unknown", "TCP gets through")
             .expect("a", "b", "rtt", "unknown|ok", "over TCP: p50"),
-        Play.of("a firewall refuses the client port of b")
+        PathScenario.of("a firewall refuses the client port of b")
             .rule(TO_B + "tcp dport 2379 reject with tcp reset")
             .expect(
                 "a",
@@ -82,25 +78,25 @@ final class Plays {
                 "ports",
                 "critical",
                 "^port 2379: nothing listens there, or a firewall refuses$"),
-        Play.of("a firewall drops connections to the peer port of b")
+        PathScenario.of("a firewall drops connections to the peer port of b")
             .rule(TO_B + "tcp dport 2380 drop")
             .expect("a", "b", "ports", "critical", "^port 2380: no connection within 5s")
             .touching("integrity"),
-        Play.of("nothing listens on b")
+        PathScenario.of("nothing listens on b")
             .expect("a", "b", "probe", "unknown", "responds on b: .*nothing listens there")
             .expect("b", "a", "probe", "unknown", "responds on b: .*nothing listens there"),
-        Play.of("another token on b")
+        PathScenario.of("another token on b")
             .expect("a", "b", "probe", "unknown", "responds on b: .*has another token")
             .expect("b", "a", "probe", "unknown", "responds on b: .*has another token"),
-        Play.of("a name without an address")
+        PathScenario.of("a name without an address")
             .members("a=10.99.1.2,b=no-such-host.invalid")
             .expect("a", "b", "names", "critical", "no address for the name no-such-host.invalid")
             .expect("b", "a", "probe", "unknown", "no address for the name"),
-        Play.of("a link of 80 Mbit/s to b")
+        PathScenario.of("a link of 80 Mbit/s to b")
             .router("tc qdisc add dev tob root tbf rate 80mbit burst 64k latency 50ms")
             .expect("a", "b", "bandwidth", "critical", "^[89]\\.?\\d* MB/s out")
             .expect("b", "a", "bandwidth", "critical", "[89]\\.?\\d* MB/s back"),
-        Play.of("a link of 400 Mbit/s to a")
+        PathScenario.of("a link of 400 Mbit/s to a")
             .alone()
             .router("tc qdisc add dev toa root tbf rate 400mbit burst 256k latency 50ms")
             .expect("a", "b", "bandwidth", "warning", "out, [34]\\d(\\.\\d)? MB/s back")
@@ -125,29 +121,36 @@ final class Plays {
             .touching("stream", "bandwidth"));
   }
 
-  private static Play hole(String name, String to, String... ways) {
-    Play play = Play.of(name).rule(to + BIG).touching("stream", "bandwidth");
-    for (String way : ways) {
-      String reason = way + ": packets over 1400 bytes are dropped \\(interface MTU 1500\\), and a";
-      play.expect("a", "b", "mtu", "critical", reason).expect("b", "a", "mtu", "critical", reason);
+  private static PathScenario blackHole(String name, String to, String... directions) {
+    PathScenario scenario = PathScenario.of(name).rule(to + BIG).touching("stream", "bandwidth");
+    for (String direction : directions) {
+      String reason =
+          direction + ": packets over 1400 bytes are dropped \\(interface MTU 1500\\), and a";
+      scenario
+          .expect("a", "b", "mtu", "critical", reason)
+          .expect("b", "a", "mtu", "critical", reason);
     }
-    return play;
+    return scenario;
   }
 
-  private static Play outages(String name, String to, String way) {
-    return Play.of(name)
+  private static PathScenario outages(String name, String to, String direction) {
+    return PathScenario.of(name)
         .flapping(to + "drop")
         .options("--duration=6s")
-        .expect("a", "b", "burst", "critical", way + ": all packets were lost for [6-9]\\d\\dms")
-        .expect("b", "a", "burst", "critical", way + ": all packets were lost for [6-9]\\d\\dms")
+        .expect(
+            "a", "b", "burst", "critical", direction + ": all packets were lost for [6-9]\\d\\dms")
+        .expect(
+            "b", "a", "burst", "critical", direction + ": all packets were lost for [6-9]\\d\\dms")
         .touching("loss", "stream", "bandwidth", "mtu", "ports");
   }
 
   /**
-   * Returns a scenario in which b's link passes through the test relay, which adds delay and jitter.
+   * Returns a scenario in which b's link passes through the test relay, which adds delay and
+   * jitter.
    */
-  private static Play relay(String name, int delay, int jitter, String status, String reason) {
-    return Play.of(name)
+  private static PathScenario relay(
+      String name, int delay, int jitter, String status, String reason) {
+    return PathScenario.of(name)
         .router("ip link set tob down; ip link set tob name near")
         .router("ip link add tob type veth peer name far")
         .router(
@@ -159,8 +162,8 @@ final class Plays {
         .touching("bandwidth", "stream");
   }
 
-  private static Play overlay(String name, int mtu) {
-    return Play.of(name)
+  private static PathScenario overlay(String name, int mtu) {
+    return PathScenario.of(name)
         .members("a=10.99.1.2/10.244.0.1,b=10.99.2.2/10.244.0.2")
         .host("a", vxlan(1, 2, mtu))
         .host("b", vxlan(2, 1, mtu));

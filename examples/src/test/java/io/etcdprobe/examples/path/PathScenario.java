@@ -5,10 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * Describes a fault on a network path, and the results that preflight must report for it.
- */
-final class Play {
+/** Describes a fault on a network path, and the results that preflight must report for it. */
+final class PathScenario {
 
   /**
    * The expected result of one check.
@@ -21,9 +19,7 @@ final class Play {
    */
   record Expected(String from, String to, String check, String status, Pattern reason) {
 
-    /**
-     * Returns whether a check in the report has the expected status and reason.
-     */
+    /** Returns whether a check in the report has the expected status and reason. */
     boolean matches(JsonNode result) {
       return List.of(status.split("\\|")).contains(result.at("/status").asText())
           && reason.matcher(result.at("/reason").asText()).find();
@@ -39,75 +35,67 @@ final class Play {
   boolean alone;
   List<String> options = List.of("--duration=4s");
 
-  private Play(String name) {
+  private PathScenario(String name) {
     this.name = name;
   }
 
-  static Play of(String name) {
-    return new Play(name);
+  static PathScenario of(String name) {
+    return new PathScenario(name);
   }
 
-  /**
-   * Adds an nftables rule for the packets that the router forwards.
-   */
-  Play rule(String rule) {
+  /** Adds an nftables rule for the packets that the router forwards. */
+  PathScenario rule(String rule) {
     return router("nft 'add rule inet paths through " + rule + "'");
   }
 
-  /**
-   * Adds a shell command to run on the router.
-   */
-  Play router(String line) {
+  /** Adds a shell command to run on the router. */
+  PathScenario router(String line) {
     lines.add("r " + line);
     return this;
   }
 
-  /**
-   * Adds a shell command to run on a host.
-   */
-  Play host(String name, String line) {
+  /** Adds a shell command to run on a host. */
+  PathScenario host(String name, String line) {
     lines.add(name + " " + line);
     return this;
   }
 
-  /**
-   * Sets an nftables rule that is active for 0.7s out of every 3s.
-   */
-  Play flapping(String rule) {
+  /** Sets an nftables rule that is active for 0.7s out of every 3s. */
+  PathScenario flapping(String rule) {
     flapping = rule;
     return this;
   }
 
   /**
-   * Runs this scenario with no others in parallel, because its check would be inconclusive on a busy host.
+   * Runs this scenario with no others in parallel, because its check would be inconclusive on a
+   * busy host.
    */
-  Play alone() {
+  PathScenario alone() {
     alone = true;
     return this;
   }
 
-  Play members(String text) {
+  PathScenario members(String text) {
     members = text;
     return this;
   }
 
-  Play options(String... words) {
+  PathScenario options(String... words) {
     options = List.of(words);
     return this;
   }
 
   /**
-   * Expects a check to have the given status and reason in the direction from {@code from} to {@code to}.
+   * Expects a check to have the given status and reason in the direction from {@code from} to
+   * {@code to}.
    */
-  Play expect(String from, String to, String check, String status, String reason) {
+  PathScenario expect(String from, String to, String check, String status, String reason) {
     expected.add(new Expected(from, to, check, status, Pattern.compile(reason)));
     return this;
   }
 
-  /**
-   * Allows the given checks to report problems too, as side effects of the fault.
-   */
-  Play touching(String... checks) {
+  /** Allows the given checks to report problems too, as side effects of the fault. */
+  PathScenario touching(String... checks) {
     touched.addAll(List.of(checks));
     return this;
   }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Describes a fault on a network path between members, and the finding that the sidecar next to the leader must report. In rules, commands and expected texts, {@code LEADER}, {@code ONE} and {@code TWO} are placeholders for the leader and the two followers.
+ * Describes a fault on a network path between members, and the finding that the sidecar next to the
+ * leader must report. In rules, commands and expected texts, {@code LEADER}, {@code ONE} and {@code
+ * TWO} are placeholders for the leader and the two followers.
  */
-final class PeerPlay {
+final class PeerScenario {
 
-  /**
-   * The member that a finding names, or the whole cluster.
-   */
+  /** The member that a finding names, or the whole cluster. */
   enum Role {
     LEADER,
     ONE,
@@ -20,15 +20,13 @@ final class PeerPlay {
     CLUSTER
   }
 
-  /**
-   * A finding that is allowed but not required.
-   */
-  record May(Role role, String cause) {}
+  /** A finding that is allowed but not required. */
+  record AllowedFinding(Role role, String cause) {}
 
   final String name;
   final List<String> rules = new ArrayList<>();
   final List<String> before = new ArrayList<>();
-  final List<May> may = new ArrayList<>();
+  final List<AllowedFinding> may = new ArrayList<>();
   Role blamed = Role.ONE;
   Set<String> causes = Set.of();
   String text = "";
@@ -37,31 +35,27 @@ final class PeerPlay {
   boolean slowsDisk;
   boolean replaces;
 
-  private PeerPlay(String name) {
+  private PeerScenario(String name) {
     this.name = name;
   }
 
-  static PeerPlay of(String name) {
-    return new PeerPlay(name);
+  static PeerScenario of(String name) {
+    return new PeerScenario(name);
   }
 
-  /**
-   * Adds an nftables rule for the packets that the router forwards.
-   */
-  PeerPlay rule(String rule) {
+  /** Adds an nftables rule for the packets that the router forwards. */
+  PeerScenario rule(String rule) {
     rules.add(rule);
     return this;
   }
 
-  /**
-   * Adds a shell command that runs on the router before the fault starts.
-   */
-  PeerPlay router(String line) {
+  /** Adds a shell command that runs on the router before the fault starts. */
+  PeerScenario router(String line) {
     before.add(line);
     return this;
   }
 
-  PeerPlay expect(Role role, int seconds, String reason, String... names) {
+  PeerScenario expect(Role role, int seconds, String reason, String... names) {
     blamed = role;
     within = Duration.ofSeconds(seconds);
     text = reason;
@@ -69,30 +63,26 @@ final class PeerPlay {
     return this;
   }
 
-  PeerPlay may(Role role, String... names) {
+  PeerScenario may(Role role, String... names) {
     for (String cause : names) {
-      may.add(new May(role, cause));
+      may.add(new AllowedFinding(role, cause));
     }
     return this;
   }
 
-  PeerPlay lasts(int seconds) {
+  PeerScenario lasts(int seconds) {
     lasts = Duration.ofSeconds(seconds);
     return this;
   }
 
-  /**
-   * Delays each fdatasync of the first follower by 300ms.
-   */
-  PeerPlay slowsDisk() {
+  /** Delays each fdatasync of the first follower by 300ms. */
+  PeerScenario slowsDisk() {
     slowsDisk = true;
     return this;
   }
 
-  /**
-   * Replaces the first follower with a new member that has an empty disk.
-   */
-  PeerPlay replaces() {
+  /** Replaces the first follower with a new member that has an empty disk. */
+  PeerScenario replaces() {
     replaces = true;
     return this;
   }
@@ -100,12 +90,10 @@ final class PeerPlay {
   private static final String BETWEEN = "ip saddr { LEADER, ONE } ip daddr { LEADER, ONE } ";
   private static final String LARGE = "meta length > 1400 drop";
 
-  /**
-   * The finding causes that an election can produce. Some of these faults trigger an election.
-   */
+  /** The finding causes that an election can produce. Some of these faults trigger an election. */
   private static final String[] ELECTIONS = {"leader-flapping", "no-leader", "overload"};
 
-  static List<PeerPlay> all() {
+  static List<PeerScenario> all() {
     return List.of(
         of("healthy"),
         of("large packets to one follower vanish")

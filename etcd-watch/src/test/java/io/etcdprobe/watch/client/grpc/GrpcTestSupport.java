@@ -9,21 +9,17 @@ import java.util.Objects;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/**
- * Provides assertions on request results and other helpers for gRPC tests.
- */
-final class Asked {
+/** Provides assertions on request results and other helpers for gRPC tests. */
+final class GrpcTestSupport {
 
   // Keep references, because java.util.logging forgets the level of an unreferenced logger.
   private static final Logger GRPC = Logger.getLogger("io.grpc");
   private static final Logger NETTY = Logger.getLogger("io.netty");
 
-  /**
-   * A generous timeout for requests that are expected to get a response.
-   */
-  static final Duration PATIENT = Duration.ofSeconds(10);
+  /** A generous timeout for requests that are expected to get a response. */
+  static final Duration LONG_TIMEOUT = Duration.ofSeconds(10);
 
-  private Asked() {}
+  private GrpcTestSupport() {}
 
   static void silenceLoggers() {
     System.setProperty("slf4j.internal.verbosity", "ERROR");
