@@ -146,7 +146,7 @@ final class StopGate {
         });
   }
 
-  /** An action that runs after a provisional yes and produces the final answer. */
+  /** An action that runs after the checks find that the member can be stopped. */
   private interface Step {
     StopAnswer after(StopAnswer yes) throws UsageException, ProbeException, InterruptedException;
   }

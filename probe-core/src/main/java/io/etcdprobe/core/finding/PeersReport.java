@@ -39,7 +39,7 @@ public record PeersReport(@MaybeUnknown String unknown, List<Peer> paths) {
    * @param silentNanos the time since anything was received from the peer, in nanoseconds; null if
    *     nothing was ever received
    * @param silencesOverTwoHeartbeats how often nothing was received for more than two heartbeat
-   *     intervals, sampled every 1 to 2 seconds. It is counted only while one of the two members is
+   *     intervals, sampled every second or two. It is counted only while one of the two members is
    *     the leader, because followers rarely exchange messages
    * @param silencesOverElection how often nothing was received for more than the election timeout,
    *     counted in the same way

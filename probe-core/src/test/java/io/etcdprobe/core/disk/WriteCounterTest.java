@@ -89,7 +89,7 @@ class WriteCounterTest {
   }
 
   @Test
-  void staysUndecidedRightAfterTheRateDrops() {
+  void givesNoIopsVerdictRightAfterTheWriteRateDrops() {
     write(0, 6 * SECOND, 400 * MICRO);
     write(6 * SECOND, 7 * SECOND, 4_000 * MICRO);
 

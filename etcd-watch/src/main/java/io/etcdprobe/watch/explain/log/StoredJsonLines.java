@@ -53,7 +53,7 @@ final class StoredJsonLines {
     void line(byte[] bytes, int length, StoredLine store);
   }
 
-  /** A member and the field that names it, such as {@code "pod_name":"etcd-m1"}. */
+  /** A JSON field that identifies a member, such as {@code "pod_name":"etcd-m1"}. */
   private record Named(SearchText field, StoredLine store) {}
 
   private final Reader reader;
