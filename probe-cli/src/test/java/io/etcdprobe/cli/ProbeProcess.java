@@ -154,7 +154,8 @@ public final class ProbeProcess {
   /** Sends a signal to the Java process, even if it runs under a wrapper such as strace. */
   public void signal(String name) throws IOException, InterruptedException {
     ProcessHandle java = process.descendants().findFirst().orElse(process.toHandle());
-    new ProcessBuilder("kill", "-" + name, Long.toString(java.pid())).start().waitFor();
+    // A minimal Debian has kill only as a shell built-in.
+    new ProcessBuilder("sh", "-c", "kill -" + name + " " + java.pid()).start().waitFor();
   }
 
   /** Returns the standard output written so far. */

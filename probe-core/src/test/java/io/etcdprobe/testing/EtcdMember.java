@@ -313,7 +313,8 @@ public final class EtcdMember implements AutoCloseable {
   }
 
   private void signal(String signal) throws IOException, InterruptedException {
-    Programs.run(new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())));
+    // A minimal Debian has kill only as a shell built-in.
+    Programs.run(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + process.pid()));
   }
 
   /** Runs etcdctl against this member and returns its output. */
