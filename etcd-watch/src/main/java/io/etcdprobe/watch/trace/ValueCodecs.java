@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.watch.member.Buckets;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -247,7 +248,7 @@ final class ValueCodecs {
     @Override
     public Object read(JsonParser in, @Nullable Object previous) throws IOException {
       Codec.expect(in, JsonToken.VALUE_STRING);
-      return in.getText();
+      return OneLine.prose(in.getText());
     }
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Incident.Culprit;
@@ -270,7 +271,7 @@ public record Explanation(
     }
     String names = WordList.of(others.stream().map(UnreadMember::name).toList());
     return Optional.of(
-        (names.isEmpty() ? "" : "Add the logs of " + names + ". ")
+        (names.isEmpty() ? "" : "Add the logs of " + OneLine.prose(names) + ". ")
             + "Logs do not show fsync delays under 1s. Add the metrics of all members.");
   }
 
@@ -281,7 +282,9 @@ public record Explanation(
    */
   private static String connection(String log, ClientLogError client) {
     return client.ofConnection()
-        ? "In %s:%d, %s. %s".formatted(log, client.line(), client.text(), client.advice())
+        ? "In %s:%d, %s. %s"
+            .formatted(
+                OneLine.prose(log), client.line(), OneLine.prose(client.text()), client.advice())
         : "";
   }
 

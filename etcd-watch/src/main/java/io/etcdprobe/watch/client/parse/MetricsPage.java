@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.parse;
 
+import io.etcdprobe.core.common.text.OneLine;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +95,7 @@ public final class MetricsPage {
     for (Held<T> series : all.getOrDefault(family, List.of())) {
       String value = series.labels.get(label);
       if (value != null && wanted.test(series)) {
-        byLabel.merge(value, series.held, sum);
+        byLabel.merge(OneLine.prose(value), series.held, sum);
       }
     }
     return Collections.unmodifiableMap(byLabel);

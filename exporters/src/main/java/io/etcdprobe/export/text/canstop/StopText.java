@@ -52,7 +52,9 @@ public final class StopText {
     }
     for (StopReason note : notes) {
       page.footer(
-          "Note", sentence(note.text()) + (note.advice() == null ? "" : " " + note.advice()));
+          "Note",
+          sentence(OneLine.prose(note.text()))
+              + (note.advice() == null ? "" : " " + note.advice()));
     }
     if (!answer.allowed()) {
       List<String> advice = advice(answer).toList();

@@ -5,6 +5,7 @@ import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.Bound;
@@ -166,7 +167,7 @@ public final class DiskAdvice {
     return Optional.of(
         "Stop %s (pid %s) or move it to another disk. It wrote %s here during the run."
             .formatted(
-                writer.command().replace('`', '?'), writer.pid(), Quantity.bytes(writer.bytes())));
+                OneLine.prose(writer.command()), writer.pid(), Quantity.bytes(writer.bytes())));
   }
 
   private String aboutTheDisk() {

@@ -134,17 +134,9 @@ public final class ExplainText {
         .unseen()
         .ifPresent(advice -> {
           layout.blank();
-          // Backticks mark a command. Only the advice about a client's log contains commands, so it
-          // keeps its backticks. In other advice, a backtick can only come from a name in the
-          // input, so it is replaced.
+
           layout.required(
-              Priority.NEXT_STEP,
-              advice,
-              8,
-              8,
-              explanation.members().isEmpty()
-                  ? (page, text) -> page.footer("Next", text)
-                  : IncidentText.prose("Next", ""));
+              Priority.NEXT_STEP, advice, 8, 8, (page, text) -> page.footer("Next", text));
         });
   }
 

@@ -2,6 +2,7 @@ package io.etcdprobe.export.text.explain;
 
 import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
@@ -184,7 +185,7 @@ record IncidentText(
             .toList();
     return down.containsAll(outage.out())
         ? "Start %s first, to restore the quorum. "
-            .formatted(layout.name(WordList.of(outage.out())))
+            .formatted(OneLine.prose(layout.name(WordList.of(outage.out()))))
         : "";
   }
 
@@ -234,6 +235,6 @@ record IncidentText(
    * backticks, because text in backticks would be formatted as a command.
    */
   static BiConsumer<Page, String> prose(String label, String advice) {
-    return (page, text) -> page.footer(label, text.replace('`', '\'') + advice);
+    return (page, text) -> page.footer(label, OneLine.prose(text) + advice);
   }
 }

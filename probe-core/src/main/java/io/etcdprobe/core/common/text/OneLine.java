@@ -52,23 +52,31 @@ public final class OneLine {
   }
 
   /**
-   * Returns the text as one printable line. The line is truncated so that it is short enough for a
-   * name or a reason inside a message.
+   * Returns the text as one printable line of {@link #prose}. The line is truncated so that it is
+   * short enough for a name or a reason inside a message.
    */
   public static String brief(String text) {
     return cut(text, BRIEF);
   }
 
   /**
-   * Returns the text as one printable line, truncated to the given length.
+   * Returns the text as one printable line of {@link #prose}, truncated to the given length.
    *
    * @param maxCodePoints the maximum number of code points to keep, 1 or more. "..." is appended if
    *     the text was longer
    */
   public static String cut(String text, int maxCodePoints) {
-    String line = of(text);
+    String line = prose(of(text));
     return line.codePointCount(0, line.length()) > maxCodePoints
         ? line.substring(0, line.offsetByCodePoints(0, maxCodePoints)) + "..."
         : line;
+  }
+
+  /**
+   * Returns the text with apostrophes in place of backticks. Backticks mark the commands in advice,
+   * so text from a member, a process or a log must pass through here before it becomes part of it.
+   */
+  public static String prose(String text) {
+    return text.replace('`', '\'');
   }
 }

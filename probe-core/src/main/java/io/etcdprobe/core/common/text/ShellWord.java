@@ -8,10 +8,12 @@ public final class ShellWord {
 
   private ShellWord() {}
 
-  /** Returns the text, in single quotes if needed. Quotes and backticks in it become {@code ?}. */
+  /**
+   * Returns the text, in single quotes if needed. Quotes, backticks and backslashes become {@code
+   * ?}. So does a leading dash, which would turn the word into an option.
+   */
   public static String of(String text) {
-    return PLAIN.matcher(text).matches()
-        ? text
-        : "'" + OneLine.of(text).replaceAll("['`]", "?") + "'";
+    String word = OneLine.of(text).replaceAll("^-|['`\\\\]", "?");
+    return PLAIN.matcher(word).matches() ? word : "'" + word + "'";
   }
 }

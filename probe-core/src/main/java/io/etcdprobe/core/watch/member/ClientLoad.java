@@ -77,7 +77,10 @@ public record ClientLoad(
                 .thenComparingDouble(method -> -method.getValue()))
         .limit(limit)
         .map(method ->
-            LatencyText.significant(method.getValue()) + " " + OneLine.of(method.getKey()) + "/s")
+            LatencyText.significant(method.getValue())
+                + " "
+                + OneLine.brief(method.getKey())
+                + "/s")
         .toList();
   }
 }
