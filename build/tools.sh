@@ -6,9 +6,11 @@ java_homes() {
   env | sed -n 's/^JAVA[^=]*_HOME=//p'
   readlink -f "$(command -v javac)" 2>/dev/null | sed 's,/bin/javac$,,'
   sed -n 's,.*<jdkHome>\(.*\)</jdkHome>.*,\1,p' ~/.m2/toolchains.xml 2>/dev/null || true
-  printf '%s\n' /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /usr/jdk/* /usr/local/java/* /opt/java/* /opt/* \
+  # Nobody chose the JDKs in these places, so skip those that belong to another user.
+  find -L /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /usr/jdk/* /usr/local/java/* /opt/java/* /opt/* \
     ~/.jdks/* ~/.m2/jdks/* ~/.gradle/jdks/* ~/.sdkman/candidates/java/* ~/.jenv/versions/* \
-    ~/.asdf/installs/java/* ~/.local/share/mise/installs/java/*
+    ~/.asdf/installs/java/* ~/.local/share/mise/installs/java/* \
+    -prune \( -user 0 -o -user "$(id -u)" \) ! -perm -002 -print 2>/dev/null || true
 }
 
 # tools CLONE: sets JAVA_HOME and PATH, and sets $jdk to the JDK's path. On failure, it prints the reason and returns 1.

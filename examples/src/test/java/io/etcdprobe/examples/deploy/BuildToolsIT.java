@@ -95,6 +95,18 @@ class BuildToolsIT {
   }
 
   @Test
+  void ignoresAJdkOfAnotherUser() throws Exception {
+    Require.root();
+    Files.createDirectories(directory.resolve(".jdks/ours"));
+    Files.setAttribute(Files.createDirectory(directory.resolve(".jdks/theirs")), "unix:uid", 54321);
+    ProcessBuilder command =
+        command("sh", "-c", ". \"$0/build/tools.sh\"; java_homes", clone.toString());
+    command.environment().put("HOME", directory.toString());
+
+    assertThat(Tool.run(command).output()).contains(".jdks/ours").doesNotContain(".jdks/theirs");
+  }
+
+  @Test
   void rejectsJavaHomeWithoutJava() throws Exception {
     ProcessBuilder command = command("sh", "-c", TOOLS, "verify", clone.toString(), "");
     command.environment().put("JAVA_HOME", "/nowhere/at/all");
