@@ -24,7 +24,7 @@ imagePullSecrets: []
 etcd:
   # The client URL of the member on the node.
   endpoint: ""
-  # etcd's --data-dir. The sidecar does not mount it. It writes to an emptyDir, and checks that this is on the same disk.
+  # etcd's --data-dir. The sidecar writes to an emptyDir, and an init container checks that both are on the same disk.
   dataDir: ""
   # Needed if etcd or its WAL has a disk of its own: a directory on that disk, for a 4 MB file. You create and remove it.
   probeDir: ""

@@ -1,14 +1,11 @@
 {{/* The parts of the sidecar that the DaemonSet, the static pod and the kubeadm patch share. */}}
 
 {{/*
-"true" if an init container checks the node's files. The kubelet's own check of a hostPath leaves no log, and without
-any check the runtime creates a directory in place of a missing key. Only root can reach these files through the node's
-directories, and an init container in etcd's pod could keep etcd from starting.
+"true" if an init container checks that the emptyDir is on etcd's disk. Only root can look into the data directory, and
+an init container in etcd's pod could keep etcd from starting.
 */}}
 {{- define "etcd-probe.checksNode" -}}
-{{- $root := not (include "etcd-probe.podSecurity" . | fromYaml).runAsUser -}}
-{{- $files := not (and .Values.etcd.tls.secretName .Values.etcd.probeDir) -}}
-{{- if and $root $files (ne .Values.mode "kubeadm-patch") }}true{{ end -}}
+{{- if and (not .Values.etcd.probeDir) (ne .Values.mode "kubeadm-patch") }}true{{ end -}}
 {{- end }}
 
 {{/*
@@ -113,18 +110,17 @@ volumeMounts:
 {{- $etcd := include "etcd-probe.etcd" . | fromYaml -}}
 {{- $probeDir := include "etcd-probe.probeDir" . -}}
 {{- $checked := include "etcd-probe.checksNode" . -}}
-{{- $file := $checked | empty | ternary ", type: File" "" -}}
 {{- if $etcd.tls.secretName }}
 - name: etcd-client
   {{ include "etcd-probe.secret" $etcd.tls.secretName }}
 {{- else if $etcd.tls.caFile }}
 # Single files, because their directory also has the CA's key.
 - name: etcd-ca
-  hostPath: {path: {{ $etcd.tls.caFile }}{{ $file }}}
+  hostPath: {path: {{ $etcd.tls.caFile }}, type: File}
 - name: etcd-client-cert
-  hostPath: {path: {{ $etcd.tls.certFile }}{{ $file }}}
+  hostPath: {path: {{ $etcd.tls.certFile }}, type: File}
 - name: etcd-client-key
-  hostPath: {path: {{ $etcd.tls.keyFile }}{{ $file }}}
+  hostPath: {path: {{ $etcd.tls.keyFile }}, type: File}
 {{- end }}
 - name: probe-dir
 {{- if $probeDir }}
@@ -149,8 +145,8 @@ volumeMounts:
 - name: probe-tmp
   emptyDir: {medium: Memory, sizeLimit: 16Mi}
 {{- if $checked }}
-- name: node
-  hostPath: {path: /, type: Directory}
+- name: etcd-data
+  hostPath: {path: {{ $etcd.dataDir }}, type: Directory}
 {{- end }}
 {{- end }}
 
@@ -167,32 +163,27 @@ terminationGracePeriodSeconds: 20
 {{ include "etcd-probe.pod" . }}
 {{- if include "etcd-probe.checksNode" . }}
 initContainers:
-  # Checks etcd's files and disk on the node, and logs what is wrong. Only this container sees the node's file system.
+  # Checks that the test writes go to etcd's disk. Only this container sees the data directory.
   - name: check-node
     {{- include "etcd-probe.image" . | nindent 4 }}
     args:
       - sidecar
       - --check-config
-      - {{ printf "--endpoints=%s" $etcd.endpoint | toYaml }}
-      {{- if and $etcd.tls.caFile (not $etcd.tls.secretName) }}
-      - --cacert=/host{{ $etcd.tls.caFile }}
-      - --cert=/host{{ $etcd.tls.certFile }}
-      - --key=/host{{ $etcd.tls.keyFile }}
-      {{- end }}
-      {{- if not $etcd.probeDir }}
       - --data-volume=/host{{ $etcd.dataDir }}/member
       - --probe-dir=/var/lib/etcd-probe
-      {{- end }}
     resources:
       {{- toYaml .Values.resources | nindent 6 }}
     terminationMessagePolicy: FallbackToLogsOnError
     securityContext:
       {{- include "etcd-probe.confined" . | nindent 6 }}
     volumeMounts:
-      - {name: node, mountPath: /host, readOnly: true}
-      {{- if not $etcd.probeDir }}
+      - name: etcd-data
+        mountPath: /host{{ $etcd.dataDir }}
+        readOnly: true
+        {{- if semverCompare ">=1.31.0-0" .Capabilities.KubeVersion.Version }}
+        recursiveReadOnly: IfPossible
+        {{- end }}
       - {name: probe-dir, mountPath: /var/lib/etcd-probe}
-      {{- end }}
       - {name: probe-tmp, mountPath: /tmp}
 {{- end }}
 containers:

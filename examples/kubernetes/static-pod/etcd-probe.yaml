@@ -20,17 +20,13 @@ spec:
     seccompProfile:
       type: RuntimeDefault
   initContainers:
-    # Checks etcd's files and disk on the node, and logs what is wrong. Only this container sees the node's file system.
+    # Checks that the test writes go to etcd's disk. Only this container sees the data directory.
     - name: check-node
       image: "registry.example.com/etcd-probe:0.1.0"
       imagePullPolicy: IfNotPresent
       args:
         - sidecar
         - --check-config
-        - --endpoints=https://127.0.0.1:2379
-        - --cacert=/host/etc/kubernetes/pki/etcd/ca.crt
-        - --cert=/host/etc/kubernetes/pki/etcd/healthcheck-client.crt
-        - --key=/host/etc/kubernetes/pki/etcd/healthcheck-client.key
         - --data-volume=/host/var/lib/etcd/member
         - --probe-dir=/var/lib/etcd-probe
       resources:
@@ -46,7 +42,10 @@ spec:
         capabilities:
           drop: [ALL]
       volumeMounts:
-        - {name: node, mountPath: /host, readOnly: true}
+        - name: etcd-data
+          mountPath: /host/var/lib/etcd
+          readOnly: true
+          recursiveReadOnly: IfPossible
         - {name: probe-dir, mountPath: /var/lib/etcd-probe}
         - {name: probe-tmp, mountPath: /tmp}
   containers:
@@ -103,11 +102,11 @@ spec:
   volumes:
     # Single files, because their directory also has the CA's key.
     - name: etcd-ca
-      hostPath: {path: /etc/kubernetes/pki/etcd/ca.crt}
+      hostPath: {path: /etc/kubernetes/pki/etcd/ca.crt, type: File}
     - name: etcd-client-cert
-      hostPath: {path: /etc/kubernetes/pki/etcd/healthcheck-client.crt}
+      hostPath: {path: /etc/kubernetes/pki/etcd/healthcheck-client.crt, type: File}
     - name: etcd-client-key
-      hostPath: {path: /etc/kubernetes/pki/etcd/healthcheck-client.key}
+      hostPath: {path: /etc/kubernetes/pki/etcd/healthcheck-client.key, type: File}
     - name: probe-dir
       emptyDir: {}
     - name: cgroups
@@ -116,5 +115,5 @@ spec:
       hostPath: {path: /var/log/containers, type: DirectoryOrCreate}
     - name: probe-tmp
       emptyDir: {medium: Memory, sizeLimit: 16Mi}
-    - name: node
-      hostPath: {path: /, type: Directory}
+    - name: etcd-data
+      hostPath: {path: /var/lib/etcd, type: Directory}

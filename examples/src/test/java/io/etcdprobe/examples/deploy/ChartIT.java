@@ -95,22 +95,18 @@ class ChartIT {
 
   @Concurrent
   @Test
-  void initContainerLogsOneLineWhenKeyOrDataDirectoryIsMissing(@TempDir Path root)
-      throws Exception {
+  void initContainerLogsOneLineWhenDataIsMissing(@TempDir Path root) throws Exception {
     List<String> arguments = prepare("", "initContainers", root);
-    Path key = root.resolve("host/etc/kubernetes/pki/etcd/healthcheck-client.key");
+
     Path member = root.resolve("host/var/lib/etcd/member");
 
     Tool.Result noData = probe(arguments);
     Files.createDirectories(member);
     Tool.Result complete = probe(arguments);
-    Files.delete(key);
-    Tool.Result noKey = probe(arguments);
 
     assertThat(complete.status()).as(complete.output()).isZero();
     assertThat(noData.output()).hasLineCount(1).contains(member + " does not exist");
-    assertThat(noKey.output()).hasLineCount(1).contains(key + " does not exist");
-    assertThat(List.of(noData.status(), noKey.status())).containsOnly(3);
+    assertThat(noData.status()).isEqualTo(3);
   }
 
   @Concurrent

@@ -187,7 +187,7 @@ class KubernetesIT {
         .containsExactlyInAnyOrder(
             "/sys/fs/cgroup",
             "/var/log/containers",
-            "/",
+            server + "/db/etcd",
             server + "/tls/etcd/server-ca.crt",
             server + "/tls/etcd/client.crt",
             server + "/tls/etcd/client.key");
