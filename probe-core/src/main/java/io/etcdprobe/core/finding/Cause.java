@@ -1,6 +1,7 @@
 package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.text.OneLine;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -204,6 +205,12 @@ public enum Cause implements Keyed {
   VERSION_DEFECT(
       "etcd version has a known bug",
       "Update etcd to the latest patch release of its minor version."),
+  /** The member's data and its peers' data belong to different clusters. */
+  OTHER_CLUSTER(
+      "members belong to different clusters",
+      "Ask each member, to see which cluster has your data: `etcdctl endpoint status -w fields`."
+          + " Move the other member's data directory away, add it to that cluster, and start it"
+          + " with the printed settings: `etcdctl member add NAME --peer-urls=URL`"),
   /** The member's clock is wrong. */
   // CLOCK must be the last cause that the watch command reports, so add new causes above it. Only
   // the explain command reports the causes below it.
@@ -261,12 +268,6 @@ public enum Cause implements Keyed {
       "removed from the cluster",
       "To bring % back, move its data directory away, add it again, and start it with the printed"
           + " settings: `etcdctl member add NAME --peer-urls=URL`. Otherwise, stop starting it."),
-  /** The member's data and its peers' data belong to different clusters. */
-  OTHER_CLUSTER(
-      "members belong to different clusters",
-      "Ask each member, to see which cluster has your data: `etcdctl endpoint status -w fields`."
-          + " Move the other member's data directory away, add it to that cluster, and start it"
-          + " with the printed settings: `etcdctl member add NAME --peer-urls=URL`"),
   /** A certificate is rejected on a connection between the member and its peers. */
   CERTIFICATE(
       "certificate rejected",
@@ -401,6 +402,6 @@ public enum Cause implements Keyed {
   /** Returns advice with each {@code %} replaced by a member's name. */
   public static String forMember(String advice, String member) {
     return advice.replace(
-        "%", member.equals(Finding.CLUSTER) ? "each member" : member.replace('`', '?'));
+        "%", member.equals(Finding.CLUSTER) ? "each member" : OneLine.prose(member));
   }
 }

@@ -180,6 +180,7 @@ final class ClusterMembers {
     String cluster = ProxyDetector.cluster(watched);
     for (WatchedMember member : watched) {
       boolean wasForeign = member.foreign();
+      member.alone = ClusterChanges.isAlone(member, cluster, listed(), watched);
       member.unwatched = ProxyDetector.of(member, cluster);
       if (member.foreign() && !wasForeign) {
         leaders.reset();
@@ -209,6 +210,7 @@ final class ClusterMembers {
         if (answer != null
             && !member.foreign()
             && !ProxyDetector.ofProxy(answer)
+            && ClusterChanges.contradicting(answer, listed(), watched()).isEmpty()
             && (!led || member.hadLeader(outcome.endNanos()))) {
           latest = outcome;
         }
@@ -314,9 +316,24 @@ final class ClusterMembers {
     return met.values();
   }
 
-  /** Returns the size and composition of the cluster, as far as they are known. */
-  Membership membership(List<MemberWindow> members, long now) {
-    return tracker.membership(listed(), members, now);
+  /**
+   * Returns the size and composition of the cluster, as far as they are known.
+   *
+   * @param local whether the first endpoint belongs to this node's member, which must stay in its
+   *     cluster
+   */
+  Membership membership(List<MemberWindow> members, boolean local, long now) {
+    List<Membership.Moved> moved = new ArrayList<>();
+    for (WatchedMember member : watched()) {
+      boolean pinned = local && member == first();
+      // A remote member no longer matters once it is both stopped and removed.
+      boolean matters =
+          pinned
+              || member.answers()
+              || listed().stream().anyMatch(info -> Discovery.serves(info, member.endpoint));
+      ClusterChanges.update(member, pinned).filter(move -> matters).ifPresent(moved::add);
+    }
+    return tracker.membership(listed(), members, now).with(moved);
   }
 
   /**

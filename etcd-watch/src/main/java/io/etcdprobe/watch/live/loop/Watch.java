@@ -13,6 +13,7 @@ import io.etcdprobe.core.watch.judge.ClusterReport;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.judge.SettledVerdict;
 import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Inspection;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
@@ -47,6 +48,7 @@ public final class Watch implements AutoCloseable {
   private final SleepClock clock;
   private final WatchOptions options;
   private final boolean alone;
+  private final boolean onNode;
   private final SharedLimits sharedLimits;
   private final PollingPolicy policy;
   private final QuietPeriod quiet;
@@ -98,6 +100,7 @@ public final class Watch implements AutoCloseable {
     this.kubernetes = new KubernetesSampler(clock, NameService.SYSTEM);
     this.timing = options.fallbackTiming();
     this.alone = shared == null;
+    this.onNode = machine != null;
     this.sharedLimits = shared == null ? SharedLimits.none(clock) : shared;
     Duration rounds = options.rounds();
     long roundNanos = rounds == null ? 0 : rounds.toNanos();
@@ -227,6 +230,25 @@ public final class Watch implements AutoCloseable {
    */
   public String localMember() {
     return members.first().displayName();
+  }
+
+  /**
+   * Returns the result of the latest request for the state of the member at the first endpoint, or
+   * null if none has completed.
+   */
+  public @Nullable ReadResult<?> localResult() {
+    WatchedMember first = members.first();
+    return first.raft.answers() ? first.raft.latest() : first.status.latest();
+  }
+
+  /** Returns the ID of the cluster that the local member belongs in, or "" if it is unknown. */
+  public String localCluster() {
+    return members.first().homeCluster;
+  }
+
+  /** Sets {@link #localCluster}. It is a critical finding if the member is in another cluster. */
+  public void expectLocalCluster(String id) {
+    members.first().homeCluster = id;
   }
 
   /**
@@ -412,7 +434,7 @@ public final class Watch implements AutoCloseable {
 
   private ClusterWindow window(long now, Instant wall) {
     List<MemberWindow> windows = members.met().stream().map(member -> window(member, now)).toList();
-    Membership membership = members.membership(windows, now);
+    Membership membership = members.membership(windows, onNode, now);
     List<Alarm> alarms = members.alarms(now);
     KubernetesReadings apiServers =
         kubernetes.update(members.listed(), members.anySource(), quiet.inspecting(now));

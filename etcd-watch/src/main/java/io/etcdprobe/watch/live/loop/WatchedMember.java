@@ -77,6 +77,15 @@ final class WatchedMember {
   /** The member's name in etcd, or an empty string if it is unknown. */
   String name = "";
 
+  /** The ID of the cluster that the member is expected in, or an empty string if it is unknown. */
+  String homeCluster = "";
+
+  /** The member's display name when it was last seen in the watched cluster. */
+  String homeName = "";
+
+  /** Whether the member runs as a cluster of its own. See {@link ClusterChanges}. */
+  boolean alone;
+
   /**
    * The reason why this endpoint is not treated as a member of the cluster, for example because it
    * is a proxy. Null if the endpoint appears to be a member.

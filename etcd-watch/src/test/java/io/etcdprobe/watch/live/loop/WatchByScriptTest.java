@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.core.finding.Cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Finding;
@@ -298,6 +299,39 @@ class WatchByScriptTest {
             assertThat(apart.kind()).isEqualTo(UnwatchedMember.Kind.OTHER_CLUSTER);
           });
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"c, a cluster of its own", "d, came back in cluster d"})
+  void reportsAMemberInAnotherClusterUntilItRejoins(String cluster, String text) {
+    judge(watch, 10);
+    ScriptedMember moved = member("2");
+    moved.cluster = cluster;
+    moved.memberList = moved.memberList.subList(1, 2);
+    judge(watch, 40);
+
+    WatchReport split = watch.judge();
+    assertThat(split.status()).isEqualTo(WatchStatus.CRITICAL);
+    assertThat(split.members()).extracting(MemberReport::name).containsOnly("m1", "m3");
+    assertThat(split.findings().getFirst().member()).isEqualTo("m2");
+    assertThat(split.findings().getFirst().text()).contains(text);
+
+    moved.cluster = "c";
+    moved.memberList = member("1").memberList;
+    judge(watch, 60);
+    assertThat(watch.judge().findings()).isEmpty();
+  }
+
+  @Test
+  void acceptsASurvivorThatContinuesAloneAfterTheOthersAreGone() {
+    judge(watch, 10);
+    member("2").die();
+    member("3").die();
+    member("1").memberList = member("1").memberList.subList(0, 1);
+    judge(watch, 40);
+
+    assertThat(watch.judge().cluster().size()).isOne();
+    assertThat(watch.judge().findings()).noneMatch(found -> found.cause() == Cause.OTHER_CLUSTER);
   }
 
   private void judge(Watch other, int seconds) {

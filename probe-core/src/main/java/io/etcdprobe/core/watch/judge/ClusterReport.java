@@ -195,12 +195,13 @@ public final class ClusterReport {
   private static WatchStatus status(List<Finding> findings, boolean answered, boolean tested) {
     if (!answered) {
       // If no member responds, the findings may come from a failure of the probe's own network.
-      // Only an expired certificate is certain.
-      boolean expired =
+      // Only an expired certificate and a response from another cluster are certain.
+      boolean certain =
           findings.stream()
               .anyMatch(it ->
-                  it.cause() == Cause.CERTIFICATE_EXPIRY && it.severity() == Severity.CRITICAL);
-      return expired ? WatchStatus.CRITICAL : WatchStatus.UNKNOWN;
+                  (it.cause() == Cause.CERTIFICATE_EXPIRY || it.cause() == Cause.OTHER_CLUSTER)
+                      && it.severity() == Severity.CRITICAL);
+      return certain ? WatchStatus.CRITICAL : WatchStatus.UNKNOWN;
     }
     WatchStatus status = WatchStatus.of(findings);
     return status == WatchStatus.OK && !tested ? WatchStatus.UNKNOWN : status;

@@ -176,6 +176,8 @@ final class Impact {
                   + " new writes."
               : "Clients that cache data or watch from a revision keep outdated data and miss new"
                   + " writes.";
+      case OTHER_CLUSTER ->
+          "Clients of " + name + " now read and write the data of another cluster.";
       case VERSION_DEFECT -> "Clients are not affected until the bug is triggered.";
       case CLOCK ->
           "Clients are not affected unless the clock is so far off that certificates or tokens are"
@@ -190,7 +192,6 @@ final class Impact {
           JOIN_FAILED,
           DISK_ERROR,
           MEMBER_REMOVED,
-          OTHER_CLUSTER,
           CERTIFICATE,
           CONFIGURATION,
           DATA_VERSION,

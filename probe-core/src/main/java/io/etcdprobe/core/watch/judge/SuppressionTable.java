@@ -17,6 +17,7 @@ import static io.etcdprobe.core.finding.Cause.NETWORK_SLOW;
 import static io.etcdprobe.core.finding.Cause.NOT_REACHABLE;
 import static io.etcdprobe.core.finding.Cause.NOT_SERVING;
 import static io.etcdprobe.core.finding.Cause.NO_LEADER;
+import static io.etcdprobe.core.finding.Cause.OTHER_CLUSTER;
 import static io.etcdprobe.core.finding.Cause.OVERLOAD;
 import static io.etcdprobe.core.finding.Cause.QUOTA;
 import static io.etcdprobe.core.finding.Cause.RAFT_STUCK;
@@ -105,6 +106,10 @@ public final class SuppressionTable {
               .because("requests and entries wait for a member that is slow or down"),
           row(with(DISK, CPU_STARVED), union(BACKLOG, SOME_SLOW))
               .because("even one short stall delays some requests"),
+          row(
+                  Set.of(OTHER_CLUSTER),
+                  Set.of(MEMBER_DOWN, NOT_REACHABLE, NOT_SERVING, NETWORK_PARTITION))
+              .because("a member that runs in another cluster is missing from this one"),
           row(Set.of(MEMBER_DOWN), Set.of(CPU_STARVED, NOT_SERVING))
               .because("a member that is down does not respond"),
           row(Set.of(MEMBER_DOWN, CPU_STARVED), DISK)

@@ -14,13 +14,15 @@ import java.util.List;
  * @param unwatched the members in the member list that the probe does not watch. Members that have
  *     never started are not included
  * @param neverStarted the members that were added but have never started
+ * @param moved the members that were seen in this cluster, and then in another one
  */
 public record Membership(
     int voters,
     int learners,
     boolean known,
     List<MemberInfo> unwatched,
-    List<NeverStarted> neverStarted) {
+    List<NeverStarted> neverStarted,
+    List<Moved> moved) {
 
   /**
    * A member that was added but has never started. The member list shows it without a name.
@@ -31,7 +33,29 @@ public record Membership(
    */
   public record NeverStarted(MemberInfo member, long seenNanos) {}
 
+  /**
+   * A member that came back in another cluster.
+   *
+   * @param name the member's name before it moved
+   * @param from the ID of its previous cluster
+   * @param to the ID of its new cluster. It equals {@code from} if the member that founded the
+   *     cluster has founded it again, because etcd derives the ID from the initial members
+   * @param split whether the other members are still in the previous cluster
+   */
+  public record Moved(String name, String from, String to, boolean split) {}
+
+  /** Creates a membership in which no member has moved to another cluster. */
+  public Membership(
+      int voters,
+      int learners,
+      boolean known,
+      List<MemberInfo> unwatched,
+      List<NeverStarted> neverStarted) {
+    this(voters, learners, known, unwatched, neverStarted, List.of());
+  }
+
   public Membership {
+    moved = List.copyOf(moved);
     unwatched = List.copyOf(unwatched);
     neverStarted = List.copyOf(neverStarted);
   }
@@ -44,5 +68,10 @@ public record Membership(
   /** Returns the number of voters that form a quorum, or 1 if no voter is known. */
   public int quorum() {
     return voters / 2 + 1;
+  }
+
+  /** Returns a copy with the given moved members. */
+  public Membership with(List<Moved> members) {
+    return new Membership(voters, learners, known, unwatched, neverStarted, members);
   }
 }

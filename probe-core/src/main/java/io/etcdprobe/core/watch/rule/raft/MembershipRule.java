@@ -11,6 +11,7 @@ import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Membership.Moved;
 import io.etcdprobe.core.watch.window.Membership.NeverStarted;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,8 @@ import java.util.List;
  * <p>The member list shows no name for a member until it starts. A member is usually started right
  * after it is added. So it is reported only if its name is still missing several seconds later. If
  * it is connected to a peer, it has started, and {@link ServingRule} reports it instead.
+ *
+ * <p>Also reports a member that has come back in another cluster.
  */
 public final class MembershipRule implements Rule {
 
@@ -36,7 +39,27 @@ public final class MembershipRule implements Rule {
         suspicions.add(suspicion(member, facts));
       }
     }
+    cluster.membership().moved().forEach(moved -> suspicions.add(suspicion(moved, cluster)));
     return suspicions;
+  }
+
+  private static Suspicion suspicion(Moved moved, ClusterWindow cluster) {
+    String replace =
+        "Stop etcd on %s and keep its data directory. Then follow \"Replace a member\" in the"
+            + " runbook.";
+    String restored =
+        "If you restored or recreated the cluster on purpose, restart etcd-probe. Otherwise, stop"
+            + " etcd on %s and check that it uses the right data directory.";
+    return Suspicion.of(moved.name(), Cause.OTHER_CLUSTER, Severity.CRITICAL)
+        .text(
+            moved.from().equals(moved.to())
+                ? "it came back as a cluster of its own, while the other members continue without"
+                    + " it"
+                : "it was in cluster %s, and came back in cluster %s"
+                    .formatted(moved.from(), moved.to()))
+        .evidence("voters", cluster.voters(), "Cluster.MemberList")
+        .advice((moved.split() ? replace : restored).formatted(moved.name()))
+        .asMeasured();
   }
 
   private static Suspicion suspicion(NeverStarted listed, Facts facts) {
