@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * in addition to the thread of {@link PauseWatch}.
  */
 public final class DiskProbe implements AutoCloseable {
+  /** The reason that is reported while the probe is paused. */
+  public static final String PAUSE_REASON =
+      "etcd is not running, so its volume is left free for repairs";
 
   /** If the disk hangs, {@link #start} and {@link #close} wait at most this long. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -109,6 +112,13 @@ public final class DiskProbe implements AutoCloseable {
    */
   public @Nullable ProbeException refusal() {
     return sampling.refusal();
+  }
+
+  /** Pauses or resumes the probe. A paused probe removes its files and keeps its statistics. */
+  public void pause(boolean pause) {
+    if (sampling.pause(pause)) {
+      LockSupport.unpark(thread);
+    }
   }
 
   private void run() {

@@ -68,6 +68,7 @@ final class DiskSampler {
   private volatile long stepSince = TimedWrite.IDLE;
   private volatile String problem = "";
   private volatile boolean closing;
+  private volatile boolean paused;
 
   /**
    * Creates the sampler without starting it.
@@ -130,6 +131,13 @@ final class DiskSampler {
     return closing;
   }
 
+  /** Pauses or resumes the sampling, and returns whether that is a change. */
+  boolean pause(boolean pause) {
+    boolean changed = paused != pause;
+    paused = pause;
+    return changed;
+  }
+
   /**
    * Creates the first file that the disk probe writes to. If that fails, the next call of {@link
    * #turn} tries again.
@@ -169,6 +177,13 @@ final class DiskSampler {
    * woken early.
    */
   void turn() {
+    if (paused) {
+      origins.expectNothing();
+      release(ProbeState.PAUSED, DiskProbe.PAUSE_REASON);
+      wait.accept(LONGEST_INTERVAL.toNanos());
+      schedule.restart(clock.nanoTime());
+      return;
+    }
     origins.expect(schedule.due());
     if (waited(schedule.due() - LEAD_NANOS)) {
       sample();
@@ -345,8 +360,12 @@ final class DiskSampler {
   }
 
   private void giveUp(String why) {
-    setState(ProbeState.FAILED, why);
     problem = why;
+    release(ProbeState.FAILED, why);
+  }
+
+  private void release(ProbeState state, String why) {
+    setState(state, why);
     try {
       step(volume::release);
     } catch (ProbeException

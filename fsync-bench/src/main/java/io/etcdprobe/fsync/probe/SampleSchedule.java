@@ -75,6 +75,15 @@ final class SampleSchedule {
     return due;
   }
 
+  /**
+   * Continues at the full rate after a pause, in the slot after the one that contains {@code now}.
+   */
+  synchronized void restart(long now) {
+    stride = 1;
+    completed = 0;
+    place(slotOf(now) + 1);
+  }
+
   /** Records that the scheduled sample has started. */
   synchronized void begin() {
     last = slot;

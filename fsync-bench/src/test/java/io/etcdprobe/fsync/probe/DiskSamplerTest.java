@@ -128,6 +128,25 @@ class DiskSamplerTest {
   }
 
   @Test
+  void releasesItsFileWhilePausedAndKeepsItsStalls() {
+    sampling.begin();
+    volume.stall(300 * MILLI);
+    turns(1);
+
+    sampling.pause(true);
+    turns(10);
+    assertThat(volume.file()).isNull();
+    assertThat(sampling.report().state()).isEqualTo(ProbeState.PAUSED);
+    assertThat(samples).hasSize(1);
+
+    sampling.pause(false);
+    turns(1);
+    assertThat(sampling.report().state()).isEqualTo(ProbeState.RUNNING);
+    assertThat(sampling.report().lastStalls()).hasSize(1);
+    assertThat(last().startNanos()).as("the pause is no delay").isEqualTo(last().intendedNanos());
+  }
+
+  @Test
   void attributesStallToWritePhaseWhenWriteIsSlow() {
     sampling.begin();
     volume.stallWrite(150 * MILLI);

@@ -10,6 +10,8 @@ public enum ProbeState implements Keyed {
   RUNNING,
   /** The disk is slow or failing, so the probe samples less often to avoid adding load. */
   BACKING_OFF,
+  /** etcd is stopped, so the probe has removed its files and leaves the volume alone. */
+  PAUSED,
   /** The user has disabled the probe. */
   OFF,
   /** The probe cannot write, and retries periodically. */
