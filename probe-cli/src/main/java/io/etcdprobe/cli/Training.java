@@ -8,6 +8,8 @@ import io.etcdprobe.export.server.HttpListener;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,17 +76,20 @@ public final class Training {
     // acceptable, because it is only a small part of the code that the cache needs.
     int status = run("check", "--duration=1s", "--timeout=200ms", "--endpoints=127.0.0.1:1");
     run("top", "--duration=1s", "--timeout=200ms", "--endpoints=127.0.0.1:1");
-    sidecar(work);
+    // The disk probe runs only while something listens at the endpoint.
+    try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
+      sidecar(work, silent.getLocalPort());
+    }
     explain(work);
     return status;
   }
 
-  private static void sidecar(Path work) throws Exception {
+  private static void sidecar(Path work, int port) throws Exception {
     Path config = work.resolve("probe.yaml");
     Files.writeString(
         config,
         """
-        endpoints: [127.0.0.1:1]
+        endpoints: [127.0.0.1:%d]
         timeout: 200ms
         listen: 127.0.0.1:0
         probe:
@@ -92,7 +97,7 @@ public final class Training {
         probe-dir: %s
         events: %s
         """
-            .formatted(work, work.resolve("events.jsonl")));
+            .formatted(port, work, work.resolve("events.jsonl")));
     run("sidecar", "--check-config", "--config=" + config);
     Sidecar.Configuration source = () -> Settings.of(config, Map.of(), Map.of());
     try (Sidecar sidecar = Sidecar.open(source)) {

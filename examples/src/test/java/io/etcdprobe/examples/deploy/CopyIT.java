@@ -78,10 +78,10 @@ class CopyIT {
     return Tool.run(
             "sh",
             "-c",
-            """
-            "$1" sidecar --listen=127.0.0.1:0 --endpoints=http://127.0.0.1:1 --probe-dir="$2" >"$3" 2>&1 &
-            """
-                + Tool.UNTIL_IT_RUNS,
+            Tool.untilItProbes(
+                """
+                "$1" sidecar --listen=127.0.0.1:0 --endpoints=$endpoint --probe-dir="$2" >"$3" 2>&1 &
+                """),
             "sh",
             home.resolve("bin/etcd-probe").toString(),
             probed.toString(),

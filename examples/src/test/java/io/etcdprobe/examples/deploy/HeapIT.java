@@ -2,6 +2,7 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.testing.SilentEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,10 +57,10 @@ class HeapIT {
         Tool.run(
             "sh",
             "-c",
-            """
-            "$1" sidecar --listen=127.0.0.1:0 --endpoints=http://127.0.0.1:1 --probe-dir="$2" >"$3" 2>&1 &
-            """
-                + Tool.UNTIL_IT_RUNS,
+            Tool.untilItProbes(
+                """
+                "$1" sidecar --listen=127.0.0.1:0 --endpoints=$endpoint --probe-dir="$2" >"$3" 2>&1 &
+                """),
             "sh",
             Tool.distribution().resolve("bin/etcd-probe").toString(),
             probed.toString(),
@@ -79,7 +80,7 @@ class HeapIT {
         "--interval=200ms",
         "--peer-interval=200ms",
         "--probe-interval=200ms",
-        "--endpoints=" + unreachableEndpoints(),
+        "--endpoints=" + SilentEndpoint.URL + "," + unreachableEndpoints(),
         "--probe-dir=" + probed);
   }
 

@@ -97,34 +97,34 @@ class ImageIT {
             .map(line -> "(" + line + ")")
             .toList());
     String script =
-        """
-        set -eu
-        steps=$1 archives=$2 root=$3 probed=$4 libraries=$5
-        mount -t tmpfs -o mode=0755 none /opt
-        sh -eu "$steps" "$archives"
-        mount -t tmpfs -o mode=0755 none "$root"
-        mkdir -p "$root%1$s" "$root/proc" "$root/sys" "$root/dev" "$root/tmp" "$root/probe"
-        for library in $libraries; do cp -L --parents "$library" "$root"; done
-        mount --bind "%1$s" "$root%1$s"
-        mount -o remount,bind,ro "$root%1$s"
-        mount -t proc none "$root/proc"
-        mount -t sysfs -o ro none "$root/sys"
-        for device in null random urandom; do
-          touch "$root/dev/$device" && mount --bind "/dev/$device" "$root/dev/$device"
-        done
-        chown 65532:65532 "$probed"
-        mount --bind "$probed" "$root/probe"
-        mount -t tmpfs none /dev/shm
-        mount -o remount,ro "$root"
-        ! touch "$root/opt/etcd-probe-was-here" 2>/dev/null || echo "it is writable"
-        export %4$s JAVA_TOOL_OPTIONS=-XX:+UseG1GC JDK_JAVA_OPTIONS=-javaagent:/no.jar _JAVA_OPTIONS=-Xmx9m
-        setpriv --no-new-privs chroot --userspec=65532:65532 "$root" %2$s --version
-        setpriv --no-new-privs chroot --userspec=65532:65532 "$root" %3$s sidecar \\
-          --listen=127.0.0.1:0 --endpoints=http://127.0.0.1:1 --probe-dir=/probe >/dev/shm/log 2>&1 &
-        set -- - - /dev/shm/log
-        """
-                .formatted(HOME, entryPoint("tool"), entryPoint("sidecar"), environment())
-            + Tool.UNTIL_IT_RUNS;
+        Tool.untilItProbes(
+            """
+            set -eu
+            steps=$1 archives=$2 root=$3 probed=$4 libraries=$5
+            mount -t tmpfs -o mode=0755 none /opt
+            sh -eu "$steps" "$archives"
+            mount -t tmpfs -o mode=0755 none "$root"
+            mkdir -p "$root%1$s" "$root/proc" "$root/sys" "$root/dev" "$root/tmp" "$root/probe"
+            for library in $libraries; do cp -L --parents "$library" "$root"; done
+            mount --bind "%1$s" "$root%1$s"
+            mount -o remount,bind,ro "$root%1$s"
+            mount -t proc none "$root/proc"
+            mount -t sysfs -o ro none "$root/sys"
+            for device in null random urandom; do
+              touch "$root/dev/$device" && mount --bind "/dev/$device" "$root/dev/$device"
+            done
+            chown 65532:65532 "$probed"
+            mount --bind "$probed" "$root/probe"
+            mount -t tmpfs none /dev/shm
+            mount -o remount,ro "$root"
+            ! touch "$root/opt/etcd-probe-was-here" 2>/dev/null || echo "it is writable"
+            export %4$s JAVA_TOOL_OPTIONS=-XX:+UseG1GC JDK_JAVA_OPTIONS=-javaagent:/no.jar _JAVA_OPTIONS=-Xmx9m
+            setpriv --no-new-privs chroot --userspec=65532:65532 "$root" %2$s --version
+            setpriv --no-new-privs chroot --userspec=65532:65532 "$root" %3$s sidecar \\
+              --listen=127.0.0.1:0 --endpoints=$endpoint --probe-dir=/probe >/dev/shm/log 2>&1 &
+            set -- - - /dev/shm/log
+            """
+                .formatted(HOME, entryPoint("tool"), entryPoint("sidecar"), environment()));
 
     Tool.Result result =
         Tool.run(

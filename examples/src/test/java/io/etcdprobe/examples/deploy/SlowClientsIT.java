@@ -5,6 +5,7 @@ import static io.etcdprobe.testing.Waits.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.Require;
+import io.etcdprobe.testing.SilentEndpoint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -84,7 +85,7 @@ class SlowClientsIT {
             "sidecar",
             "--listen=127.0.0.1:" + port,
             "--web-config=" + web,
-            "--endpoints=http://127.0.0.1:1",
+            "--endpoints=" + SilentEndpoint.URL,
             "--probe-dir=" + Files.createDirectory(directory.resolve("probed")))
         .redirectErrorStream(true)
         .redirectOutput(directory.resolve("log").toFile())

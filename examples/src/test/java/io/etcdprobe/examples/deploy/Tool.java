@@ -2,6 +2,7 @@ package io.etcdprobe.examples.deploy;
 
 import io.etcdprobe.examples.lab.cluster.Shell;
 import io.etcdprobe.testing.Require;
+import io.etcdprobe.testing.SilentEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ public final class Tool {
    * with $3 as its log file. This part waits until the log says that the disk probe is running.
    * Then it stops the sidecar and prints the log and the exit status.
    */
-  static final String UNTIL_IT_RUNS =
+  private static final String UNTIL_IT_RUNS =
       """
       pid=$!
       tries=0
@@ -34,6 +35,14 @@ public final class Tool {
   private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
   private Tool() {}
+
+  /**
+   * Completes a script that starts a sidecar in the background. It can pass {@code $endpoint} to
+   * the sidecar, and is followed by {@link #UNTIL_IT_RUNS}.
+   */
+  static String untilItProbes(String script) {
+    return "endpoint=" + SilentEndpoint.URL + "\n" + script + UNTIL_IT_RUNS;
+  }
 
   /**
    * The result of running a program.

@@ -4,6 +4,7 @@ import io.etcdprobe.fsync.host.facts.BindMounts;
 import io.etcdprobe.fsync.host.facts.SmallFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -15,13 +16,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Represents a local process that runs an etcd member: either etcd or {@code k3s server}, which
  * embeds etcd. A container sees the processes of other containers only if it shares the host's PID
  * namespace.
+ *
+ * <p>Anyone can start a process named etcd. {@link #ofNode} says whether it is this node's member.
+ * That is decided when the process is found, before its options or files are read.
  *
  * <p>The methods read {@code /proc}, which may block while the process hangs.
  */
@@ -33,11 +41,18 @@ public final class EtcdProcess {
    */
   private static final int MAX_FILE_BYTES = 256 << 10;
 
-  /** Memory limit for all stored command lines, because any user can start processes named etcd. */
-  private static final int KEPT_BYTES = 2 << 20;
+  /** Maximum length of a command line. Those of kubeadm and OpenShift have less than 2 kB. */
+  private static final int MAX_COMMAND_LINE_BYTES = 32 << 10;
 
-  /** Memory overhead of a string, excluding its characters. */
-  private static final int STRING_BYTES = 48;
+  private static final int MAX_ADDRESSES = 16;
+
+  /**
+   * Matches the cgroup of a system unit for etcd. The pattern covers the whole line, because users
+   * can choose the names below their own cgroups.
+   */
+  private static final Pattern UNIT =
+      Pattern.compile(
+          "(?md)^\\d+:[^:\\n]*:/system\\.slice/(?:[\\w.-]+\\.slice/)?([\\w@.-]*etcd[\\w@.-]*)\\.service$");
 
   /** Maximum number of words in a command line. etcd has fewer options and values than this. */
   private static final int MAX_WORDS = 1000;
@@ -56,39 +71,52 @@ public final class EtcdProcess {
   private static final Pattern LOCAL_ROUTE = Pattern.compile("-- ([0-9.]+)\n +/32 host LOCAL");
 
   private final Path procDirectory;
-  private final List<String> commandLine;
+  private final ProcessOwner owner;
+  private final boolean ofNode;
+  private volatile @Nullable List<String> commandLine;
 
-  private EtcdProcess(Path procDirectory, List<String> commandLine) {
+  private EtcdProcess(Path procDirectory, Set<Long> nodeUsers) {
     this.procDirectory = procDirectory;
-    this.commandLine = commandLine;
+    this.owner = ProcessOwner.of(procDirectory);
+    this.ofNode =
+        inOurNetwork() && shares("user") && (nodeUsers.contains(owner.uid()) || unit() != null);
   }
 
   /**
-   * Returns the etcd processes that we can see. The list has a memory limit, which is enough for
-   * hundreds of members.
+   * Returns the etcd processes that are visible in a proc file system and pass a filter. The
+   * processes are examined one at a time, so that their number does not affect the memory use.
+   *
+   * @param nodeUsers the IDs of the users that may run this node's member
+   * @param limit the maximum number of processes to return
    */
-  public static List<EtcdProcess> all() {
-    return all(Path.of("/proc"));
+  public static List<EtcdProcess> find(
+      Path proc, Set<Long> nodeUsers, Predicate<EtcdProcess> filter, int limit) {
+    try (Stream<Path> entries = Files.list(proc)) {
+      return entries
+          .filter(entry -> Character.isDigit(entry.getFileName().toString().charAt(0)))
+          .filter(EtcdProcess::isEtcd)
+          .map(entry -> new EtcdProcess(entry, nodeUsers))
+          .filter(filter)
+          .limit(limit)
+          .toList();
+    } catch (IOException | UncheckedIOException unreadable) {
+      return List.of();
+    }
   }
 
-  /** Returns the etcd processes that are visible in the given proc file system. */
-  public static List<EtcdProcess> all(Path proc) {
-    List<EtcdProcess> found = new ArrayList<>();
-    long room = KEPT_BYTES;
-    try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
-      for (Path process : processes) {
-        List<String> line = isEtcd(process) ? commandLine(process) : null;
-        long bytes =
-            line == null ? 0 : line.stream().mapToLong(word -> word.length() + STRING_BYTES).sum();
-        if (line != null && bytes <= room) {
-          room -= bytes;
-          found.add(new EtcdProcess(process, line));
-        }
-      }
-    } catch (IOException | DirectoryIteratorException unreadable) {
-      return found;
-    }
-    return found;
+  /**
+   * Returns whether this process may answer for the node and receive its credentials. It must share
+   * our network and user namespaces, and run either as one of the node's users or as a system unit
+   * for etcd. An unprivileged user or pod cannot arrange that. See SECURITY.md.
+   */
+  public boolean ofNode() {
+    return ofNode;
+  }
+
+  /** Returns the name of the systemd unit that runs the process, or null if it is not for etcd. */
+  public @Nullable String unit() {
+    Matcher unit = UNIT.matcher(cgroups());
+    return unit.find() ? unit.group(1) : null;
   }
 
   private static boolean isEtcd(Path process) {
@@ -105,14 +133,25 @@ public final class EtcdProcess {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  /** Returns the program and its arguments. k3s hides its arguments. */
+  /**
+   * Returns the program and its arguments, or an empty list if they are too long or the process has
+   * exited. k3s hides its arguments.
+   */
   public List<String> commandLine() {
-    return commandLine;
+    List<String> line = commandLine;
+    if (line == null) {
+      line = readCommandLine();
+      commandLine = line;
+    }
+    return line;
   }
 
   /** Returns whether the process is still running. */
   public boolean isRunning() {
-    return commandLine.equals(commandLine(procDirectory));
+    // Compare the owner too, because the process ID may have been reused.
+    return !commandLine().isEmpty()
+        && commandLine().equals(readCommandLine())
+        && owner.equals(ProcessOwner.of(procDirectory));
   }
 
   /**
@@ -185,7 +224,8 @@ public final class EtcdProcess {
     }
   }
 
-  private Path inRoot(Path path) {
+  /** Returns an absolute path of the process as a path below {@link #root()}. */
+  public Path inRoot(Path path) {
     return procDirectory.resolve("root" + path);
   }
 
@@ -215,17 +255,28 @@ public final class EtcdProcess {
    * is as the process sees it. Returns null if the directory is unknown.
    */
   public @Nullable String dataDirectory() {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(procDirectory.resolve("fd"))) {
-      for (Path file : files) {
-        String target = target(file);
-        if (target.endsWith(DATABASE)) {
-          return target.substring(0, target.length() - DATABASE.length());
-        }
-      }
-    } catch (IOException | DirectoryIteratorException unreadable) {
+    Path database = openDatabase();
+    String file = database == null ? "" : target(database);
+    return file.endsWith(DATABASE) ? file.substring(0, file.length() - DATABASE.length()) : null;
+  }
+
+  /** Returns whether the process has the database of a data directory open, given as our path. */
+  public boolean usesData(Path directory) {
+    Path database = openDatabase();
+    try {
+      return database != null && Files.isSameFile(database, Path.of(directory + DATABASE));
+    } catch (IOException missing) {
+      return false;
+    }
+  }
+
+  /** Returns the link in /proc for the open database, or null. */
+  private @Nullable Path openDatabase() {
+    try (Stream<Path> files = Files.list(procDirectory.resolve("fd"))) {
+      return files.filter(file -> target(file).endsWith(DATABASE)).findFirst().orElse(null);
+    } catch (IOException | UncheckedIOException unreadable) {
       return null;
     }
-    return null;
   }
 
   /**
@@ -236,7 +287,7 @@ public final class EtcdProcess {
   public @Nullable String text(String file) {
     try {
       Path path = absolute(file);
-      if (!isTrusted()) {
+      if (!hasOurRights()) {
         try (InputStream in = owner().open(root(), path, false)) {
           return contents(in);
         }
@@ -249,7 +300,8 @@ public final class EtcdProcess {
 
   /** Resolves a file name against the working directory of the process. */
   public Path absolute(String file) {
-    return Path.of("/", target(procDirectory.resolve("cwd"))).resolve(file);
+    Path path = Path.of("/", target(procDirectory.resolve("cwd"))).resolve(file);
+    return ofNode ? path : path.normalize();
   }
 
   /** Returns the root directory of the process, as a path below /proc. */
@@ -262,7 +314,7 @@ public final class EtcdProcess {
    * that have etcd's database open do.
    */
   public boolean isK3s() {
-    return fileName(commandLine.getFirst()).startsWith("k3s");
+    return !commandLine().isEmpty() && fileName(commandLine().getFirst()).startsWith("k3s");
   }
 
   /** Returns whether we have permission to read the environment and files of the process. */
@@ -272,25 +324,25 @@ public final class EtcdProcess {
 
   /** Returns the user that the process runs as. */
   public ProcessOwner owner() {
-    return ProcessOwner.of(procDirectory);
+    return owner;
   }
 
   /**
-   * Returns whether the process runs as root or as the same user as etcd-probe. Such a process
-   * cannot use etcd-probe to gain privileges.
+   * Returns whether this is the node's member and runs as root or as our own user. Such a process
+   * gains nothing if etcd-probe opens a file for it.
    */
-  public boolean isTrusted() {
-    long uid = owner().uid();
-    return uid == 0
-        || (uid > 0 && uid == ProcessOwner.of(procDirectory.resolveSibling("self")).uid());
+  public boolean hasOurRights() {
+    return ofNode
+        && (owner.uid() == 0
+            || owner.uid() == ProcessOwner.of(procDirectory.resolveSibling("self")).uid());
   }
 
   /**
-   * Returns whether the process is not {@link #isTrusted trusted} and runs in a different user
-   * namespace, as in rootless Docker. Its user may then control its mounts and network addresses.
+   * Returns whether the process runs in another user namespace, as in rootless Docker. Its user may
+   * then control its mounts and network addresses.
    */
   public boolean isRootless() {
-    return !isTrusted() && !shares("user");
+    return !shares("user");
   }
 
   /** Returns the contents of the process's {@code cgroup} file, or an empty string. */
@@ -307,6 +359,7 @@ public final class EtcdProcess {
         .map(route -> route.group(1))
         .filter(address -> !address.startsWith("127."))
         .distinct()
+        .limit(MAX_ADDRESSES)
         .toList();
   }
 
@@ -343,16 +396,16 @@ public final class EtcdProcess {
 
   /**
    * Returns a directory that etcd-probe may write to, on the same volume as the WAL. Returns null
-   * if there is none. Prefers the data directory, because etcd warns about unknown files in the WAL
-   * directory.
+   * if there is none, or if this is not the node's member. Prefers the data directory, because etcd
+   * warns about unknown files in the WAL directory.
    *
-   * <p>If the etcd process is not {@link #isTrusted trusted}, there are two more conditions. etcd's
-   * user must be able to write to the directory, and must not be able to replace it with a link.
-   * The matching directory nearest to the WAL is returned.
+   * <p>If the etcd process does not {@linkplain #hasOurRights have our rights}, there are two more
+   * conditions. etcd's user must be able to write to the directory, and must not be able to replace
+   * it with a link. The matching directory nearest to the WAL is returned.
    */
   public @Nullable Path probeDirectory() {
     Directories opened = openDirectories();
-    if (opened == null || isRootless()) {
+    if (opened == null || !ofNode) {
       return null;
     }
     try {
@@ -361,7 +414,7 @@ public final class EtcdProcess {
       for (Path path = opened.wal;
           path.getParent() != null && volume.equals(Files.getAttribute(inRoot(path), "unix:dev"));
           path = path.getParent()) {
-        if (isTrusted() || owner().canWriteSafely(root(), path)) {
+        if (hasOurRights() || owner().canWriteSafely(root(), path)) {
           best = path;
           if (!path.endsWith("member/wal") && !path.endsWith("member")) {
             break;
@@ -372,18 +425,21 @@ public final class EtcdProcess {
         return null;
       }
       Path ours = ourPath(best);
-      return isTrusted() || owner().canWriteSafely(Path.of("/"), ours) ? ours : inRoot(best);
+      return hasOurRights() || owner().canWriteSafely(Path.of("/"), ours) ? ours : inRoot(best);
     } catch (IOException gone) {
       return null;
     }
   }
 
-  /**
-   * Returns whether the process shares our network namespace. Also returns true if its namespace is
-   * unknown.
-   */
+  /** Returns whether the process shares our network namespace. */
   public boolean inOurNetwork() {
-    return shares("net");
+    // Each namespace has its own inode for this file. Unlike ns/net, it needs no permission.
+    try {
+      return Files.isSameFile(
+          procDirectory.resolve("net/dev"), procDirectory.resolveSibling("self/net/dev"));
+    } catch (IOException exited) {
+      return false;
+    }
   }
 
   private boolean shares(String namespace) {
@@ -404,9 +460,11 @@ public final class EtcdProcess {
    * Returns the words of a command line. Any words beyond {@link #MAX_WORDS} are joined into the
    * last element.
    */
-  private static @Nullable List<String> commandLine(Path process) {
-    String text = contents(process.resolve("cmdline"));
-    return text == null ? null : List.of(text.split("\0", MAX_WORDS));
+  private List<String> readCommandLine() {
+    String text = SmallFile.head(procDirectory.resolve("cmdline"), MAX_COMMAND_LINE_BYTES + 1);
+    return text == null || text.isEmpty() || text.length() > MAX_COMMAND_LINE_BYTES
+        ? List.of()
+        : List.of(text.split("\0", MAX_WORDS));
   }
 
   /** Returns a file's contents, or null if the file is unreadable or too long. */

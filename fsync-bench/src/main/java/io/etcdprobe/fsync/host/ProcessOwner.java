@@ -24,11 +24,13 @@ import java.util.Set;
  *
  * @param uid the real user ID, or -1 if it is unknown
  * @param groups the real and the supplementary group IDs
+ * @param superuser whether this is root with the capability to ignore mode bits. Root in a pod may
+ *     lack it
  */
-public record ProcessOwner(long uid, Set<Long> groups) {
+public record ProcessOwner(long uid, Set<Long> groups, boolean superuser) {
 
-  /** The first ID of regular users (login.defs(5), UID_MIN). */
-  private static final int FIRST_REGULAR_UID = 1000;
+  /** The bit of CAP_DAC_OVERRIDE in a capability set (capabilities(7)). */
+  private static final long DAC_OVERRIDE = 1 << 1;
 
   /** The kernel's limit for symbolic links in one path. */
   private static final int MAX_LINKS = 40;
@@ -57,8 +59,9 @@ public record ProcessOwner(long uid, Set<Long> groups) {
   }
 
   /** Reads the owner from a process's directory in /proc. */
-  static ProcessOwner of(Path process) {
+  public static ProcessOwner of(Path process) {
     long uid = -1;
+    long capabilities = 0;
     Set<Long> groups = new HashSet<>();
     String status = Objects.requireNonNullElse(SmallFile.text(process.resolve("status")), "");
     for (String line : status.split("\n", -1)) {
@@ -67,15 +70,11 @@ public record ProcessOwner(long uid, Set<Long> groups) {
         case "Uid:" -> uid = Long.parseLong(words.get(1));
         case "Gid:" -> groups.add(Long.valueOf(words.get(1)));
         case "Groups:" -> words.stream().skip(1).map(Long::valueOf).forEach(groups::add);
+        case "CapEff:" -> capabilities = Long.parseUnsignedLong(words.get(1), 16);
         default -> {}
       }
     }
-    return new ProcessOwner(uid, groups);
-  }
-
-  /** Returns whether this is root or a system account, such as {@code etcd}. */
-  public boolean isSystemAccount() {
-    return uid >= 0 && uid < FIRST_REGULAR_UID;
+    return new ProcessOwner(uid, groups, uid == 0 && (capabilities & DAC_OVERRIDE) != 0);
   }
 
   /**
@@ -166,6 +165,6 @@ public record ProcessOwner(long uid, Set<Long> groups) {
 
   private boolean may(Inode inode, int access) {
     int shift = inode.uid == uid ? 6 : groups.contains(inode.gid) ? 3 : 0;
-    return ((inode.mode >> shift) & access) == access;
+    return superuser || ((inode.mode >> shift) & access) == access;
   }
 }

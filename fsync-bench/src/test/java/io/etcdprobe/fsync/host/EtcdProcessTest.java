@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +22,7 @@ class EtcdProcessTest {
   }
 
   private EtcdProcess only() {
-    List<EtcdProcess> found = EtcdProcess.all(proc);
+    List<EtcdProcess> found = EtcdProcess.find(proc, Set.of(), process -> true, 10);
     assertThat(found).hasSize(1);
     return found.getFirst();
   }
@@ -65,13 +66,11 @@ class EtcdProcessTest {
 
   @Test
   void limitsTheMemoryForCommandLines() throws Exception {
-    for (int pid = 100; pid < 140; pid++) {
-      process(pid, "etcd\0" + "word\0".repeat(40_000));
-    }
+    process(50, "etcd\0" + "word\0".repeat(4_000));
+    assertThat(only().commandLine()).hasSize(1000);
 
-    assertThat(EtcdProcess.all(proc))
-        .hasSizeBetween(1, 10)
-        .allSatisfy(found -> assertThat(found.commandLine()).hasSizeLessThanOrEqualTo(1000));
+    process(50, "etcd\0" + "word\0".repeat(40_000));
+    assertThat(only().commandLine()).isEmpty();
   }
 
   @Test

@@ -181,6 +181,7 @@ public final class CanStopCommand extends ProbeCommand {
     }
     Settings settings =
         access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
+    settings.requireNodeMember();
     List<URI> endpoints = LocalEndpoint.first(AccessOptions.uris(settings));
     try (MemberSources sources = access.sources(settings);
         Holds holds = new Holds(sources, endpoints, holding.holder(), InstantSource.system())) {

@@ -164,6 +164,9 @@ public final class CheckCommand extends ProbeCommand {
 
   private CheckReport check(ClusterCheck check) throws Exception {
     Settings settings = cluster.settings();
+    if (localOnly() || new OutputAudience(format.get()).monitors()) {
+      settings.requireNodeMember();
+    }
     LocalEtcd etcd = settings.local();
     // In a container, etcd can be reachable although its process is not visible.
     if (!settings.endpointsGiven()
@@ -233,11 +236,11 @@ public final class CheckCommand extends ProbeCommand {
     LocalEtcd etcd = settings.local();
     Path data = etcd == null ? null : etcd.dataDirectory();
     if (etcd == null || data == null || !etcd.running()) {
-      return " at " + AccessOptions.uris(settings).getFirst().getAuthority();
+      return (etcd == null || etcd.ofNode() ? "" : etcd.label())
+          + " at "
+          + AccessOptions.uris(settings).getFirst().getAuthority();
     }
-    return (etcd.distribution().isEmpty() ? "" : " (" + etcd.distribution() + ")")
-        + ", data in "
-        + data;
+    return etcd.label() + ", data in " + data;
   }
 
   private CheckReport ask(String address) throws Exception {

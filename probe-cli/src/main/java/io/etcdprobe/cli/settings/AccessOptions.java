@@ -123,8 +123,8 @@ public final class AccessOptions {
    *
    * @param endpoints the comma-separated endpoints from the user, or null to use etcdctl's variable
    * @param option the name of the endpoints option, for error messages
-   * @throws ProbeException if no endpoints are given and the search for the local member fails (see
-   *     {@link LocalEtcd#find()})
+   * @throws ProbeException if no endpoints are given and the search for the local member fails,
+   *     because a permission is missing or there are several members
    */
   public Settings settings(@Nullable String endpoints, String option)
       throws ProbeException, UsageException {

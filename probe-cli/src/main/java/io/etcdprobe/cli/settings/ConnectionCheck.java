@@ -277,7 +277,7 @@ final class ConnectionCheck {
     if (!settings.endpointsGiven()) {
       return "no etcd found on this machine. Pass the address of a member with --endpoints.";
     }
-    EtcdFinder.Found only = LocalEndpoint.isLocal(url) ? EtcdFinder.SYSTEM.onlyTrusted() : null;
+    EtcdFinder.Found only = LocalEndpoint.isLocal(url) ? EtcdFinder.SYSTEM.ofNode() : null;
     return only == null || !only.etcd().running()
         ? null
         : "cannot connect to %s: connection refused. The etcd on this machine listens at %s."

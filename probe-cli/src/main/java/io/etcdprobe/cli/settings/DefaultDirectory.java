@@ -32,7 +32,8 @@ public record DefaultDirectory(
       return current(
           "several etcd processes are running here. Pass a directory to measure etcd's disk");
     }
-    if (found == null) {
+    if (found == null || !found.etcd().ofNode()) {
+      // Another etcd does not decide where we write, but it may be using the same disk.
       Path future = finder.futureDataDirectory();
       Path existing = future;
       while (!Files.isDirectory(existing) && existing.getParent() != null) {
@@ -41,7 +42,7 @@ public record DefaultDirectory(
       return Files.isWritable(existing)
           ? new DefaultDirectory(
               existing,
-              false,
+              found != null,
               null,
               "Testing "
                   + existing

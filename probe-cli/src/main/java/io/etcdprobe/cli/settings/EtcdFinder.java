@@ -11,10 +11,7 @@ import io.etcdprobe.watch.client.access.FileOpener;
 import io.etcdprobe.watch.client.start.StartSettings;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.Inet4Address;
-import java.net.InetAddress;
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -24,14 +21,16 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -55,17 +54,15 @@ final class EtcdFinder {
       Pattern.compile("(?m)^ *(?:- [\"']?--|ETCD_)([A-Za-z_-]+)=[\"']?([^\\s\"']*)");
 
   private static final Pattern DOCKER = Pattern.compile("/docker[-/]([0-9a-f]{12})[0-9a-f]{52}");
-  private static final Pattern UNIT =
-      Pattern.compile("(?m):/system\\.slice/(?:[\\w.-]+/)?([\\w@.-]*etcd[\\w@.-]*)\\.service$");
+  private static final Pattern ETCD_ACCOUNT = Pattern.compile("(?m)^etcd:[^:]*:(\\d{1,10}):");
 
   /**
    * A member that was found.
    *
-   * @param trusted whether the member runs as root, a system account or our own user
    * @param obstacle a message that explains why the user must pass more options to connect. It is
    *     null if no more options are needed
    */
-  record Found(LocalEtcd etcd, boolean trusted, @Nullable String obstacle) {}
+  record Found(LocalEtcd etcd, @Nullable String obstacle) {}
 
   /**
    * Opens the files that are named in the options of an etcd process. It opens them with the
@@ -95,81 +92,132 @@ final class EtcdFinder {
     this.root = root;
   }
 
-  /** Finds the local member as described in {@link LocalEtcd#find()}. */
-  Optional<LocalEtcd> find() throws ProbeException {
-    Found found = only();
-    if (found != null && found.obstacle != null) {
-      throw new ProbeException(found.obstacle);
-    }
-    return Optional.ofNullable(found).map(Found::etcd);
+  /** Returns the etcd processes on this machine. */
+  LocalProcesses processes() {
+    return new LocalProcesses(root.resolve("proc"), nodeUsers());
   }
 
   /**
-   * Returns the member on this machine, or null if there is none. If several etcd processes are
-   * running, system services are preferred to processes of regular users. After that, members in
-   * the host network are preferred to members in pods and containers.
-   *
-   * @throws ProbeException if more than one member is left after these rules
+   * Returns the users that may run the node's member: root, our own user, the account {@code etcd},
+   * and the owner of an installed distribution's data directory.
    */
-  @Nullable Found only() throws ProbeException {
-    List<EtcdProcess> processes =
-        prefer(prefer(members(), EtcdFinder::isService), EtcdProcess::inOurNetwork);
-    // If no etcd service runs in the host network, the node's own member may have crashed. Return
-    // the stopped member even if another etcd runs in a pod, because that etcd may belong to an
-    // application.
-    if (processes.stream().noneMatch(each -> isService(each) && each.inOurNetwork())) {
-      Found installed = installed();
-      if (installed != null && processes.stream().noneMatch(each -> uses(each, installed))) {
-        return installed;
+  private Set<Long> nodeUsers() {
+    Set<Long> users = new HashSet<>(List.of(0L, ProcessOwner.of(path("/proc/self")).uid()));
+    ETCD_ACCOUNT
+        .matcher(Objects.requireNonNullElse(text("/etc/passwd"), ""))
+        .results()
+        .forEach(account -> users.add(Long.valueOf(account.group(1))));
+    for (Layout layout : Layout.ALL) {
+      try {
+        users.add(
+            Integer.toUnsignedLong(
+                (int) Files.getAttribute(dataDirectory(settings(layout)), "unix:uid")));
+      } catch (IOException | InvalidPathException notInstalled) {
+        // Try the next layout.
       }
     }
+    return users;
+  }
+
+  /**
+   * Returns the node's member, whether it is running or stopped. If the node has none, returns
+   * another etcd on this machine, or null if there is none either.
+   *
+   * @throws ProbeException if there are several to choose from
+   */
+  @Nullable Found only() throws ProbeException {
+    LocalProcesses processes = processes();
+    Found member = ofNode(processes);
+    if (member != null) {
+      // The data may be the volume of a container, in which case etcd is not stopped.
+      Path data = member.etcd.running() ? null : member.etcd.dataDirectory();
+      return Optional.ofNullable(data)
+          .flatMap(processes::using)
+          .map(process -> read(process, null))
+          .orElse(member);
+    }
+    // A process counts only if it really listens, so that a forged command line changes nothing.
+    List<Found> others = new ArrayList<>();
+    for (EtcdProcess process : processes.others()) {
+      Found other = read(process, null);
+      if (other != null && processes.owns(process, ClientUrl.of(other.etcd.endpoint()))) {
+        others.add(other);
+      }
+    }
+    return others.isEmpty() ? unseenStranger(processes) : one(others);
+  }
+
+  /** Returns the node's member, or null if it has none or several. */
+  @Nullable Found ofNode() {
+    try {
+      return ofNode(processes());
+    } catch (ProbeException several) {
+      return null;
+    }
+  }
+
+  private @Nullable Found ofNode(LocalProcesses processes) throws ProbeException {
     List<Found> found =
-        processes.stream().flatMap(each -> Stream.ofNullable(read(each, null))).toList();
+        processes.ofNode().stream().flatMap(each -> Stream.ofNullable(read(each, null))).toList();
+    return found.isEmpty() ? installed(processes) : one(found);
+  }
+
+  /** Returns the current state of a member, or its earlier state if it is not running. */
+  Found again(LocalEtcd earlier) {
+    return processes().ofNode().stream()
+        .flatMap(each -> Stream.ofNullable(read(each, null)))
+        .filter(found -> found.etcd.continues(earlier) && found.obstacle == null)
+        // A process that is still starting has no WAL open yet.
+        .filter(found ->
+            found.etcd.usableWalDirectory() != null || earlier.usableWalDirectory() == null)
+        .findFirst()
+        .orElse(new Found(earlier, null));
+  }
+
+  /**
+   * Describes another user's server at the default endpoint, or returns null if there is none. Its
+   * process is hidden or has another name, but a command would still connect to it.
+   */
+  private static @Nullable Found unseenStranger(LocalProcesses processes) {
+    OptionalLong user = processes.stranger(DEFAULT_URL);
+    return user.isEmpty()
+        ? null
+        : new Found(
+            new LocalEtcd(
+                "user " + user.getAsLong(),
+                false,
+                true,
+                URI.create(DEFAULT_URL.toString()),
+                null,
+                null,
+                Layout.OTHER.logCommand(),
+                Access.PLAIN,
+                null),
+            null);
+  }
+
+  private static Found one(List<Found> found) throws ProbeException {
     if (found.size() > 1) {
       throw new ProbeException(
           "%d etcd processes are running on this machine. Choose one with --endpoints: %s%s"
               .formatted(
                   found.size(),
                   found.stream()
-                      .map(each -> each.etcd.endpoint().toString())
+                      .map(each -> each.etcd.endpoint() + each.etcd.label())
                       .sorted()
                       .limit(MAX_LISTED)
                       .collect(Collectors.joining(", ")),
                   found.size() > MAX_LISTED ? ", ..." : ""));
     }
-    return found.isEmpty() ? null : found.getFirst();
-  }
-
-  /**
-   * Returns this machine's member if there is exactly one and it is trusted, or else null. A member
-   * is trusted if it runs as root, a system account or our own user.
-   */
-  @Nullable Found onlyTrusted() {
-    try {
-      Found found = only();
-      return found != null && found.trusted ? found : null;
-    } catch (ProbeException several) {
-      return null;
-    }
-  }
-
-  /**
-   * Returns whether the process and the installed member use the same data directory.
-   *
-   * @param installed the result of {@link #installed}
-   */
-  private static boolean uses(EtcdProcess process, Found installed) {
-    String data = process.dataDirectory();
-    return data != null && process.ourPath(Path.of(data)).equals(installed.etcd.dataDirectory());
+    return found.getFirst();
   }
 
   /** Returns the member that listens at an endpoint, or null if none or several do. */
   @Nullable Found at(ClientUrl endpoint) {
-    List<Found> found =
-        members().stream().flatMap(each -> Stream.ofNullable(read(each, endpoint))).toList();
-    found = prefer(found, Found::trusted);
+    LocalProcesses processes = processes();
+    List<Found> found = processes.at(endpoint, each -> read(each, endpoint));
     if (found.isEmpty() && LocalEndpoint.isLocal(endpoint)) {
-      Found installed = installed();
+      Found installed = installed(processes);
       return installed != null && same(ClientUrl.of(installed.etcd.endpoint()), endpoint)
           ? installed
           : null;
@@ -181,8 +229,8 @@ final class EtcdFinder {
    * Returns "peer" or "metrics" if the URL is a local member's peer or metrics URL, or else null.
    */
   @Nullable String otherPort(ClientUrl endpoint) {
-    for (EtcdProcess process : members()) {
-      StartSettings settings = process.inOurNetwork() ? LocalMembers.settings(process) : null;
+    for (EtcdProcess process : processes().ofNode()) {
+      StartSettings settings = LocalMembers.settings(process);
       for (String use : List.of("peer", "metrics")) {
         if (settings != null
             && settings.urls("listen-" + use + "-urls").stream()
@@ -200,29 +248,6 @@ final class EtcdFinder {
     return dataDirectory(settings(layout));
   }
 
-  private List<EtcdProcess> members() {
-    return EtcdProcess.all(root.resolve("proc")).stream().filter(EtcdFinder::isMember).toList();
-  }
-
-  /**
-   * Returns whether a process is an etcd member. Excludes k3s without etcd, and the proxies that
-   * OpenShift runs next to a member.
-   */
-  private static boolean isMember(EtcdProcess process) {
-    List<String> line = process.commandLine();
-    return process.isK3s()
-        ? process.dataDirectory() != null
-        : line.size() < 2 || !Set.of("grpc-proxy", "gateway").contains(line.get(1));
-  }
-
-  private static boolean isService(EtcdProcess process) {
-    return process.isTrusted() || process.owner().isSystemAccount();
-  }
-
-  private static <T> List<T> prefer(List<T> all, Predicate<T> preferred) {
-    return all.stream().anyMatch(preferred) ? all.stream().filter(preferred).toList() : all;
-  }
-
   /**
    * Reads the configuration of a running member.
    *
@@ -233,10 +258,11 @@ final class EtcdFinder {
     try {
       StartSettings settings =
           Objects.requireNonNullElse(LocalMembers.settings(process), StartSettings.of(List.of()));
-      return process.isInspectable()
+      // The distribution's certificates are the node's, so they are never guessed for another etcd.
+      return process.isInspectable() || !process.ofNode()
           ? inspect(process, settings, wanted)
           : guess(process, settings, wanted);
-    } catch (InvalidPathException impossibleForEtcd) {
+    } catch (IllegalArgumentException impossibleForEtcd) {
       return null;
     }
   }
@@ -249,18 +275,20 @@ final class EtcdFinder {
     }
     String open = process.dataDirectory();
     String data = open == null ? settings.value("data-dir") : open;
-    Layout layout = layout(process, data, settings);
+    Layout layout = process.ofNode() ? layout(process, data, settings) : Layout.OTHER;
     MemberCertificates certificates = new MemberCertificates(settings, process::text);
     ClientUrl url = best(urls, certificates);
-    Access access = access(certificates, url, file -> process.ourPath(process.absolute(file)));
+    UnaryOperator<Path> translate = process.ofNode() ? process::ourPath : process::inRoot;
+    Access access = access(certificates, url, file -> translate.apply(process.absolute(file)));
     Matcher docker = DOCKER.matcher(process.cgroups());
-    Matcher unit = UNIT.matcher(process.cgroups());
+    String unit = process.unit();
     boolean inDocker = docker.find() && !docker.group().equals(ourContainer());
     boolean named = !layout.equals(Layout.OTHER);
     Path shown = data == null ? null : process.ourPath(process.absolute(data));
     LocalEtcd etcd =
         new LocalEtcd(
-            !named && inDocker ? "Docker" : layout.name(),
+            !named && inDocker ? "Docker" : process.ofNode() ? layout.name() : otherName(process),
+            process.ofNode(),
             true,
             URI.create(url.toString()),
             data != null && shown != null && shown.startsWith(process.root())
@@ -269,8 +297,8 @@ final class EtcdFinder {
             process.probeDirectory(),
             inDocker
                 ? "docker logs --tail 50 " + docker.group(1)
-                : unit.find() ? "journalctl -u " + unit.group(1) + " -n 50" : layout.logCommand(),
-            process.isTrusted() ? access : guarded(access, process),
+                : unit != null ? "journalctl -u " + unit + " -n 50" : layout.logCommand(),
+            process.hasOurRights() ? access : guarded(access, process),
             settings.reading().timing());
     String obstacle = null;
     if (urls.isEmpty()) {
@@ -280,10 +308,19 @@ final class EtcdFinder {
               + " --endpoints.";
     } else if (url.secure() && certificates.requiresClient() && access.certificate() == null) {
       obstacle =
-          "%s at %s requires a client certificate, and none of its own can be used. Pass --cert and --key."
-              .formatted(etcd.name(), url.authority());
+          "%s at %s requires a client certificate, and none of its own can be used. %s"
+              .formatted(
+                  etcd.name(),
+                  url.authority(),
+                  etcd.ofNode()
+                      ? "Pass --cert and --key."
+                      : "If you have one for it, pass --endpoints, --cacert, --cert and --key.");
     }
-    return new Found(etcd, isService(process), obstacle);
+    return new Found(etcd, obstacle);
+  }
+
+  private static String otherName(EtcdProcess process) {
+    return process.inOurNetwork() ? "user " + process.owner().uid() : "container";
   }
 
   /** Returns the Docker container that this process runs in, or an empty string. */
@@ -294,8 +331,8 @@ final class EtcdFinder {
 
   /**
    * Describes a member when we have no permission to inspect its process. Only the command line is
-   * visible, and anyone could have forged it. So file paths are not taken from the command line,
-   * but from the distribution's defaults ({@link Layout}).
+   * visible, and it may name files in a container. So file paths are not taken from the command
+   * line, but from the distribution's defaults ({@link Layout}).
    */
   private @Nullable Found guess(
       EtcdProcess process, StartSettings flags, @Nullable ClientUrl wanted) {
@@ -312,14 +349,14 @@ final class EtcdFinder {
     String data = flags.value("data-dir");
     Path directory =
         data != null ? Path.of(data) : layout.equals(Layout.OTHER) ? null : dataDirectory(files);
-    return fromFiles(layout, files, urls, true, directory, isService(process));
+    return fromFiles(layout, files, urls, true, directory);
   }
 
   /**
    * Returns the member of an installed distribution, such as kubeadm, or null if there is none. It
    * looks for the member's data directory where each distribution usually keeps it.
    */
-  private @Nullable Found installed() {
+  private @Nullable Found installed(LocalProcesses processes) {
     for (Layout layout : Layout.ALL) {
       if (!isInstalled(layout)) {
         continue;
@@ -330,13 +367,15 @@ final class EtcdFinder {
         List<ClientUrl> urls = settings.clientUrls(List.of(DEFAULT_URL.host()));
         // Check the port to see whether etcd is running, because we may be unable to see its
         // process. This happens in a container that does not share the host's PID namespace.
-        boolean running = urls.stream().anyMatch(this::isListening);
-        Found found = fromFiles(layout, settings, urls, running, data, true);
+        boolean running =
+            urls.stream()
+                .anyMatch(url ->
+                    processes.listener(url).isPresent() && processes.stranger(url).isEmpty());
+        Found found = fromFiles(layout, settings, urls, running, data);
         return running || Files.isDirectory(data.resolve("member"))
             ? found
             : new Found(
                 found.etcd,
-                true,
                 OneLine.of(
                     "no permission to look for etcd in "
                         + data
@@ -351,8 +390,7 @@ final class EtcdFinder {
       StartSettings settings,
       List<ClientUrl> urls,
       boolean running,
-      @Nullable Path data,
-      boolean trusted) {
+      @Nullable Path data) {
     MemberCertificates certificates = new MemberCertificates(settings, this::text);
     ClientUrl url = best(urls, certificates);
     Access access = access(certificates, url, this::path);
@@ -361,6 +399,7 @@ final class EtcdFinder {
     LocalEtcd etcd =
         new LocalEtcd(
             layout.name(),
+            true,
             running,
             URI.create(url.toString()),
             data,
@@ -371,7 +410,6 @@ final class EtcdFinder {
     boolean denied = running && url.secure() && access.certificate() == null;
     return new Found(
         etcd,
-        trusted,
         denied
             ? "%s at %s requires TLS, and this user can't read its certificates. Run with sudo, or pass --cacert, --cert and --key."
                 .formatted(etcd.name(), url.authority())
@@ -531,23 +569,6 @@ final class EtcdFinder {
     } catch (IOException unknown) {
       return false;
     }
-  }
-
-  /** Returns whether a TCP socket listens at a URL (state 0A in /proc/net/tcp). */
-  private boolean isListening(ClientUrl url) {
-    String address = "\\w+";
-    if (url.numeric() && InetAddress.ofLiteral(url.host()) instanceof Inet4Address ip) {
-      // /proc/net/tcp shows the address in the CPU's byte order. Reverse the bytes, because both
-      // supported architectures are little-endian. In /proc/net/tcp6, the IPv4 address follows a
-      // prefix.
-      address =
-          "(0+|\\w*%08X)"
-              .formatted(Integer.reverseBytes(ByteBuffer.wrap(ip.getAddress()).getInt()));
-    }
-    Pattern socket = Pattern.compile(" %s:%04X 0+:0000 0A ".formatted(address, url.port()));
-    return Stream.of("tcp", "tcp6")
-        .map(table -> text("/proc/self/net/" + table))
-        .anyMatch(table -> table != null && socket.matcher(table).find());
   }
 
   private Path path(String file) {

@@ -1,19 +1,31 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.watch.client.access.ClientUrl;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Finds the endpoint of the member that runs on this machine. */
 public final class LocalEndpoint {
+
+  /** The prefix of an IPv4 address in /proc/net/tcp6, on a little-endian CPU. */
+  private static final String IPV4_MAPPED = "0000000000000000FFFF0000";
 
   private LocalEndpoint() {}
 
@@ -41,6 +53,56 @@ public final class LocalEndpoint {
   public static boolean isLocal(ClientUrl endpoint) {
     return endpoint.host().equals("localhost")
         || (endpoint.numeric() && ours(InetAddress.ofLiteral(endpoint.host())));
+  }
+
+  /** Returns whether a socket of this machine listens at an endpoint. Opens no connection. */
+  public static boolean isListening(ClientUrl endpoint) {
+    return listener(Path.of("/proc"), endpoint).isPresent();
+  }
+
+  /**
+   * Returns the ID of the user whose socket accepts connections to an endpoint. Returns empty if
+   * there is no such socket, or if the endpoint is not {@linkplain #isLocal local}.
+   */
+  static OptionalLong listener(Path proc, ClientUrl endpoint) {
+    if (!isLocal(endpoint)) {
+      return OptionalLong.empty();
+    }
+    String host = hex(InetAddress.ofLiteral(endpoint.numeric() ? endpoint.host() : "127.0.0.1"));
+    // The addresses that match, in the kernel's order of preference. IPv6 sockets accept IPv4 too.
+    List<String> addresses =
+        Stream.of(host, IPV4_MAPPED + host, "0".repeat(host.length()), "0".repeat(32))
+            .map(address -> "%s:%04X".formatted(address, endpoint.port()))
+            .toList();
+    Map<String, Long> owners = new HashMap<>();
+    for (String table : List.of("tcp", "tcp6")) {
+      // The columns are in Documentation/networking/proc_net_tcp.rst. Listeners (0A) come first.
+      try (Stream<String> lines = Files.lines(proc.resolve("self/net").resolve(table))) {
+        lines
+            .skip(1)
+            .map(line -> line.strip().split(" +", -1))
+            .takeWhile(columns -> columns[3].equals("0A"))
+            .filter(columns -> addresses.contains(columns[1]))
+            .forEach(columns -> owners.put(columns[1], Long.valueOf(columns[7])));
+      } catch (IOException | UncheckedIOException missing) {
+        // There is no tcp6 if IPv6 is turned off.
+      }
+    }
+    return addresses.stream()
+        .map(owners::get)
+        .filter(Objects::nonNull)
+        .mapToLong(uid -> uid)
+        .findFirst();
+  }
+
+  /** Formats an address as in /proc/net/tcp, in words of 32 bits with the CPU's byte order. */
+  private static String hex(InetAddress address) {
+    ByteBuffer words = ByteBuffer.wrap(address.getAddress()).order(ByteOrder.nativeOrder());
+    StringBuilder hex = new StringBuilder();
+    while (words.hasRemaining()) {
+      hex.append("%08X".formatted(words.getInt()));
+    }
+    return hex.toString();
   }
 
   /** Returns whether an endpoint is in the subnet of a local bridge, as Docker's containers are. */

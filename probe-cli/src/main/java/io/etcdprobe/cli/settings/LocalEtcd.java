@@ -2,17 +2,17 @@ package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The etcd member on this machine. See docs/reference/discovery.md for how it is found.
+ * An etcd member on this machine. See docs/reference/discovery.md for how it is found.
  *
  * @param distribution "kubeadm", "RKE2", "Debian package", "Docker" and so on, or empty if unknown
+ * @param ofNode whether this is the node's own member, and not that of a container or an ordinary
+ *     user
  * @param running whether etcd is running. It is false if the member's data exists but etcd is
  *     stopped or has crashed
  * @param endpoint the member's client URL
@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LocalEtcd(
     String distribution,
+    boolean ofNode,
     boolean running,
     URI endpoint,
     @Nullable Path dataDirectory,
@@ -34,17 +35,6 @@ public record LocalEtcd(
     String logCommand,
     Access access,
     @Nullable ElectionTiming timing) {
-
-  /**
-   * Finds the member on this machine without sending any request to it.
-   *
-   * @return empty if this machine has no etcd
-   * @throws ProbeException with a one-line message if a permission is missing or there are several
-   *     members
-   */
-  public static Optional<LocalEtcd> find() throws ProbeException {
-    return EtcdFinder.SYSTEM.find();
-  }
 
   /**
    * Returns the data directory that etcd would use on this machine. It is the default of the
@@ -57,7 +47,21 @@ public record LocalEtcd(
 
   /** Returns "etcd (kubeadm)", or "etcd" if the distribution is unknown. */
   public String name() {
-    return distribution.isEmpty() ? "etcd" : "etcd (" + distribution + ")";
+    return "etcd" + label();
+  }
+
+  /** Returns " (kubeadm)", " (Docker, not this node's member)" or an empty string. */
+  public String label() {
+    return distribution.isEmpty()
+        ? ""
+        : " (" + distribution + (ofNode ? "" : ", not this node's member") + ")";
+  }
+
+  /** Returns whether this is an earlier member after a restart, with the same URL or data. */
+  boolean continues(LocalEtcd earlier) {
+    return ofNode
+        && (endpoint.equals(earlier.endpoint)
+            || (dataDirectory != null && dataDirectory.equals(earlier.dataDirectory)));
   }
 
   /** Returns a one-line description of the member for the user. */

@@ -51,25 +51,25 @@ public final class LocalMembers {
   /**
    * Returns the startup options of the member at an endpoint. Returns null if the member is not on
    * this machine, or if we have no permission to read its options.
-   *
-   * <p>Several members may listen on the same port. The preferred member is then in our network
-   * namespace and listens at exactly the endpoint's address.
    */
   @Nullable StartSettings at(URI endpoint) {
     Member member = known.remove(endpoint);
     if (member == null || !member.process().isRunning()) {
-      member = member(endpoint);
+      member = member(ClientUrl.of(endpoint));
     }
-    if (member != null && member.process().inOurNetwork()) {
+    if (member != null && member.process().ofNode()) {
       known.put(endpoint, member);
     }
     if (member == null) {
       return null;
     }
-    // Accept only a local metrics URL, because we send our certificate to it. A malicious process
-    // could put any URL in its options.
+    // We send our certificate to the metrics URL, so it must be on this machine. The loopback
+    // address of a container is not ours.
     URI http = member.settings().http();
-    return http == null || LocalEndpoint.isLocal(ClientUrl.of(http)) ? member.settings() : null;
+    return http == null
+            || (member.process().inOurNetwork() && LocalEndpoint.isLocal(ClientUrl.of(http)))
+        ? member.settings()
+        : null;
   }
 
   /**
@@ -84,21 +84,14 @@ public final class LocalMembers {
    */
   static @Nullable EtcdProcess serving(URI endpoint) {
     List<ClientUrl> addresses = addresses(ClientUrl.of(endpoint));
-    if (addresses.isEmpty() || !addresses.stream().allMatch(LocalEndpoint::isLocal)) {
-      Member contained = inContainer(ClientUrl.of(endpoint));
-      return contained == null ? null : contained.process();
+    if (addresses.size() > 1 && !addresses.stream().allMatch(LocalEndpoint::isLocal)) {
+      return null;
     }
-    List<EtcdProcess> serving =
-        EtcdProcess.all().stream()
-            .filter(process -> listensAt(process, addresses) && process.inOurNetwork())
-            .filter(process -> process.directories() != null)
-            .toList();
-    return serving.size() == 1 ? serving.getFirst() : null;
-  }
-
-  private static boolean listensAt(EtcdProcess process, List<ClientUrl> addresses) {
-    StartSettings settings = settings(process);
-    return settings != null && addresses.stream().anyMatch(url -> settings.matchScore(url) == 2);
+    return addresses.stream()
+        .flatMap(url -> Stream.ofNullable(member(url)))
+        .map(Member::process)
+        .findFirst()
+        .orElse(null);
   }
 
   private static List<ClientUrl> addresses(ClientUrl url) {
@@ -114,26 +107,21 @@ public final class LocalMembers {
     }
   }
 
-  private static @Nullable Member member(URI endpoint) {
-    ClientUrl url = ClientUrl.of(endpoint);
-    return LocalEndpoint.isLocal(url) ? member(url, EtcdProcess.all()) : inContainer(url);
+  private static @Nullable Member member(ClientUrl url) {
+    if (!LocalEndpoint.isLocal(url) && !LocalEndpoint.onBridge(url)) {
+      return null;
+    }
+    List<Member> found = EtcdFinder.SYSTEM.processes().at(url, process -> member(url, process));
+    return found.size() == 1 ? found.getFirst() : null;
   }
 
-  private static @Nullable Member member(ClientUrl endpoint, List<EtcdProcess> processes) {
-    Member best = null;
-    int bestPoints = 0;
-    for (EtcdProcess process : processes) {
-      StartSettings settings = settings(process);
-      int fits = settings == null ? 0 : settings.matchScore(endpoint);
-      int points = fits == 0 ? 0 : fits + (process.inOurNetwork() ? 2 : 0);
-      if (settings != null && points > bestPoints) {
-        best = new Member(process, settings);
-        bestPoints = points;
-      } else if (points == bestPoints) {
-        best = null;
-      }
-    }
-    return best;
+  private static @Nullable Member member(ClientUrl url, EtcdProcess process) {
+    StartSettings settings = settings(process);
+    return settings != null
+            && settings.listensAt(url)
+            && process.inOurNetwork() == LocalEndpoint.isLocal(url)
+        ? new Member(process, settings)
+        : null;
   }
 
   /** Returns the options that a process was started with, or null if we can't read them. */
@@ -199,22 +187,5 @@ public final class LocalMembers {
     return settings.clientUrls(addresses).stream()
         .filter(url -> addresses.contains(url.host()))
         .toList();
-  }
-
-  /**
-   * Returns the member that listens at the URL and runs in a container on this machine. Returns
-   * null if there is no such member.
-   */
-  private static @Nullable Member inContainer(ClientUrl url) {
-    if (!LocalEndpoint.onBridge(url)) {
-      return null;
-    }
-    for (EtcdProcess process : EtcdProcess.all()) {
-      StartSettings settings = process.inOurNetwork() ? null : settings(process);
-      if (settings != null && containerUrls(process, settings).contains(url)) {
-        return new Member(process, settings);
-      }
-    }
-    return null;
   }
 }

@@ -8,11 +8,13 @@ import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Fills in the settings that the user did not give, using the etcd member on this machine. */
 public final class LocalSettings {
@@ -37,28 +39,52 @@ public final class LocalSettings {
    *
    * <p>If the user gave no endpoints, this also enables the disk probe on the member's disk. {@link
    * Settings#discovery()} describes what was found.
+   *
+   * @param followed the member that the sidecar already watches, or null. Only that member can
+   *     change the settings
    */
-  public static Settings forSidecar(Settings settings) {
+  public static Settings forSidecar(Settings settings, @Nullable LocalEtcd followed) {
+    return forSidecar(settings, followed, EtcdFinder.SYSTEM);
+  }
+
+  static Settings forSidecar(Settings settings, @Nullable LocalEtcd followed, EtcdFinder finder) {
     if (settings.given(FleetOptions.FLEET)) {
       return settings;
     }
     try {
-      complete(settings);
+      if (settings.endpointsGiven()) {
+        completeGiven(settings, finder);
+        return settings;
+      }
+      Found found = followed == null ? finder.only() : finder.again(followed);
+      if (found == null) {
+        settings.notFound("No etcd found on this machine yet. Waiting for it");
+      } else if (!found.etcd().ofNode()) {
+        settings.notFound(
+            "Found only %s. To watch that one, pass --endpoints %s"
+                .formatted(found.etcd().name(), found.etcd().endpoint()));
+      } else {
+        use(found, settings);
+        Path directory = found.etcd().usableWalDirectory();
+        // The directory is missing while its volume is unmounted.
+        if (directory != null
+            && !directory.startsWith("/proc")
+            && (Files.isWritable(directory) || Files.notExists(directory))) {
+          settings.fill(ProbeOptions.DIRECTORY, directory);
+        }
+      }
     } catch (ProbeException obstacle) {
       settings.notFound(String.valueOf(obstacle.getMessage()));
-      return settings;
-    }
-    if (settings.endpointsGiven()) {
-      return settings;
-    }
-    LocalEtcd local = settings.local();
-    Path directory = local == null ? null : local.usableWalDirectory();
-    if (local == null) {
-      settings.notFound("No etcd found on this machine yet. Waiting for it");
-    } else if (directory != null && !directory.startsWith("/proc") && Files.isWritable(directory)) {
-      settings.fill(ProbeOptions.DIRECTORY, directory);
     }
     return settings;
+  }
+
+  /**
+   * Returns an error message if another user listens where the node's member is expected, or else
+   * null. Any user can take etcd's port while etcd is stopped.
+   */
+  public static @Nullable String portTaken(URI endpoint) {
+    return EtcdFinder.SYSTEM.processes().portTaken(ClientUrl.of(endpoint));
   }
 
   static void complete(Settings settings, EtcdFinder finder) throws ProbeException {
@@ -70,24 +96,39 @@ public final class LocalSettings {
     if (found == null) {
       return;
     }
+    LocalEtcd etcd = found.etcd();
+    String taken =
+        etcd.ofNode() ? finder.processes().portTaken(ClientUrl.of(etcd.endpoint())) : null;
+    if (taken != null) {
+      throw new ProbeException(taken);
+    }
+    use(found, settings);
+  }
+
+  private static void use(Found found, Settings settings) throws ProbeException {
+    LocalEtcd etcd = found.etcd();
+    if (!maySendCredentials(settings, etcd)) {
+      throw new ProbeException(
+          etcd.ofNode()
+              ? "the local etcd does not use TLS, so the password was not sent. To send it, pass"
+                  + " --endpoints "
+                  + etcd.endpoint()
+              : "found only %s, so your credentials were not sent. If they are for that one, pass --endpoints %s"
+                  .formatted(etcd.name(), etcd.endpoint()));
+    }
     boolean ownFiles = settings.given(ClusterOptions.CACERT) || settings.given(ClusterOptions.CERT);
     if (found.obstacle() != null && !ownFiles) {
       throw new ProbeException(found.obstacle());
     }
-    if (!maySendPassword(settings, found)) {
-      throw new ProbeException(
-          "the local etcd %s, so the password was not sent. To send it, pass --endpoints %s"
-              .formatted(
-                  found.trusted() ? "does not use TLS" : "belongs to another user",
-                  found.etcd().endpoint()));
-    }
-    settings.connectTo(found.etcd());
-    settings.useCertificates(found.etcd());
+    settings.connectTo(etcd);
+    settings.useCertificates(etcd);
   }
 
-  private static boolean maySendPassword(Settings settings, Found found) {
-    return !settings.given(ClusterOptions.USER)
-        || (found.trusted() && ClientUrl.of(found.etcd().endpoint()).secure());
+  private static boolean maySendCredentials(Settings settings, LocalEtcd etcd) {
+    boolean password = settings.given(ClusterOptions.USER);
+    return etcd.ofNode()
+        ? !password || ClientUrl.of(etcd.endpoint()).secure()
+        : !password && !settings.given(ClusterOptions.CERT);
   }
 
   /**
@@ -112,10 +153,10 @@ public final class LocalSettings {
     if (settings.given(ClusterOptions.CERT) && settings.given(ClusterOptions.CACERT)) {
       return;
     }
-    found = found == null ? finder.onlyTrusted() : found;
+    found = found == null ? finder.ofNode() : found;
     if (found == null
         || !ClientUrl.of(found.etcd().endpoint()).secure()
-        || !maySendPassword(settings, found)) {
+        || !maySendCredentials(settings, found.etcd())) {
       return;
     }
     List<MemberInfo> members = others.isEmpty() ? List.of() : members(found.etcd());

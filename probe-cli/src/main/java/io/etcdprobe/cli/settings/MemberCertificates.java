@@ -27,6 +27,9 @@ final class MemberCertificates {
   /** The extended key usage for TLS clients (RFC 5280, 4.2.1.12). */
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
 
+  /** The longest certificate chain that Java's TLS accepts. */
+  private static final int MAX_CHAIN = 10;
+
   /** The types of subject alternative names for DNS names and IP addresses. */
   private static final List<Integer> HOST_NAMES = List.of(2, 7);
 
@@ -148,7 +151,9 @@ final class MemberCertificates {
   }
 
   private static boolean isSigned(List<X509Certificate> chain, List<X509Certificate> trusted) {
-    return chain.stream().anyMatch(each -> trusted.stream().anyMatch(ca -> isSigned(each, ca)));
+    return chain.stream()
+        .limit(MAX_CHAIN)
+        .anyMatch(each -> trusted.stream().anyMatch(ca -> isSigned(each, ca)));
   }
 
   private static boolean isSigned(X509Certificate certificate, X509Certificate ca) {

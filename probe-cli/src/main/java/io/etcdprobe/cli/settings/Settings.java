@@ -2,6 +2,7 @@ package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.export.text.SpellingSuggestion;
+import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.FileOpener;
@@ -228,7 +229,8 @@ public final class Settings {
     for (Setting<?> setting :
         List.of(ClusterOptions.CACERT, ClusterOptions.CERT, ClusterOptions.KEY)) {
       SettingValue value = get(setting);
-      if (value != null) {
+      // etcdctl would resolve a link in another process's files against the node's root.
+      if (value != null && (given(setting) || local == null || local.ofNode())) {
         variables.put(EtcdctlVariables.name(setting), value.text());
       }
     }
@@ -246,6 +248,20 @@ public final class Settings {
    */
   public @Nullable LocalEtcd local() {
     return local;
+  }
+
+  /**
+   * Rejects a discovered etcd that is not the node's member. Commands that answer for the node, or
+   * that change the cluster, call this before they connect.
+   *
+   * @throws ProbeException with a one-line message that names the etcd that was found
+   */
+  public void requireNodeMember() throws ProbeException {
+    if (!endpointsGiven() && local != null && !local.ofNode()) {
+      throw new ProbeException(
+          "found only %s. If you mean that one, pass --endpoints %s"
+              .formatted(local.name(), local.endpoint()));
+    }
   }
 
   /** Returns whether an endpoint is on this machine or belongs to the local member's container. */

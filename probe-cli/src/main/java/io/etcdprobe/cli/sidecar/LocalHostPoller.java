@@ -47,6 +47,7 @@ final class LocalHostPoller implements AutoCloseable {
   private volatile boolean refused;
   private volatile @Nullable DiskProbe probe;
   private volatile @Nullable ElectionTiming timing;
+  private volatile boolean paused;
   private volatile boolean closed;
 
   private LocalHostPoller(
@@ -114,7 +115,7 @@ final class LocalHostPoller implements AutoCloseable {
     try {
       while (!closed) {
         stopProbeIfRejected();
-        if (probe == null && wanted != null && System.nanoTime() - due >= 0) {
+        if (probe == null && !paused && wanted != null && System.nanoTime() - due >= 0) {
           due = System.nanoTime() + RETRY_NANOS;
           tryProbe(wanted);
         }
@@ -236,6 +237,18 @@ final class LocalHostPoller implements AutoCloseable {
     }
   }
 
+  /**
+   * Pauses or resumes the disk probe. It pauses while etcd is stopped, because its files would
+   * prevent an unmount or a restore.
+   */
+  void pauseProbe(boolean pause) {
+    paused = pause;
+    DiskProbe running = probe;
+    if (running != null) {
+      running.pause(pause);
+    }
+  }
+
   /** Returns the disk probe's report without blocking. */
   DiskProbeReport probe() {
     DiskProbe running = probe;
@@ -245,8 +258,8 @@ final class LocalHostPoller implements AutoCloseable {
     return wanted == null
         ? DiskProbeReport.off()
         : DiskProbeReport.withoutSamples(
-            refused ? ProbeState.FAILED : ProbeState.STARTING,
-            reason,
+            paused ? ProbeState.PAUSED : refused ? ProbeState.FAILED : ProbeState.STARTING,
+            paused ? DiskProbe.PAUSE_REASON : reason,
             wanted.directory().toString(),
             wanted.interval().toNanos());
   }

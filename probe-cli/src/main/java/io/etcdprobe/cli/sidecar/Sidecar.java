@@ -6,13 +6,13 @@ import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.settings.LocalEtcd;
+import io.etcdprobe.cli.settings.LocalSettings;
 import io.etcdprobe.cli.settings.ProbeOptions;
 import io.etcdprobe.cli.settings.Secrets;
 import io.etcdprobe.cli.settings.Setting;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.SidecarOptions;
 import io.etcdprobe.core.finding.FindingEvent;
-import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
@@ -26,7 +26,6 @@ import io.etcdprobe.export.prometheus.SidecarMetrics;
 import io.etcdprobe.fsync.host.SelfReader;
 import io.etcdprobe.fsync.host.noise.PauseWatch;
 import java.io.FileDescriptor;
-import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -67,6 +66,13 @@ public final class Sidecar implements AutoCloseable {
   private final SidecarComponents components;
   private volatile @Nullable SidecarReport latest;
   private Settings settings;
+
+  /** The discovered member that this sidecar stays with, or null until it was seen running. */
+  private @Nullable LocalEtcd followed;
+
+  /** Whether another user listens at the endpoint where the node's member is expected. */
+  private boolean portTaken;
+
   private boolean localUp;
   private long searchAt = System.nanoTime();
 
@@ -74,6 +80,7 @@ public final class Sidecar implements AutoCloseable {
       throws UsageException {
     this.source = source;
     this.settings = settings;
+    follow(settings);
     metrics = new SidecarMetrics(options.cluster().timing().timing());
     try {
       components = new SidecarComponents(options, log, metrics, pauses, loop.timer);
@@ -91,7 +98,7 @@ public final class Sidecar implements AutoCloseable {
    * @throws UsageException if a resource named in the configuration is unavailable
    */
   public static Sidecar open(Configuration source) throws FaultsException, UsageException {
-    Settings settings = source.read();
+    Settings settings = LocalSettings.forSidecar(source.read(), null);
     Sidecar sidecar = new Sidecar(source, settings, SidecarOptions.of(settings));
     try {
       sidecar.components.listen(sidecar::latest);
@@ -188,29 +195,45 @@ public final class Sidecar implements AutoCloseable {
    * its address.
    */
   private void followLocalEtcd() {
-    SidecarReport report = latest;
-    if (settings.discovery().isEmpty() || report == null || System.nanoTime() - searchAt < 0) {
+    boolean wasUp = localUp;
+    localUp = components.cluster().localResponds();
+    // A member that has just come up needs one more search, because its directories were unknown
+    // while it was down.
+    boolean due =
+        (localUp && !wasUp) || ((!localUp || portTaken) && System.nanoTime() - searchAt >= 0);
+    if (settings.discovery().isEmpty() || !due) {
       return;
     }
     searchAt = System.nanoTime() + SEARCH_NANOS;
-    boolean wasUp = localUp;
-    localUp = report.watch().members().stream().anyMatch(this::isLocalAndUp);
-    // Skip the search if the local member was up at both this check and the previous check. A
-    // member that has just come up needs one more search, because its directories were unknown
-    // while it was down.
-    if (wasUp && localUp) {
-      return;
-    }
-    Settings read = source.read();
+    Settings read = LocalSettings.forSidecar(source.read(), followed);
+    boolean known = followed != null;
+    follow(read);
     LocalEtcd local = read.local();
+    String cluster = known ? components.cluster().watch().localCluster() : "";
     if (local != null && local.running() && !read.changes(settings).isEmpty()) {
       reload();
       logDiscovery();
     }
+    if (followed != null) {
+      // A reload must not forget the member's cluster. A cluster that responded before the member
+      // was found does not count.
+      components.cluster().watch().expectLocalCluster(cluster);
+    }
+    String taken =
+        settings.endpointsGiven()
+            ? null
+            : LocalSettings.portTaken(components.options().cluster().endpoints().getFirst());
+    if (taken != null && !portTaken) {
+      log.write("port", taken);
+    }
+    portTaken = taken != null;
   }
 
-  private boolean isLocalAndUp(MemberReport member) {
-    return member.reachable() && settings.isLocal(URI.create(member.endpoint()));
+  private void follow(Settings read) {
+    LocalEtcd local = read.local();
+    if (local != null && local.ofNode() && local.running()) {
+      followed = local;
+    }
   }
 
   private void logListener() {
@@ -243,7 +266,12 @@ public final class Sidecar implements AutoCloseable {
     // check could count a response that arrived too late for the report.
     boolean settled = cluster.settled();
     WatchReport judged = cluster.watch().judge();
-    WatchReport watched = host.machine().complete(judged, cluster.localMember(judged));
+    host.machine().pauseProbe(cluster.localStopped());
+    // Another user's server does not answer for the node, and it does not hide an outage either.
+    WatchReport watched =
+        portTaken && (followed == null || judged.status() != WatchStatus.CRITICAL)
+            ? WatchReport.unknown(judged.time())
+            : host.machine().complete(judged, cluster.localMember(judged));
     if (!settled
         && (watched.status() == WatchStatus.OK
             || (watched.status() == WatchStatus.UNKNOWN && latest != null))) {
@@ -289,11 +317,12 @@ public final class Sidecar implements AutoCloseable {
   private void reload() {
     components.events().reopen();
     try {
-      Settings read = source.read();
+      Settings read = LocalSettings.forSidecar(source.read(), followed);
       SidecarOptions wanted = SidecarOptions.of(read);
       List<Setting<?>> changed = read.changes(settings);
       components.change(wanted);
       settings = read;
+      portTaken &= !read.endpointsGiven();
       changed.stream()
           .filter(Setting::fixed)
           .forEach(fixed ->

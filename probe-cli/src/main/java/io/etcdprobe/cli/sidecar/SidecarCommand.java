@@ -87,14 +87,14 @@ public final class SidecarCommand extends ProbeCommand {
     LibraryLogs.silence();
     CarrierWatchdog.start();
     Map<Setting<?>, String> given = settings.given();
-    Sidecar.Configuration source =
-        () -> LocalSettings.forSidecar(Settings.of(config, System.getenv(), given));
+    Sidecar.Configuration source = () -> Settings.of(config, System.getenv(), given);
     if (checkConfig) {
       return check(source);
     }
     awaitConfiguration();
     try {
-      if (SidecarOptions.of(source.read()).fleet().clusters() == null) {
+      if (SidecarOptions.of(LocalSettings.forSidecar(source.read(), null)).fleet().clusters()
+          == null) {
         try (Sidecar sidecar = Sidecar.open(source)) {
           sidecar.run();
         }
@@ -122,7 +122,7 @@ public final class SidecarCommand extends ProbeCommand {
 
   private int check(Sidecar.Configuration source) {
     try {
-      Settings read = source.read();
+      Settings read = LocalSettings.forSidecar(source.read(), null);
       SidecarComponents.check(SidecarOptions.of(read));
       spec.commandLine().getOut().print(read.effective());
       spec.commandLine().getOut().flush();

@@ -170,6 +170,7 @@ final class SidecarComponents implements AutoCloseable {
 
   /** Starts polling the machine and probing its disk. */
   void start() {
+    host.machine().pauseProbe(cluster.localStopped());
     host.machine().start();
   }
 
@@ -273,7 +274,7 @@ final class SidecarComponents implements AutoCloseable {
       // Closes the old probe first, because two probes must not run in one directory.
       host.machine().close();
       host.switchTo(machine(wanted));
-      host.machine().start();
+      start();
     }
     replace(events, newEvents);
     events = newEvents;

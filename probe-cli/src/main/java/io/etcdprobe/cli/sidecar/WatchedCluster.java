@@ -6,7 +6,10 @@ import io.etcdprobe.cli.settings.EtcdctlVariables;
 import io.etcdprobe.cli.settings.LocalEndpoint;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.watch.client.access.AccessException;
+import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.live.loop.LocalSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
@@ -98,6 +101,29 @@ final class WatchedCluster implements AutoCloseable {
 
   Watch watch() {
     return watch;
+  }
+
+  /** Returns whether the local member responded to its latest request. */
+  boolean localResponds() {
+    ReadResult<?> latest = watch.localResult();
+    return latest != null && latest.ok();
+  }
+
+  /**
+   * Returns whether the local member's process is gone. A member that hangs, or whose port is
+   * blocked by a firewall, still has a listening socket.
+   */
+  boolean localStopped() {
+    ReadResult<?> latest = watch.localResult();
+    ReadError error = latest == null ? null : latest.error();
+    ClientUrl url = ClientUrl.of(local);
+    // A port that is forwarded to a container has no socket here, but it times out during a hang.
+    if (localResponds() || (error != null && error.kind() == ReadError.Kind.TIMEOUT)) {
+      return false;
+    }
+    return LocalEndpoint.isLocal(url)
+        ? !LocalEndpoint.isListening(url)
+        : error != null && error.kind() == ReadError.Kind.REFUSED;
   }
 
   /** Returns the etcd name of the local member, or an empty string while it is unknown. */

@@ -19,6 +19,7 @@ import io.etcdprobe.cli.settings.ProtectSettings;
 import io.etcdprobe.cli.settings.Setting;
 import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
+import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.export.log.WatchRecord;
@@ -211,6 +212,9 @@ public final class WatchCommand extends ProbeCommand {
     }
     ProtectOptions protect = ProtectSettings.of(protection, cluster.writes());
     Settings settings = cluster.settings();
+    if (protect.mode() != Protection.Mode.OFF) {
+      settings.requireNodeMember();
+    }
     StopSignals.handle(stop::countDown, () -> {});
     try (WatchRecord kept = kept();
         TraceWriter trace = trace();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.access.ClientUrl;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
@@ -54,7 +55,7 @@ class EtcdFinderIT {
   void writeOurOwnProcess() throws IOException {
     chmod(root, "rwxr-xr-x");
     write("/proc/self/status", "Uid:\t0\t0\t0\t0\n");
-    link("/proc/self/ns/net", "net:[1]");
+    write("/proc/self/net/dev", "");
     link("/proc/self/ns/user", "user:[1]");
   }
 
@@ -199,7 +200,7 @@ class EtcdFinderIT {
   void findsStoppedMemberOnlyIfItsDataDirectoryExists(String name, String file, String data)
       throws Exception {
     write(file, "");
-    assertThat(new EtcdFinder(root).find()).isEmpty();
+    assertThat(new EtcdFinder(root).only()).isNull();
     assertThat(new EtcdFinder(root).futureDataDirectory()).isEqualTo(at(data));
 
     Files.createDirectories(at(data + "/member"));
@@ -250,6 +251,7 @@ class EtcdFinderIT {
   @Test
   void rejectsKeyThatEtcdProcessOwnerCannotRead() throws Exception {
     kubeadmFiles();
+    etcdAccount();
     process(50, OTHER_UID, KUBEADM, "", "/var/lib/etcd");
     assertThatThrownBy(this::find).hasMessageContaining("none of its own can be used");
 
@@ -273,6 +275,7 @@ class EtcdFinderIT {
 
   @Test
   void picksDirectoryThatEtcdUserCanWriteToButCannotReplaceWithASymlink() throws Exception {
+    etcdAccount();
     process(50, OTHER_UID, "etcd", "", "/srv/home/data");
     assertThat(find().usableWalDirectory()).isNull();
 
@@ -291,7 +294,7 @@ class EtcdFinderIT {
     Files.delete(at("/proc/50/exe"));
     link("/proc/50/exe", "/nowhere/su");
 
-    assertThat(new EtcdFinder(root).find()).isEmpty();
+    assertThat(new EtcdFinder(root).only()).isNull();
   }
 
   @Test
@@ -325,6 +328,94 @@ class EtcdFinderIT {
         .hasMessageContaining("the password was not sent");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "0, /user.slice/user-0.slice/session-1.scope, true",
+    "33, /system.slice/apache2.service, false",
+    "54321, /system.slice/etcd.service, true",
+    "54321, /system.slice/cron.service, false",
+    "54321, /user.slice/user-54321.slice/0::/system.slice/etcd.service, false"
+  })
+  void trustsOnlyProcessesThatAnAdministratorSetUp(int uid, String cgroup, boolean trusted)
+      throws Exception {
+    process(50, uid, "etcd", "", "/a");
+    write("/proc/50/cgroup", "0::" + cgroup + "\n");
+    listener(uid);
+
+    assertThat(find().ofNode()).isEqualTo(trusted);
+  }
+
+  @Test
+  void ignoresAnotherUsersProcessThatOnlyClaimsAnEndpoint() throws Exception {
+    process(50, OTHER_UID, "etcd --unsafe-no-fsync", "", "/a");
+    listener(0);
+
+    assertThat(new EtcdFinder(root).only()).isNull();
+    assertThat(new EtcdFinder(root).at(ClientUrl.of("http://127.0.0.1:2379"))).isNull();
+  }
+
+  @Test
+  void findsTheMemberAmongManyLargeProcessesOfAnotherUser() throws Exception {
+    for (int pid = 100; pid < 300; pid++) {
+      process(pid, pid == 200 ? 0 : OTHER_UID, "etcd --name=" + "x".repeat(30_000), "", "/" + pid);
+    }
+
+    assertThat(find().dataDirectory()).isEqualTo(at("/200"));
+  }
+
+  @Test
+  void refusesAnotherUsersServerAtThePortOfTheStoppedMember() throws Exception {
+    Files.createDirectories(at("/var/lib/etcd/member"));
+    listener(OTHER_UID);
+
+    assertThatThrownBy(this::find).hasMessageContaining("user 54321 listens at localhost:2379");
+  }
+
+  @Test
+  void sendsNoCredentialsToADiscoveredContainer() throws Exception {
+    container(50);
+
+    for (Setting<?> credential : List.of(ClusterOptions.USER, ClusterOptions.CERT)) {
+      assertThatThrownBy(() -> complete(Map.of(credential, "mine")))
+          .hasMessageContaining("your credentials were not sent");
+    }
+  }
+
+  @Test
+  void resolvesLinksOfAContainerInsideItsOwnRoot() throws Exception {
+    kubeadmFiles();
+    container(50);
+    write(
+        "/proc/50/cmdline",
+        "etcd\0--listen-client-urls=https://0.0.0.0:2379\0--trusted-ca-file=/ca.crt\0");
+    Files.delete(at("/proc/50/root"));
+    certificate("ca", "/proc/50/root/ca");
+    for (String type : List.of(".crt", ".key")) {
+      link("/proc/50/root/client" + type, at(KUBEADM_PKI + "healthcheck-client" + type).toString());
+    }
+
+    assertThatThrownBy(this::find).hasMessageContaining("none of its own can be used");
+  }
+
+  @Test
+  void sidecarFollowsOnlyItsOwnMemberToANewEndpoint() throws Exception {
+    process(50, 0, "etcd --listen-client-urls=http://127.0.0.1:1001", "", "/a");
+    LocalEtcd followed = find();
+    Files.delete(at("/proc/50/cmdline"));
+
+    process(51, 0, "etcd --listen-client-urls=http://127.0.0.1:1002", "", "/b");
+    assertThat(sidecarEndpoints(followed)).containsExactly(followed.endpoint());
+
+    process(52, 0, "etcd --listen-client-urls=http://127.0.0.1:1003", "", "/a");
+    assertThat(sidecarEndpoints(followed)).containsExactly(URI.create("http://127.0.0.1:1003"));
+  }
+
+  private List<URI> sidecarEndpoints(LocalEtcd followed) throws Exception {
+    return AccessOptions.uris(
+        LocalSettings.forSidecar(
+            Settings.of(null, Map.of(), Map.of()), followed, new EtcdFinder(root)));
+  }
+
   private ClusterOptions complete(Map<Setting<?>, String> options) throws Exception {
     Settings settings = Settings.of(null, Map.of(), options);
     LocalSettings.complete(settings, new EtcdFinder(root));
@@ -332,7 +423,20 @@ class EtcdFinderIT {
   }
 
   private LocalEtcd find() throws ProbeException {
-    return new EtcdFinder(root).find().orElseThrow();
+    Settings settings = Settings.of(null, Map.of(), Map.of());
+    LocalSettings.complete(settings, new EtcdFinder(root));
+    return Objects.requireNonNull(settings.local());
+  }
+
+  private void etcdAccount() throws IOException {
+    write("/etc/passwd", "etcd:x:%d:1::/:/bin/false\n".formatted(OTHER_UID));
+  }
+
+  /** Adds a user's socket that listens at 127.0.0.1:2379. */
+  private void listener(int uid) throws IOException {
+    write(
+        "/proc/self/net/tcp",
+        "header\n 0: 0100007F:094B 00000000:0000 0A 0:0 0:0 0 %d 0 1\n".formatted(uid));
   }
 
   private void kubeadmFiles() throws IOException {
@@ -343,7 +447,8 @@ class EtcdFinderIT {
 
   private void container(int pid) throws IOException {
     process(pid, 0, "etcd --listen-client-urls http://0.0.0.0:2379", "", "/etcd-data");
-    link("/proc/" + pid + "/ns/net", "net:[2]");
+    Files.delete(at("/proc/" + pid + "/net/dev"));
+    write("/proc/" + pid + "/net/dev", "");
     write("/proc/" + pid + "/cgroup", "0::/system.slice/docker-" + "ab".repeat(32) + ".scope\n");
     write(
         "/proc/" + pid + "/net/fib_trie",
@@ -373,6 +478,7 @@ class EtcdFinderIT {
     write(process + "/status", "Uid:\t%1$d\t%1$d\nGid:\t%1$d\t%1$d\nGroups:\t\n".formatted(uid));
     link(process + "/exe", "/nowhere/" + words.getFirst());
     link(process + "/root", root.toString());
+    link(process + "/net/dev", at("/proc/self/net/dev").toString());
     if (!data.isEmpty()) {
       Files.createDirectories(at(data + "/member/wal"));
       link(process + "/fd/8", data + "/member/snap/db");

@@ -87,12 +87,12 @@ class LocalEtcdIT {
         """
         ip link add docker0 up type bridge
         ip address add 172.17.0.1/16 dev docker0
-        mkdir /var/lib/volume /var/lib/inside
+        mkdir /var/lib/etcd /var/lib/inside
         start unshare --net --mount sh -ec '
           ip link set lo up
           ip link add eth0 up type veth peer name veth0 netns 1
           ip address add 172.17.0.2/16 dev eth0
-          mount --bind /var/lib/volume /var/lib/inside
+          mount --bind /var/lib/etcd /var/lib/inside
           ETCD_HEARTBEAT_INTERVAL=70 exec /var/lib/bin/etcd --data-dir /var/lib/inside \\
             --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://localhost:2379'
         ip link set veth0 up master docker0
@@ -101,7 +101,9 @@ class LocalEtcdIT {
     Result result = start(container, "watch", "--duration=3s", "--format=json").await();
 
     assertThat(result.errLines())
-        .containsExactly("Found etcd at http://172.17.0.2:2379, data in /var/lib/volume");
+        .containsExactly(
+            "Found etcd (container, not this node's member) at http://172.17.0.2:2379, data in"
+                + " /var/lib/etcd");
     assertThat(member(result).at("/timing/heartbeat_ns").asLong()).isEqualTo(70_000_000);
   }
 

@@ -10,6 +10,7 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Require;
+import io.etcdprobe.testing.SilentEndpoint;
 import io.etcdprobe.testing.Smoke;
 import java.io.IOException;
 import java.net.URI;
@@ -36,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests {@code sidecar} as a separate process. */
 class SidecarIT {
 
-  private static final String CLOSED_ENDPOINT = "--endpoints=http://127.0.0.1:1";
+  private static final String SILENT_ENDPOINT = "--endpoints=" + SilentEndpoint.URL;
 
   @TempDir Path scratch;
   private Path disk;
@@ -56,7 +57,7 @@ class SidecarIT {
     Path file = Files.writeString(scratch.resolve("probe.yaml"), "listen: 127.0.0.1:0\n");
     List<String> ignoring = List.of("sh", "-c", "trap '' HUP; exec \"$@\"", "sh");
     ProbeProcess sidecar =
-        ProbeProcess.start(scratch, ignoring, "sidecar", CLOSED_ENDPOINT, "--config=" + file);
+        ProbeProcess.start(scratch, ignoring, "sidecar", SILENT_ENDPOINT, "--config=" + file);
     sidecar.until("the sidecar is listening", () -> sidecar.stderr().contains("listening on "));
 
     sidecar.signal("HUP");
@@ -88,7 +89,9 @@ class SidecarIT {
     Path events = volume.resolve("late/events");
     Files.writeString(
         volume.resolve("new.yaml"),
-        "endpoints: http://127.0.0.1:1\nlisten: 127.0.0.1:0\nuser: u\npassword-file: "
+        "endpoints: "
+            + SilentEndpoint.URL
+            + "\nlisten: 127.0.0.1:0\nuser: u\npassword-file: "
             + (password + "\nweb-config: " + web + "\nevents: " + events)
             + ("\nprobe-dir: " + disk + "\n"));
     Files.move(volume.resolve("new.yaml"), config);
@@ -160,7 +163,8 @@ class SidecarIT {
   void reloadsValidConfigRejectsInvalidConfigAndCleansUpOnExit() throws Exception {
     Path file = scratch.resolve("probe.yaml");
     Path events = scratch.resolve("events");
-    String common = "listen: 127.0.0.1:0\nendpoints: http://127.0.0.1:1\nevents: " + events + "\n";
+    String common =
+        "listen: 127.0.0.1:0\nendpoints: " + SilentEndpoint.URL + "\nevents: " + events + "\n";
     Files.writeString(file, common + "probe-dir: " + disk + "\n");
     ProbeProcess sidecar = start("--config=" + file);
     sidecar.until(
@@ -244,7 +248,7 @@ class SidecarIT {
           startWithSlowSyncs(
               40_000,
               "sidecar",
-              CLOSED_ENDPOINT,
+              SILENT_ENDPOINT,
               "--listen=127.0.0.1:0",
               "--probe-dir=" + quick,
               "--probe-interval=100ms");
@@ -421,7 +425,7 @@ class SidecarIT {
   private static String[] arguments(String... options) {
     boolean configured = options[0].startsWith("--config");
     Stream<String> first =
-        configured ? Stream.of("sidecar") : Stream.of("sidecar", CLOSED_ENDPOINT, "--listen=off");
+        configured ? Stream.of("sidecar") : Stream.of("sidecar", SILENT_ENDPOINT, "--listen=off");
     return Stream.concat(first, Stream.of(options)).toArray(String[]::new);
   }
 

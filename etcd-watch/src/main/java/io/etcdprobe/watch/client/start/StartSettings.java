@@ -30,6 +30,9 @@ public final class StartSettings {
   /** The default client URL (embed/config.go, DefaultListenClientURLs). */
   private static final String DEFAULT_CLIENT_URL = "http://localhost:2379";
 
+  /** The number of URLs that are read from one option, which limits the work for a forged one. */
+  private static final int MAX_URLS = 32;
+
   /** The strings that Go parses as true (strconv.ParseBool). */
   private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
 
@@ -134,7 +137,7 @@ public final class StartSettings {
     if (urls == null && !complete) {
       return List.of();
     }
-    return Arrays.stream((urls == null ? DEFAULT_CLIENT_URL : urls).split(",", -1))
+    return split(urls == null ? DEFAULT_CLIENT_URL : urls)
         .flatMap(text ->
             usable(text)
                 .flatMap(url ->
@@ -183,19 +186,12 @@ public final class StartSettings {
   }
 
   /**
-   * Scores how well an endpoint matches the member's listen addresses. Returns 0 for no match, 1 if
-   * only the port matches, and 2 if the address also matches.
+   * Returns whether the member listens at an endpoint's address and port. A matching port is not
+   * enough, because a tunnel may use the same port at another address.
    */
-  public int matchScore(ClientUrl endpoint) {
-    String urls = settings.apply("listen-client-urls");
-    if (urls == null && !complete) {
-      return 0;
-    }
-    return usable(urls == null ? DEFAULT_CLIENT_URL : urls)
-        .filter(url -> url.port() == endpoint.port())
-        .mapToInt(url -> loopback(url).equals(loopback(endpoint)) || hasWildcard(urls) ? 2 : 1)
-        .max()
-        .orElse(0);
+  public boolean listensAt(ClientUrl endpoint) {
+    return clientUrls(List.of(endpoint.host())).stream()
+        .anyMatch(url -> url.port() == endpoint.port() && loopback(url).equals(loopback(endpoint)));
   }
 
   private static String loopback(ClientUrl url) {
@@ -223,10 +219,14 @@ public final class StartSettings {
 
   /** Returns the usable URLs, with a wildcard address replaced by the loopback address. */
   private static Stream<ClientUrl> usable(String urls) {
-    return Arrays.stream(urls.split(",", -1))
+    return split(urls)
         .map(
             url -> url.strip().replace("//0.0.0.0:", "//127.0.0.1:").replace("//[::]:", "//[::1]:"))
         .filter(url -> ClientUrl.unusable(url) == null)
         .map(ClientUrl::of);
+  }
+
+  private static Stream<String> split(String urls) {
+    return Arrays.stream(urls.split(",", MAX_URLS + 1)).limit(MAX_URLS);
   }
 }

@@ -124,7 +124,7 @@ class StartSettingsTest {
     StartSettings settings = StartSettings.of(List.of("etcd"), Map.of());
 
     assertThat(settings.reading().timing()).isEqualTo(ElectionTiming.DEFAULT);
-    assertThat(settings.matchScore(ClientUrl.of("http://127.0.0.1:2379"))).isEqualTo(2);
+    assertThat(settings.listensAt(ClientUrl.of("http://127.0.0.1:2379"))).isTrue();
     assertThat(settings.http()).isNull();
   }
 
@@ -155,18 +155,18 @@ class StartSettingsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "https://127.0.0.1:2379, https://127.0.0.1:2379, 2",
-    "https://127.0.0.1:2379, https://localhost:2379, 2",
-    "https://0.0.0.0:2379, https://10.0.0.1:2379, 2",
-    "https://127.0.0.2:2379, https://127.0.0.1:2379, 1",
-    "https://127.0.0.1:2380, https://127.0.0.1:2379, 0",
-    "unix://socket, https://127.0.0.1:2379, 0",
-    "'', https://127.0.0.1:2379, 0"
+    "https://127.0.0.1:2379, https://127.0.0.1:2379, true",
+    "https://127.0.0.1:2379, https://localhost:2379, true",
+    "https://0.0.0.0:2379, https://10.0.0.1:2379, true",
+    "https://127.0.0.2:2379, https://127.0.0.1:2379, false",
+    "https://127.0.0.1:2380, https://127.0.0.1:2379, false",
+    "unix://socket, https://127.0.0.1:2379, false",
+    "'', https://127.0.0.1:2379, false"
   })
-  void scoresHowWellEndpointMatchesListenClientUrls(String urls, String endpoint, int fits) {
+  void matchesEndpointByAddressAndPort(String urls, String endpoint, boolean fits) {
     assertThat(
             StartSettings.ofFile(Map.of("listen-client-urls", urls))
-                .matchScore(ClientUrl.of(endpoint)))
+                .listensAt(ClientUrl.of(endpoint)))
         .isEqualTo(fits);
   }
 
@@ -176,5 +176,14 @@ class StartSettingsTest {
             StartSettings.of(words("etcd --listen-metrics-urls=nonsense,http://0.0.0.0:2381"))
                 .http())
         .isEqualTo(URI.create("http://127.0.0.1:2381"));
+  }
+
+  @Test
+  void readsALimitedNumberOfUrls() {
+    StartSettings settings =
+        StartSettings.ofFile(Map.of("listen-client-urls", "http://0.0.0.0:2379,".repeat(100)));
+
+    assertThat(settings.clientUrls(List.of("127.0.0.1"))).hasSize(32);
+    assertThat(settings.urls("listen-client-urls")).hasSize(32);
   }
 }

@@ -1,0 +1,218 @@
+package io.etcdprobe.cli.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.Concurrent;
+import io.etcdprobe.testing.Require;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests root's commands on a node that also runs other users' processes, and whose member is being
+ * repaired. Each test is a script with its own network, processes and /var/lib.
+ */
+class SharedNodeIT {
+  private static final String NODE =
+      """
+      set -e
+      ip link set lo up
+      mount -t tmpfs -o mode=755 tmpfs /var/lib
+      mkdir -m 1777 /var/lib/tmp
+      cd /var/lib/tmp
+      cp "$(command -v etcd)" etcd
+      ln etcd remote
+      program=("$@")
+      probe() { "${program[@]}" "$@" 2>&1 || echo "exit $?"; }
+      stranger='setpriv --reuid=61001 --regid=61001 --clear-groups'
+      await() {
+        local deadline=$((SECONDS + 60))
+        until "$@" >/dev/null 2>&1; do
+          [ $SECONDS -lt $deadline ] || { echo "timed out: $*"; cat sidecar.log status; exit 1; }
+          sleep 0.2
+        done
+      }
+      # member NUMBER COMMAND...: starts a member at 127.0.0.NUMBER.
+      member() {
+        local url=http://127.0.0.$1
+        "${@:2}" --listen-client-urls $url:2379 --advertise-client-urls $url:2379 \\
+          --listen-peer-urls $url:2380 --initial-advertise-peer-urls $url:2380 >/dev/null 2>&1 &
+        pid[$1]=$!
+        await etcdctl --endpoints $url:2379 endpoint health
+      }
+      own() { member 1 ./etcd --name m1 --data-dir /var/lib/etcd "$@"; }
+      peers=m1=http://127.0.0.1:2380
+      join() {
+        peers=$peers,m$1=http://127.0.0.$1:2380
+        await etcdctl member add m$1 --peer-urls http://127.0.0.$1:2380
+        member $1 ./remote --name m$1 --initial-cluster $peers --initial-cluster-state existing
+      }
+      stop() { kill -KILL ${pid[$1]}; wait ${pid[$1]} 2>/dev/null || true; }
+      sidecar() { "${program[@]}" sidecar --interval 1s >sidecar.log 2>&1 & sidecar=$!; }
+      says() { curl -s --noproxy '*' -o status 127.0.0.1:9579/api/v1/status && grep -q "$1" status; }
+      """;
+
+  @TempDir Path scratch;
+
+  @Concurrent
+  @Test
+  void sidecarStaysWithItsMemberAndReportsItInAnotherCluster() throws Exception {
+    String output =
+        run(
+            """
+            own; member 9 $stranger ./etcd --name private; sidecar
+            await says '"m1"'
+            stop 1; mv /var/lib/etcd/member aside
+            kill -HUP $sidecar
+            await grep reloaded sidecar.log
+            own --initial-cluster-token new
+            await says 'came back in cluster'
+            probe check --sidecar 127.0.0.1:9579
+            cat sidecar.log
+            """);
+
+    assertThat(output)
+        .startsWith("CRITICAL  m1")
+        .contains("nothing changed")
+        .doesNotContain("private");
+  }
+
+  @Concurrent
+  @Test
+  void sidecarReportsAFounderThatCameBackAloneWithTheSameClusterId() throws Exception {
+    String output =
+        run(
+            """
+            own; join 2; join 3; sidecar
+            await says '"endpoint" *: *"http://127.0.0.3'
+            id=$(etcdctl endpoint status | cut -d, -f2)
+            stop 1
+            await etcdctl --endpoints 127.0.0.2:2379 member remove $id
+            mv /var/lib/etcd/member aside; own
+            await says 'a cluster of its own'
+            probe check --sidecar 127.0.0.1:9579
+            """);
+
+    assertThat(output).startsWith("CRITICAL  m1").contains("Stop etcd on m1");
+  }
+
+  @Concurrent
+  @Test
+  void sidecarLeavesTheVolumeFreeWhileEtcdIsStopped() throws Exception {
+    String output =
+        run(
+            """
+            volume() { mount -t tmpfs -o mode=700 volume /var/lib/etcd; }
+            probed() { ls -A /var/lib/etcd | grep etcd-probe; }
+            free() { ! probed && umount /var/lib/etcd; }
+            mkdir /var/lib/etcd; volume; own; sidecar
+            await probed
+            stop 1
+            await free
+            await says '"paused"'
+            echo "left behind: $(ls -A /var/lib/etcd)."
+            volume; own
+            await probed
+            """);
+
+    assertThat(output).isEqualTo("left behind: .\n");
+  }
+
+  @Concurrent
+  @Test
+  void anotherUsersEtcdDoesNotAnswerForTheNode() throws Exception {
+    String output =
+        run(
+            """
+            member 1 $stranger ./etcd --name private
+            probe can-stop private
+            probe check --format nagios
+            sidecar
+            await says '"status"'
+            await grep 'user 61001 listens' sidecar.log
+            probe check --sidecar 127.0.0.1:9579
+            """);
+
+    assertThat(output).contains("found only etcd (user 61001, not this node's member)");
+    assertThat(output.lines()).filteredOn("exit 3"::equals).as(output).hasSize(3);
+  }
+
+  @Concurrent
+  @Test
+  void aPodDoesNotAnswerForTheNode() throws Exception {
+    String output =
+        run(
+            """
+            unshare --net sh -ec '
+              ip link set lo up
+              ip link add eth0 up type veth peer name pod netns 1
+              ip address add 192.0.2.2/24 dev eth0
+              exec ./etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://192.0.2.2:2379' 2>/dev/null &
+            await ip address add 192.0.2.1/24 dev pod
+            ip link set pod up
+            await etcdctl --endpoints 192.0.2.2:2379 endpoint health
+            probe can-stop
+            """);
+
+    assertThat(output).contains("found only etcd (container, not this node's member)", "exit 3");
+  }
+
+  @Concurrent
+  @Test
+  void anotherUsersProcessesNeitherEndACommandNorHideAFullVolume() throws Exception {
+    String output =
+        run(
+            """
+            mkdir /var/lib/etcd; mount -t tmpfs -o size=150m,mode=700 volume /var/lib/etcd
+            own; join 2; join 3
+            mkdir -p fake/member/snap; cp /bin/sh fake/etcd
+            fake() { $stranger fake/etcd -c 'sleep 300; :' "$@" >/dev/null 2>&1 & }
+            urls() { seq -s , -f "http://$1:%g" 10000 13000; }
+            fake --listen-client-urls=$(urls 0.0.0.0) --advertise-client-urls=$(urls 127.0.0.1)
+            fake --listen-client-urls=http://127.0.0.1:2379 3>fake/member/snap/db 4>fake/$(printf %016d-%016d.wal 0 0)
+            refused() { probe can-stop --endpoints 127.0.0.1:2379 >status; grep free status; }
+            await refused
+            cat status
+            """);
+
+    assertThat(output).contains("MB", "exit 2");
+  }
+
+  @Concurrent
+  @Test
+  void aMembersNameNeverBecomesACommand() throws Exception {
+    String output =
+        run(
+            """
+            own; join 2; join 3
+            stop 3; member 3 ./remote --name 'm3 `echo name`' --data-dir m3.etcd; stop 3
+            await etcdctl endpoint health
+            probe check
+            """);
+
+    assertThat(output).contains("m3 'echo name'").doesNotContainPattern("(?m)^ *echo name$");
+  }
+
+  private String run(String script) throws Exception {
+    Require.root();
+    Require.programs("unshare", "setpriv", "ip", "curl", "etcd", "etcdctl");
+    List<String> node =
+        List.of(
+            "unshare",
+            "--mount",
+            "--net",
+            "--pid",
+            "--mount-proc",
+            "--kill-child",
+            "bash",
+            "-c",
+            NODE + script,
+            "bash");
+    Result result = ProbeProcess.start(scratch, node).await();
+    assertThat(result.status()).as(result.out() + result.err()).isZero();
+    return result.out();
+  }
+}
