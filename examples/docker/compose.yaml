@@ -1,6 +1,7 @@
 # Runs an etcd member with the sidecar. If you already have a Compose file, copy the etcd-probe service into it, and add
-# port 9579 to the ports of the etcd service. Before the first start, run this on the host:
-#   install -d -o 65532 -g 65532 -m 0700 /var/lib/etcd/etcd-probe
+# port 9579 to the ports of the etcd service. Before the first start, create a directory on etcd's disk, but outside
+# its data directory:
+#   install -d -o 65532 -g 65532 -m 0700 /var/lib/etcd-probe
 services:
   etcd:
     image: gcr.io/etcd-development/etcd:v3.5.30
@@ -29,7 +30,7 @@ services:
     depends_on:
       - etcd
     volumes:
-      - /var/lib/etcd/etcd-probe:/probe
+      - /var/lib/etcd-probe:/probe
       - /sys/fs/cgroup:/host/sys/fs/cgroup:ro # to name the container or unit that disturbs etcd
     read_only: true
     cap_drop: [ALL]

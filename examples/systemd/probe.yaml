@@ -2,11 +2,11 @@
 # If etcd uses TLS, use https:// here, and pass the certificates to the unit as shown in tls.conf.
 # Write IPv6 addresses in brackets and quotes: endpoints: "http://[::1]:2379", listen: "[::1]:9579"
 endpoints: http://127.0.0.1:2379
-probe-dir: /var/lib/etcd/etcd-probe
+# The sidecar keeps a hidden directory here while etcd runs, and removes it when etcd stops.
+probe-dir: /var/lib/etcd
 listen: 127.0.0.1:9579
 events: stdout
 # Move the leadership away from a member with a disk or CPU problem (docs/guides/protect-the-leadership.md). "dry-run"
-# only reports what it would do, and "on" does it. state-dir preserves the limits on moves across restarts. It is the
-# probe directory, because no other directory here is both writable and persistent.
+# only reports what it would do, and "on" does it. state-dir preserves the limits on moves across restarts.
 # protect: dry-run
-# state-dir: /var/lib/etcd/etcd-probe
+# state-dir: /var/lib/etcd-probe

@@ -66,7 +66,8 @@ class BootedSystemdIT {
       mount -t devpts -o newinstance,ptmxmode=0666 devpts "$root/dev/pts"
       ln -s pts/ptmx "$root/dev/ptmx"
       ln -s /proc/self/fd "$root/dev/fd"
-      mkdir -p "$root/opt/etcd-probe" "$root/etc/etcd-probe" "$root/var/lib/etcd/default.etcd/member"
+      mkdir -p "$root/opt/etcd-probe" "$root/etc/etcd-probe" "$root/var/lib/etcd"
+      cp "$(command -v etcd)" "$root/opt/etcd"
       mount --bind "$home" "$root/opt/etcd-probe"
       mount --bind "$scratch" "$root/mnt"
       cp "${unit%/*}/probe.yaml" "$root/etc/etcd-probe/"
@@ -99,13 +100,25 @@ class BootedSystemdIT {
       """
       of() { systemctl show -p "$1" --value etcd-probe; }
       runs() { until [ "$(grep -c ': running' /mnt/log)" -ge "$1" ]; do sleep 0.1; done; }
+      start_etcd() {
+        mount -t tmpfs -o mode=700,uid=65534 volume /var/lib/etcd
+        setpriv --reuid=65534 --regid=65534 --clear-groups /opt/etcd --data-dir /var/lib/etcd >/dev/null 2>&1 &
+      }
       ip link set lo up
+      # systemd does this itself when it is not in a container.
+      mount --make-rshared /
+      start_etcd
       systemctl start etcd-probe
       runs 1
-      echo "it sees $(ls -A "/proc/$(of MainPID)/root/var/lib/etcd")"
+      touch "/proc/$(of MainPID)/root/var/new" || echo "it cannot write elsewhere"
+      kill $!
+      until [ "$(ls -A /var/lib/etcd)" = member ] && umount /var/lib/etcd; do sleep 0.1; done
+      grep ' volume ' "/proc/$(of MainPID)/mountinfo" || echo "the volume is free"
+      start_etcd
+      runs 2
       systemctl restart etcd-probe
       systemctl reload etcd-probe
-      runs 2
+      runs 3
       echo "after an early reload it is $(of ActiveState)"
       systemctl stop etcd-probe
       sleep 1
@@ -119,10 +132,10 @@ class BootedSystemdIT {
       """;
 
   @Test
-  void serviceCannotSeeEtcdDataSurvivesEarlyReloadAndStaysDownOnBadConfig(@TempDir Path scratch)
+  void serviceReleasesEtcdsVolumeSurvivesEarlyReloadAndStaysDownOnBadConfig(@TempDir Path scratch)
       throws Exception {
     Require.root();
-    Require.programs("systemctl", "unshare", "setpriv");
+    Require.programs("systemctl", "unshare", "setpriv", "etcd");
     Files.writeString(scratch.resolve("boot"), BOOT);
     Files.writeString(scratch.resolve("steps"), STEPS);
 
@@ -140,7 +153,7 @@ class BootedSystemdIT {
             scratch.toString());
 
     assertThat(result.output())
-        .contains("it sees etcd-probe\n")
+        .contains("it cannot write elsewhere\n", "the volume is free\n")
         .contains("after an early reload it is active\n")
         .contains("after a stop it is inactive\n")
         .contains("after status 3 it is failed\n");

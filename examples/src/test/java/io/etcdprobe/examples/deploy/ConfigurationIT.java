@@ -30,8 +30,7 @@ class ConfigurationIT {
 
     assertThat(result.status()).as(result.output()).isZero();
     assertThat(result.output())
-        .contains(
-            "probe-dir: \"/var/lib/etcd/etcd-probe\"", "state-dir: \"/var/lib/etcd/etcd-probe\"")
+        .contains("probe-dir: \"/var/lib/etcd\"", "state-dir: \"/var/lib/etcd-probe\"")
         .containsPattern("(?m)^protect: \"?dry-run");
   }
 

@@ -66,10 +66,10 @@ class SystemdIT {
     Path counts = directory.resolve("counts");
     Path probed = Files.createDirectory(directory.resolve("probed"));
     String script =
-        """
-        "$1" sidecar --listen=127.0.0.1:0 --endpoints=http://127.0.0.1:1 --probe-dir="$2" >"$3" 2>&1 &
-        """
-            + Tool.UNTIL_IT_RUNS;
+        Tool.untilItProbes(
+            """
+            "$1" sidecar --listen=127.0.0.1:0 --endpoints=$endpoint --probe-dir="$2" >"$3" 2>&1 &
+            """);
 
     Tool.Result result =
         Tool.run(
@@ -103,26 +103,26 @@ class SystemdIT {
     Require.root();
     Require.programs("unshare", "setpriv");
     String script =
-        """
-        set -eu
-        mount -t tmpfs none /opt && mkdir /opt/etcd-probe && mount --bind "$1" /opt/etcd-probe
-        mount -t tmpfs -o mode=0755 none /var/lib && mkdir -p /var/lib/etcd/etcd-probe
-        mount --bind "$2" /var/lib/etcd/etcd-probe
-        mount -t tmpfs none /dev/shm
-        set -- /opt/etcd-probe/bin/etcd-probe /var/lib/etcd/etcd-probe /dev/shm/log
-        cut -d ' ' -f 5 /proc/self/mountinfo | grep -Ev '^/(proc|sys|dev)(/|$)' | while read -r at; do
-          mount -o remount,bind,ro "$at"
-        done
-        mount -o remount,bind,rw "$2"
-        for at in /opt/etcd-probe /var/lib/etcd /tmp /; do
-          ! touch "$at/etcd-probe-was-here" 2>/dev/null || echo "$at is writable"
-        done
-        chown 65534:65534 "$2"
-        setpriv --reuid=65534 --regid=65534 --clear-groups --no-new-privs --bounding-set=-all \
-          --inh-caps=-all "$1" sidecar --listen=127.0.0.1:0 --endpoints=http://127.0.0.1:1 \
-          --probe-dir="$2" >"$3" 2>&1 &
-        """
-            + Tool.UNTIL_IT_RUNS;
+        Tool.untilItProbes(
+            """
+            set -eu
+            mount -t tmpfs none /opt && mkdir /opt/etcd-probe && mount --bind "$1" /opt/etcd-probe
+            mount -t tmpfs -o mode=0755 none /var/lib && mkdir -p /var/lib/etcd/etcd-probe
+            mount --bind "$2" /var/lib/etcd/etcd-probe
+            mount -t tmpfs none /dev/shm
+            set -- /opt/etcd-probe/bin/etcd-probe /var/lib/etcd/etcd-probe /dev/shm/log
+            cut -d ' ' -f 5 /proc/self/mountinfo | grep -Ev '^/(proc|sys|dev)(/|$)' | while read -r at; do
+              mount -o remount,bind,ro "$at"
+            done
+            mount -o remount,bind,rw "$2"
+            for at in /opt/etcd-probe /var/lib/etcd /tmp /; do
+              ! touch "$at/etcd-probe-was-here" 2>/dev/null || echo "$at is writable"
+            done
+            chown 65534:65534 "$2"
+            setpriv --reuid=65534 --regid=65534 --clear-groups --no-new-privs --bounding-set=-all \
+              --inh-caps=-all "$1" sidecar --listen=127.0.0.1:0 --endpoints=$endpoint \
+              --probe-dir="$2" >"$3" 2>&1 &
+            """);
 
     Tool.Result result =
         Tool.run(
@@ -146,11 +146,11 @@ class SystemdIT {
   }
 
   @Test
-  void configuredProbeDirIsSystemdStateDirectory() throws IOException {
-    String unit = Files.readString(UNIT);
-    String directory = Yaml.read(Path.of("systemd/probe.yaml")).path("probe-dir").asText();
-
-    assertThat(unit).contains("StateDirectory=" + directory.substring("/var/lib/".length()) + "\n");
+  void suggestedStateDirIsSystemdStateDirectory() throws IOException {
+    assertThat(Path.of("systemd/probe.yaml"))
+        .content()
+        .contains("state-dir: /var/lib/etcd-probe\n");
+    assertThat(UNIT).content().contains("StateDirectory=etcd-probe\n");
   }
 
   /** Returns the system calls that the unit's filter allows. */
