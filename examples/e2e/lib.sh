@@ -9,6 +9,8 @@ state=/dev/shm/$E2E_NODE
 node_name=cp-1
 node_ip=192.0.2.20
 registry=registry.example.com
+archive=${E2E_ARCHIVE:-$root/probe-cli/target/etcd-probe-0.1.0-linux-$(uname -m | tr _ -).tar.gz}
+etcd=${E2E_ETCD:-$(printf '%s\n' "$root"/target/peers/etcd-3.5*/usr/bin/etcd | sort -V | tail -n 1)}
 PATH=${ETCD_PROBE_KUBERNETES_DIR:-$root/target/e2e/bin}:$PATH:/usr/sbin:/sbin
 
 fail() {
@@ -39,7 +41,8 @@ need() {
 layer() {
   local file=$1 tree=$1.d program libraries
   shift
-  mkdir -p "$tree"/{tmp,usr/bin,usr/lib,usr/lib64}
+  mkdir -p "$tree"/{tmp,usr/bin,usr/lib,usr/lib64,usr/local}
+  ln -s ../bin "$tree/usr/local/bin"
   chmod 1777 "$tree/tmp"
   ln -s usr/bin usr/lib usr/lib64 "$tree"
   for program; do cp -L "$(type -P "$program")" "$tree/usr/bin"; done
