@@ -18,6 +18,19 @@ class RunbookTest {
     assertThat(entry(cause.key())).contains("<pre>");
   }
 
+  @ParameterizedTest
+  @EnumSource(Cause.class)
+  void adviceRefersToAProcedureInsteadOfRepeatingPartsOfIt(Cause cause) {
+    String advice = cause.advice("m1");
+
+    assertThat(advice).doesNotContain("member add", "snapshot restore");
+    Pattern.compile("\"([^\"]+)\" in docs/runbook.md")
+        .matcher(advice)
+        .results()
+        .forEach(
+            title -> assertThat(entry(new Runbook.Heading(3, title.group(1)).id())).isNotEmpty());
+  }
+
   @Test
   void listsAllStepsToRecoverFromNospaceAlarm() {
     assertThat(entry("alarm"))

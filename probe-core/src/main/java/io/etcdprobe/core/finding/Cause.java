@@ -209,8 +209,7 @@ public enum Cause implements Keyed {
   OTHER_CLUSTER(
       "members belong to different clusters",
       "Ask each member, to see which cluster has your data: `etcdctl endpoint status -w fields`."
-          + " Move the other member's data directory away, add it to that cluster, and start it"
-          + " with the printed settings: `etcdctl member add NAME --peer-urls=URL`"),
+          + " For the other member, follow \"other-cluster\" in docs/runbook.md."),
   /** The member's clock is wrong. */
   // CLOCK must be the last cause that the watch command reports, so add new causes above it. Only
   // the explain command reports the causes below it.
@@ -231,8 +230,8 @@ public enum Cause implements Keyed {
   RECREATED(
       "members started again without their data",
       "Unless you recreated the cluster on purpose, stop etcd and check that --data-dir is on a"
-          + " persistent, mounted volume. If the data is gone, restore a backup on each member:"
-          + " `etcdutl snapshot restore FILE`"),
+          + " persistent, mounted volume. If the data is gone, follow \"Backup and recovery\" in"
+          + " docs/runbook.md."),
   /** The kernel killed the member's process because the host or the cgroup ran out of memory. */
   OUT_OF_MEMORY(
       "out of memory",
@@ -241,21 +240,19 @@ public enum Cause implements Keyed {
   /** The member's data directory is damaged or incomplete. */
   DATA_DAMAGED(
       "data damaged",
-      "If the others have a quorum, remove %: `etcdctl member remove ID`. Move its data directory"
-          + " away, add it again, and start it with the printed settings: `etcdctl member add NAME"
-          + " --peer-urls=URL`. Without a quorum, keep a copy of the data and restore a backup:"
-          + " `etcdutl snapshot restore FILE`"),
+      "Keep the data of every member. If the others have a quorum, replace %. Otherwise, recover"
+          + " from a member that still has its data. Follow \"Backup and recovery\" in"
+          + " docs/runbook.md. To see whether there is a quorum: `sudo etcd-probe check`"),
   /**
    * The member lost data that it had acknowledged, because its data directory is empty or an older
    * copy.
    */
   DATA_LOST(
       "data lost",
-      "If the right volume is not mounted, mount it. Otherwise, if the others have a quorum, remove"
-          + " %: `etcdctl member remove ID`. Move its data directory away, add it again, and start"
-          + " it with the printed settings: `etcdctl member add NAME --peer-urls=URL`. Without a"
-          + " quorum, keep a copy of the data and restore a backup: `etcdutl snapshot restore"
-          + " FILE`"),
+      "If the right volume is not mounted, mount it. Otherwise, replace % if the others have a"
+          + " quorum, or recover from a member that still has its data. Follow \"Backup and"
+          + " recovery\" in docs/runbook.md. To see whether there is a quorum: `sudo etcd-probe"
+          + " check`"),
   /** The member has no data yet, and the cluster does not respond to it or rejects it. */
   JOIN_FAILED(
       "cannot join the cluster",
@@ -266,8 +263,8 @@ public enum Cause implements Keyed {
   /** The member was removed from the cluster, but still runs or starts with its old data. */
   MEMBER_REMOVED(
       "removed from the cluster",
-      "To bring % back, move its data directory away, add it again, and start it with the printed"
-          + " settings: `etcdctl member add NAME --peer-urls=URL`. Otherwise, stop starting it."),
+      "Stop etcd on %. To bring it back, follow \"Add a member\" in docs/runbook.md. To confirm the"
+          + " removal on another member: `etcdctl member list -w table`"),
   /** A certificate is rejected on a connection between the member and its peers. */
   CERTIFICATE(
       "certificate rejected",

@@ -96,8 +96,8 @@ public record ClientLogError(long line, @Nullable String address, String error) 
                   + " `timedatectl`"),
           rule(
               "^etcdserver: member not found",
-              "The member that the client names was removed. To bring it back, empty its data"
-                  + " directory, and add it with etcdctl member add"),
+              "The member that the client names was removed. To bring it back, follow \"Add a"
+                  + " member\" in docs/runbook.md"),
           rule("^etcdserver: mvcc: database space exceeded", Cause.QUOTA.advice("an etcd node")),
           rule(
               "^etcdserver: too many requests",

@@ -59,12 +59,10 @@ public final class DivergenceRule implements Rule {
     all.addFirst(member);
     return suspicion(member.name(), "its data differs from the majority", all, cluster)
         .advice(
-            ("Save its data in case it is the right copy%s: %s. Then remove the member, and add it"
-                    + " again with an empty data directory: %s")
+            ("Save its data in case it is the right copy%s: %s. Then follow \"Replace a member\" in"
+                    + " docs/runbook.md.")
                 .formatted(
-                    Advice.tls(cluster),
-                    Advice.etcdctl(member, "snapshot save diverged.db"),
-                    Advice.etcdctl(others.getFirst(), "member remove " + member.id())));
+                    Advice.tls(cluster), Advice.etcdctl(member, "snapshot save diverged.db")));
   }
 
   private static Suspicion withoutMajority(List<MemberWindow> members, ClusterWindow cluster) {
