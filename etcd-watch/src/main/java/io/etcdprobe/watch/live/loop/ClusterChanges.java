@@ -62,8 +62,9 @@ if (status == null || !status.clusterId().equals(cluster) || own == null || own.
    * Updates a member's home cluster, and returns its move if it is in another cluster now.
    *
    * @param pinned whether it counts as a move even if all members have changed to the new cluster
-   */
-  static Optional<Moved> update(WatchedMember member, boolean pinned) {
+ * @param othersServe whether members of the watched cluster still serve reads
+ */
+  static Optional<Moved> update(WatchedMember member, boolean pinned, boolean othersServe) {
     StatusReading status = member.status.last();
     if (status == null || member.proxied()) {
       return Optional.empty();
@@ -76,7 +77,7 @@ if (status == null || !status.clusterId().equals(cluster) || own == null || own.
       member.homeName = member.displayName();
     }
     return member.alone || !cluster.equals(member.homeCluster)
-        ? Optional.of(new Moved(member.homeName, member.homeCluster, cluster, member.foreign()))
+        ? Optional.of(new Moved(member.homeName, member.homeCluster, cluster, member.foreign() && othersServe))
         : Optional.empty();
   }
 }

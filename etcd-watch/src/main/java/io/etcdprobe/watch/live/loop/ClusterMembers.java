@@ -323,7 +323,7 @@ final class ClusterMembers {
    *     cluster
    */
   Membership membership(List<MemberWindow> members, boolean local, long now) {
-    List<Membership.Moved> moved = new ArrayList<>();
+    List<Membership.Moved> moved = new ArrayList<>(); boolean serving = met().stream().anyMatch(member -> member.linearizable.answers());
     for (WatchedMember member : watched()) {
       boolean pinned = local && member == first();
       // A remote member no longer matters once it is both stopped and removed.
@@ -331,7 +331,7 @@ final class ClusterMembers {
           pinned
               || member.answers()
               || listed().stream().anyMatch(info -> Discovery.serves(info, member.endpoint));
-      ClusterChanges.update(member, pinned).filter(move -> matters).ifPresent(moved::add);
+      ClusterChanges.update(member, pinned, serving).filter(move -> matters).ifPresent(moved::add);
     }
     return tracker.membership(listed(), members, now).with(moved);
   }

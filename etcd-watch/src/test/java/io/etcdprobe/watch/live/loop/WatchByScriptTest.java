@@ -323,6 +323,17 @@ class WatchByScriptTest {
   }
 
   @Test
+  void doesNotAdviseReplacingTheFirstRestoredMember() {
+    judge(watch, 10);
+    member("2").die();
+    member("3").die();
+    member("1").cluster = "restored";
+    judge(watch, 40);
+
+    assertThat(watch.judge().findings()).filteredOn(found -> found.cause() == Cause.OTHER_CLUSTER).singleElement().satisfies(found -> assertThat(found.advice()).startsWith("If you restored"));
+  }
+
+  @Test
   void acceptsASurvivorThatContinuesAloneAfterTheOthersAreGone() {
     judge(watch, 10);
     member("2").die();

@@ -40,7 +40,7 @@ public record Membership(
    * @param from the ID of its previous cluster
    * @param to the ID of its new cluster. It equals {@code from} if the member that founded the
    *     cluster has founded it again, because etcd derives the ID from the initial members
-   * @param split whether the other members are still in the previous cluster
+   * @param split whether the previous cluster still serves requests
    */
   public record Moved(String name, String from, String to, boolean split) {}
 
