@@ -81,6 +81,12 @@ class LauncherIT {
   }
 
   @Test
+  void startsCanStopWithTheCacheOfTheClusterCommands() throws Exception {
+    assertThat(run(Map.of(), "sh", "-x", launcher(), "can-stop", "--help").err)
+        .contains("lib/cluster.aot");
+  }
+
+  @Test
   void ignoresJavaOptionsFromEnvironment() throws Exception {
     RunResult result =
         run(
