@@ -279,7 +279,8 @@ public enum Cause implements Keyed {
   DATA_VERSION(
       "data from another etcd version",
       "Start the version that wrote the data of %, and upgrade one minor version at a time. Before"
-          + " 3.6, check for v2 data: `etcdutl check v2store --data-dir DIR`"),
+          + " 3.6, check for v2 data with the etcdutl of 3.5:"
+          + " `etcdutl check v2store --data-dir DIR`"),
   /** One end of a connection uses TLS, and the other does not. */
   ONE_SIDED_TLS(
       "TLS on one side only",
