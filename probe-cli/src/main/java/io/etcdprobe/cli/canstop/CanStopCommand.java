@@ -14,8 +14,10 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.ClusterOptions;
 import io.etcdprobe.cli.settings.LocalEndpoint;
+import io.etcdprobe.cli.settings.LocalEtcd;
 import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
+import io.etcdprobe.cli.settings.StoppedMember;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopVerdict;
@@ -182,6 +184,9 @@ public final class CanStopCommand extends ProbeCommand {
     Settings settings =
         access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
     settings.requireNodeMember();
+    if (!holding.release()) {
+      askOthersIfStopped(settings);
+    }
     List<URI> endpoints = LocalEndpoint.first(AccessOptions.uris(settings));
     try (MemberSources sources = access.sources(settings);
         Holds holds = new Holds(sources, endpoints, holding.holder(), InstantSource.system())) {
@@ -203,6 +208,23 @@ public final class CanStopCommand extends ProbeCommand {
           : print(live(sources, endpoints, holds));
     } catch (IllegalArgumentException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));
+    }
+  }
+
+  /**
+   * Connects to the other members if the only endpoint is that of this node's stopped member. The
+   * default member is then identified by its ID, because the first endpoint may be another
+   * member's.
+   */
+  private void askOthersIfStopped(Settings settings) throws UsageException {
+    LocalEtcd etcd = settings.local();
+    if (etcd != null
+        && AccessOptions.uris(settings).size() == 1
+        && StoppedMember.nothingRuns(settings)) {
+      String meant = member != null ? member : StoppedMember.id(etcd);
+      if (meant != null && StoppedMember.connectToOthers(etcd, settings)) {
+        member = meant;
+      }
     }
   }
 

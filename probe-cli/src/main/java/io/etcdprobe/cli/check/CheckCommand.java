@@ -20,6 +20,7 @@ import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.LocalEtcd;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.SidecarAddress;
+import io.etcdprobe.cli.settings.StoppedMember;
 import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.ClusterChecklist;
@@ -30,15 +31,9 @@ import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.http.SidecarHttp;
-import io.etcdprobe.watch.client.start.StoredMembers;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
@@ -168,10 +163,7 @@ public final class CheckCommand extends ProbeCommand {
       settings.requireNodeMember();
     }
     LocalEtcd etcd = settings.local();
-    // In a container, etcd can be reachable although its process is not visible.
-    if (!settings.endpointsGiven()
-        && (etcd == null || !etcd.running())
-        && !listens(AccessOptions.uris(settings).getFirst())) {
+    if (!settings.endpointsGiven() && StoppedMember.nothingRuns(settings)) {
       return etcd == null ? checkMachine() : checkWithout(etcd, check, settings);
     }
     return run(check, settings).report(tool(), place(settings));
@@ -193,19 +185,9 @@ public final class CheckCommand extends ProbeCommand {
    */
   private CheckReport checkWithout(LocalEtcd stopped, ClusterCheck check, Settings settings)
       throws UsageException, InterruptedException {
-    Path data = stopped.dataDirectory();
-    List<URI> members =
-        data == null || localOnly()
-            ? List.of()
-            : StoredMembers.clientUrls(data).stream()
-                // Uses only URLs that have the same scheme (http or https) as the local member. So
-                // if the local member uses TLS, credentials are never sent unencrypted.
-                .filter(url -> url.getScheme().equals(stopped.endpoint().getScheme()))
-                .toList();
-    if (members.size() < 2) {
+    if (localOnly() || !StoppedMember.connectToOthers(stopped, settings)) {
       return MachineCheck.stopped(stopped, "no other member was checked", tool(), Instant.now());
     }
-    settings.connectToCluster(members);
     try {
       return run(check, settings).report(tool(), " (stopped on this node)");
     } catch (ProbeException unreachable) {
@@ -221,15 +203,6 @@ public final class CheckCommand extends ProbeCommand {
       throw new ProbeException("no etcd found on this machine. Pass --endpoints or --sidecar.");
     }
     return MachineCheck.run(duration, cluster.timing().or(ElectionTiming.DEFAULT));
-  }
-
-  private static boolean listens(URI endpoint) {
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), 1000);
-      return true;
-    } catch (IOException refused) {
-      return false;
-    }
   }
 
   private static String place(Settings settings) throws UsageException {

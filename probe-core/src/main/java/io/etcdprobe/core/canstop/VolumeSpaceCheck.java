@@ -37,7 +37,10 @@ final class VolumeSpaceCheck {
     } else if (!purpose.stops() && inUse == null) {
       reasons.add(StopReason.unknown("the size of its database is unknown", null));
     } else if (data == null) {
-      String advice = "To check it, run this command with sudo on " + member.name() + ".";
+      String advice =
+          member.service().state() == ServingState.DOWN
+              ? null
+              : "To check it, run this command with sudo on " + member.name() + ".";
       // The free space is unknown. This matters only if a defragmentation has to copy a large
       // database. Otherwise, the member needs room for about one WAL segment, and a running member
       // normally has that.

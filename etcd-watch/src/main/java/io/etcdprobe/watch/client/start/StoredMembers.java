@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.client.start;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.UnknownFieldSet;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import java.io.IOException;
@@ -9,6 +10,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -19,7 +22,9 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the member list from the database of a member that is not running, so that the rest of its
@@ -78,6 +83,44 @@ public final class StoredMembers {
     } catch (IOException | IndexOutOfBoundsException | IllegalArgumentException damaged) {
       return List.of();
     }
+  }
+
+  /**
+   * Returns the ID of the member that wrote a WAL, in lowercase hexadecimal, or null if it cannot
+   * be read. The database does not say which member it belongs to.
+   */
+  public static @Nullable String ownId(Path walDirectory) {
+    try (DirectoryStream<Path> segments = Files.newDirectoryStream(walDirectory, "*.wal")) {
+      for (Path segment : segments) {
+        if (Files.isRegularFile(segment, LinkOption.NOFOLLOW_LINKS)) {
+          try (FileChannel file =
+              FileChannel.open(segment, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
+            return new StoredMembers(file).nodeId();
+          }
+        }
+      }
+      return null;
+    } catch (IOException | DirectoryIteratorException | NoSuchElementException damaged) {
+      return null;
+    }
+  }
+
+  /**
+   * Reads the second record of a WAL segment, which is its metadata (wal/wal.go, cut). Each record
+   * follows its length, and is padded to 8 bytes (wal/encoder.go).
+   */
+  private String nodeId() throws IOException {
+    long second = Long.BYTES + Math.ceilDiv(recordBytes(0), Long.BYTES) * Long.BYTES;
+    UnknownFieldSet record =
+        UnknownFieldSet.parseFrom(read(second + Long.BYTES, recordBytes(second)).array());
+    // Field 3 of walpb.Record is its data, and field 1 of etcdserverpb.Metadata is the ID.
+    UnknownFieldSet metadata =
+        UnknownFieldSet.parseFrom(record.getField(3).getLengthDelimitedList().getFirst());
+    return Long.toHexString(metadata.getField(1).getVarintList().getFirst());
+  }
+
+  private long recordBytes(long position) throws IOException {
+    return Integer.toUnsignedLong(read(position, Long.BYTES).getInt());
   }
 
   private Collection<ByteBuffer> members() throws IOException {

@@ -1,0 +1,64 @@
+package io.etcdprobe.cli.settings;
+
+import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.watch.client.start.StoredMembers;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the cluster of this node's member in its files, while the member is not running. */
+public final class StoppedMember {
+  private StoppedMember() {}
+
+  /** Returns whether this node runs no member, and nothing listens at the first endpoint. */
+  public static boolean nothingRuns(Settings settings) throws UsageException {
+    LocalEtcd etcd = settings.local();
+    if (etcd != null && etcd.running()) {
+      return false;
+    }
+    // In a container, etcd can be reachable although its process is not visible.
+    URI endpoint = AccessOptions.uris(settings).getFirst();
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), 1000);
+      return false;
+    } catch (IOException refused) {
+      return true;
+    }
+  }
+
+  /**
+   * Replaces the endpoints with the members in the stopped member's database. Returns false and
+   * changes nothing if it lists no other member.
+   */
+  public static boolean connectToOthers(LocalEtcd stopped, Settings settings)
+      throws UsageException {
+    Path data = stopped.dataDirectory();
+    // Keep the scheme, so that credentials that were meant for TLS are never sent unencrypted.
+    String scheme = AccessOptions.uris(settings).getFirst().getScheme();
+    List<URI> members =
+        data == null
+            ? List.of()
+            : StoredMembers.clientUrls(data).stream()
+                .filter(url -> url.getScheme().equals(scheme))
+                .toList();
+    if (members.size() < 2) {
+      return false;
+    }
+    settings.connectToCluster(members);
+    return true;
+  }
+
+  /** Returns the stopped member's ID, or null if its WAL cannot be read. */
+  public static @Nullable String id(LocalEtcd stopped) {
+    Path data = stopped.dataDirectory();
+    Path wal = stopped.usableWalDirectory();
+    if (wal != null && !wal.equals(data)) {
+      return StoredMembers.ownId(wal);
+    }
+    return data == null ? null : StoredMembers.ownId(data.resolve("member/wal"));
+  }
+}
