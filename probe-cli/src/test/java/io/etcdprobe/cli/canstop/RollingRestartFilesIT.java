@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.testing.Concurrent;
+import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Programs;
 import io.etcdprobe.testing.Require;
 import java.io.IOException;
@@ -63,7 +66,10 @@ class RollingRestartFilesIT {
 
     String unit = Files.readString(FILES.resolve("etcd-hold-shutdown.service"));
     String stop =
-        unit.lines().filter(line -> line.startsWith("ExecStop=")).findFirst().orElseThrow();
+        unit.lines()
+            .filter(line -> line.matches("ExecStop=.*can-stop.*"))
+            .findFirst()
+            .orElseThrow();
     check(List.of(stop.replaceFirst("; do .*", "").split(" ", -1)));
     assertThat(unit).contains("After=etcd.service").doesNotContain("SuccessExitStatus");
   }
@@ -87,6 +93,31 @@ class RollingRestartFilesIT {
     Programs.run(new ProcessBuilder("sh", "-c", script));
 
     assertThat(Files.readAllLines(calls)).hasSize(2);
+  }
+
+  @Concurrent
+  @Test
+  void systemdUnitLetsOneNodeGoUntilThatNodeHasStartedAgain(
+      @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
+      assertThat(unitCommand("ExecStop", cluster, 1, "30s").text()).startsWith("yes: m2");
+      assertThat(unitCommand("ExecStop", cluster, 2, "0s").text())
+          .startsWith("no: m3")
+          .contains("has a hold for stopping m2");
+      assertThat(unitCommand("ExecStart", cluster, 2, "").text()).startsWith("not released");
+      assertThat(unitCommand("ExecStart", cluster, 1, "").text()).startsWith("released");
+    }
+  }
+
+  /** Runs can-stop with the options in one line of the unit, as the node of a member would. */
+  private static ProbeProcess.Result unitCommand(
+      String key, EtcdCluster cluster, int node, String wait) throws IOException {
+    String command =
+        Files.readString(FILES.resolve("etcd-hold-shutdown.service"))
+            .replaceFirst("(?s).*\n" + key + "=[^\n]*(can-stop [^;]*);.*", "$1")
+            .replaceFirst("--wait \\S+", "--wait " + wait);
+    return ProbeProcess.inside(
+        (command + " --holder=node" + node + " --endpoints=" + cluster.url(node)).split(" ", -1));
   }
 
   /** Runs the real playbook, with the reboot replaced by a command that creates a file. */
