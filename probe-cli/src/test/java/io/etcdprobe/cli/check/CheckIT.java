@@ -8,6 +8,7 @@ import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.Require;
 import io.etcdprobe.testing.Smoke;
 import io.etcdprobe.testing.Waits;
@@ -130,6 +131,29 @@ class CheckIT {
 
       assertThat(result.text()).contains("m1: member down", "(stopped on this node)", "2 of 3");
       assertThat(result.status()).isIn(1, 2);
+    }
+  }
+
+  /** The README tells users both halves of this. */
+  @Concurrent
+  @Test
+  void triggersTheAlarmOfAMemberAboveItsQuotaOnlyWithTestWrites() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(scratch, 1)) {
+      EtcdMember member = cluster.member(0);
+      member.put("large", new byte[500_000]);
+      member.ctl("defrag");
+      member.kill();
+      member.restart("--quota-backend-bytes=100000");
+      EtcdMember.awaitHealthy(member.url());
+      String endpoints = "--endpoints=" + member.url();
+
+      assertThat(ProbeProcess.inside("check", endpoints, "--duration=5s", "--no-writes").text())
+          .contains("quota")
+          .doesNotStartWith("OK");
+      assertThat(member.ctl("alarm", "list")).doesNotContain("NOSPACE");
+
+      ProbeProcess.inside("check", endpoints, "--duration=5s");
+      assertThat(member.ctl("alarm", "list")).contains("NOSPACE");
     }
   }
 
