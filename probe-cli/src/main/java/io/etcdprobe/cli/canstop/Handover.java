@@ -2,6 +2,7 @@ package io.etcdprobe.cli.canstop;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability;
+import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopJudge;
 import io.etcdprobe.core.canstop.StopReason;
@@ -11,12 +12,14 @@ import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import java.net.URI;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the leadership away from the member that is to be stopped. It sends at most one request,
- * because the leader rejects writes during each attempt.
+ * Moves the leadership away from the member that is to be stopped. It tries only once, because the
+ * leader rejects writes during each attempt.
  */
 final class Handover {
 
@@ -36,6 +39,9 @@ final class Handover {
 
   private boolean failed;
 
+  /** Whether the leadership was given back to the member that is to be stopped. */
+  private boolean movedBack;
+
   Handover(Request request) {
     this.request = request;
   }
@@ -53,24 +59,25 @@ final class Handover {
   }
 
   /**
-   * Returns whether the leadership must be moved. This is true if the member can be stopped but is
-   * still the leader.
+   * Returns whether the leadership must be moved. This is true if the member is the leader, and
+   * either it can be stopped or only the election of a new leader is in doubt.
    */
   boolean needed(StopAnswer answer, WatchReport report) {
-    return answer.allowed() && leader(answer, report) != null;
+    return (answer.allowed() || answer.doubtsOnlyElection()) && leader(answer, report) != null;
   }
 
   /**
    * Returns whether further waiting is pointless. This is true if the MoveLeader request failed,
    * because the request is never retried. It is also true if the member to stop became the leader
-   * again.
+   * again by itself. After {@link #undoIfHarmful}, the wait continues, so that a caller that
+   * retries does not keep moving the leadership.
    */
   boolean exhausted(StopAnswer answer, WatchReport report) {
-    return failed || (movedTo != null && leader(answer, report) != null);
+    return failed || (movedTo != null && !movedBack && leader(answer, report) != null);
   }
 
   /**
-   * Changes a "yes" answer in two cases where the member to stop is still the leader. If no other
+   * Changes the answer in two cases where the member to stop is still the leader. If no other
    * member can become the leader, the verdict becomes "no". If the leadership was moved but has
    * returned to this member, the verdict becomes "unknown".
    */
@@ -92,10 +99,10 @@ final class Handover {
   /**
    * Asks the leader to transfer its leadership to the chosen successor.
    *
-   * @param yes an answer that allows stopping the leader. For this answer, {@link #needed} must
-   *     return true and {@link #check} must return the answer unchanged
-   * @return the same answer if the request succeeded, or an answer with the verdict "unknown" if it
-   *     failed
+   * @param yes an answer about the leader. For this answer, {@link #needed} must return true and
+   *     {@link #check} must return the answer unchanged
+   * @return the same answer if the request succeeded, or an answer with one more "unknown" reason
+   *     if it failed
    */
   StopAnswer move(StopAnswer yes, WatchReport report) {
     MemberAvailability successor =
@@ -103,12 +110,7 @@ final class Handover {
             StopJudge.successor(
                 Objects.requireNonNull(report.availability()),
                 Objects.requireNonNull(leader(yes, report))));
-    String endpoint =
-        report.members().stream()
-            .filter(member -> member.reachable() && member.id().equals(yes.id()))
-            .map(MemberReport::endpoint)
-            .findFirst()
-            .orElse(null);
+    String endpoint = endpoint(report, yes.id());
     if (endpoint == null) {
       return fail(yes, successor, "its client URL is not reachable from here", null);
     }
@@ -125,15 +127,54 @@ final class Handover {
   }
 
   /**
+   * Gives the leadership back if a member has stopped serving since the move. That member probably
+   * cannot reach the new leader, but it did reach the previous one.
+   */
+  void undoIfHarmful(StopAnswer answer, WatchReport before, WatchReport after) {
+    String id = answer.id();
+    List<String> serving = serving(after).map(MemberAvailability::id).toList();
+    if (id == null
+        || !serving.contains(id)
+        || serving(before).allMatch(member -> serving.contains(member.id()))) {
+      return;
+    }
+    String leader =
+        serving(after)
+            .filter(member -> member.leader() && !id.equals(member.id()))
+            .findFirst()
+            .map(member -> endpoint(after, member.id()))
+            .orElse(null);
+    movedBack = leader != null && request.send(URI.create(leader), id) == null;
+  }
+
+  private static Stream<MemberAvailability> serving(WatchReport report) {
+    ClusterAvailability cluster = report.availability();
+    return cluster == null
+        ? Stream.empty()
+        : cluster.members().stream()
+            .filter(member -> member.service().state() == ServingState.SERVING);
+  }
+
+  private static @Nullable String endpoint(WatchReport report, @Nullable String id) {
+    return report.members().stream()
+        .filter(member -> member.reachable() && member.id().equals(id))
+        .map(MemberReport::endpoint)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
    * Adds the reason "the leadership was moved to ..." to the final can-stop answer. Does nothing if
    * the leadership was not moved. The new reason gets the same verdict as the answer, so that the
    * output always shows it.
    */
   StopAnswer reported(StopAnswer answer) {
+    String back = movedBack ? " and back, because a member stopped serving under " + movedTo : "";
     return movedTo == null
         ? answer
         : answer.with(
-            new StopReason(answer.verdict(), "the leadership was moved to " + movedTo, null));
+            new StopReason(
+                answer.verdict(), "the leadership was moved to " + movedTo + back, null));
   }
 
   private StopAnswer fail(

@@ -69,6 +69,7 @@ interface Reports {
     @Override
     public WatchReport next() {
       watch.inspect();
+      watch.compareHashes();
       return space.complete(watch.judge());
     }
 

@@ -124,12 +124,18 @@ final class StopGate {
         since = notBefore(since, report.time(), latest.verdict());
       }
       StopAnswer answer = query.confirm(report, since == null ? Instant.MAX : since);
-      answer = latest.allowed() ? answer : latest;
+      answer = proceeds(latest) ? answer : latest;
+      // Give the links time to be verified before the leadership is moved without that proof.
+      if (awaitsMove(answer) && clock.nanoTime() - steadySince >= CONFIRMATION_TIMEOUT.toNanos()) {
+        return answer;
+      }
       if (certain(answer, asked)) {
         if (last(answer, wait)) {
           return answer;
         }
-        progress.accept(answer);
+        if (!awaitsMove(answer)) {
+          progress.accept(answer);
+        }
       }
     }
     return StopAnswer.unknown(Instant.now(), query().member(), purpose, "interrupted");
@@ -152,7 +158,7 @@ final class StopGate {
         yes -> {
           try (Holds.Claim claim = holds.claim(time)) {
             StopAnswer answer = claim.take(yes);
-            answer = answer.allowed() ? handOver(poll(Duration.ZERO)) : answer;
+            answer = proceeds(answer) ? handOver(poll(Duration.ZERO)) : answer;
             return answer.allowed() ? claim.keep(answer) : claim.abandon(answer);
           }
         });
@@ -171,7 +177,7 @@ final class StopGate {
       throws UsageException, ProbeException, InterruptedException {
     while (true) {
       StopAnswer answer = poll(wait);
-      answer = answer.allowed() ? step.after(answer) : answer;
+      answer = proceeds(answer) ? step.after(answer) : answer;
       if (last(answer, wait)) {
         return handover == null ? answer : handover.reported(answer);
       }
@@ -192,7 +198,24 @@ final class StopGate {
     // The leader changes, so restart the timer. The can-stop verdict must stay the same for another
     // 3s.
     estimate = null;
-    return moved.allowed() ? poll(Duration.ZERO) : moved;
+    if (!proceeds(moved)) {
+      return moved;
+    }
+    WatchReport before = report;
+    StopAnswer after = poll(Duration.ZERO);
+    if (!answer.allowed() && !after.allowed()) {
+      handover.undoIfHarmful(after, before, report);
+    }
+    return after;
+  }
+
+  /** Returns whether the answer is good enough to take the hold and to move the leadership. */
+  private boolean proceeds(StopAnswer answer) {
+    return answer.allowed() || awaitsMove(answer);
+  }
+
+  private boolean awaitsMove(StopAnswer answer) {
+    return handover != null && answer.doubtsOnlyElection();
   }
 
   private StopAnswer checked(StopAnswer answer) {

@@ -17,6 +17,7 @@ import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Programs;
 import io.etcdprobe.testing.Require;
 import io.etcdprobe.testing.Smoke;
+import io.etcdprobe.watch.client.start.StoredMembers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,6 +32,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -215,6 +218,7 @@ class CanStopIT {
       Result released = ask(cluster, "--release", "--user=etcd-probe", login);
 
       assertThat(held.status()).as(held.out()).isZero();
+      assertThat(held.text()).contains("keys and values were not compared");
       assertThat(narrow.status()).isEqualTo(3);
       assertThat(narrow.text()).contains("etcd-probe/hold could not be read: permission denied");
       assertThat(notReleased.status()).isEqualTo(3);
@@ -290,8 +294,8 @@ class CanStopIT {
     try (EtcdCluster cluster = new EtcdCluster(release("3.5"), data, 3, "--enable-v2=true");
         HttpClient http = HttpClient.newHttpClient()) {
       assertThat(ask(cluster, "m2", "--purpose=upgrade=3.6.6").text())
-          .startsWith("yes")
-          .doesNotContain("v2");
+          .startsWith("no: m2: etcd 3.6 refuses to start with --enable-v2")
+          .doesNotContain("v2 store");
       http.send(
           HttpRequest.newBuilder(URI.create(cluster.url(0) + "/v2/keys/service/db?value=a"))
               .PUT(HttpRequest.BodyPublishers.noBody())
@@ -328,6 +332,146 @@ class CanStopIT {
           .succeedsWithin(Duration.ofMinutes(1));
       assertThat(second.log()).content().contains("cluster cannot be downgraded");
     }
+  }
+
+  @Concurrent
+  @Test
+  void namesTheFlagThatKeepsTheNewVersionFromStarting() throws Exception {
+    try (EtcdCluster cluster =
+        new EtcdCluster(release("3.4"), data, 3, "--log-package-levels=raft=INFO")) {
+      EtcdMember second = cluster.member(1);
+
+      assertThat(ask(cluster, "m2", "--purpose=upgrade=3.5.30").text())
+          .startsWith("no: m2: etcd 3.5 refuses to start with --log-package-levels");
+
+      second.restartWith(release("3.5"));
+      await("etcd refuses the flag")
+          .until(() -> Files.readString(second.log()).contains("not defined: -log-package-levels"));
+    }
+  }
+
+  @Concurrent
+  @Test
+  void movesLeadershipIfTheClientPortsServeNoMetrics() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(release("3.5"), data, 3)) {
+      hideMetrics(cluster);
+
+      Result result = ask(cluster, "m1", "--move-leader", "--hold=5m", "--wait=1m");
+
+      assertThat(result.text()).startsWith("yes: m1").contains("The leadership was moved");
+      cluster.member(0).kill();
+      cluster.member(1).ctl("put", "key", "value");
+    }
+  }
+
+  @Concurrent
+  @Test
+  void givesLeadershipBackIfTheMoveRevealsACutLink() throws Exception {
+    try (TroubledCluster cluster = new TroubledCluster(release("3.5"), data, 3)) {
+      cluster.relayPeers();
+      hideMetrics(cluster.members());
+      cluster.cut("m2", "m3", Relay.LinkBehavior.SILENT);
+
+      Result result = ask(cluster.members(), "m1", "--move-leader");
+
+      assertThat(result.text()).contains("and back, because a member stopped serving");
+      assertThat(result.status()).isNotZero();
+      for (EtcdMember member : cluster.members().members()) {
+        awaitWrite(member);
+      }
+    }
+  }
+
+  /** Makes the client ports serve only gRPC, as on k3s and RKE2, and makes m1 the leader. */
+  private static void hideMetrics(EtcdCluster cluster) throws Exception {
+    for (EtcdMember member : cluster.members()) {
+      member.kill();
+      member.restart("--listen-client-http-urls=http://127.0.0.1:0");
+      awaitWrite(member);
+    }
+    cluster.lead(0);
+  }
+
+  private static void awaitWrite(EtcdMember member) {
+    await(member.name() + " accepts writes")
+        .ignoreExceptions()
+        .until(() -> member.ctl("put", "key", "value").contains("OK"));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+  void answersForTheStoppedMemberOfThisNodeThroughTheOthers(EtcdBuild build) throws Exception {
+    Require.root();
+    Path etcd = Files.createDirectories(data.resolve("lib/etcd"));
+    List<String> node =
+        List.of(
+            "unshare",
+            "--pid",
+            "--fork",
+            "--kill-child",
+            "--mount-proc",
+            "sh",
+            "-c",
+            "mount --bind \"$0\" /var/lib && exec \"$@\"",
+            data.resolve("lib").toString());
+    try (EtcdCluster cluster = new EtcdCluster(build, etcd, 3)) {
+      await("the database lists all members")
+          .until(() -> StoredMembers.clientUrls(etcd.resolve("m2")).size() == 3);
+      cluster.member(1).kill();
+      Files.move(etcd.resolve("m2"), etcd.resolve("default"));
+
+      Result result =
+          ProbeProcess.start(data, node, "can-stop", "--move-leader", "--hold=5m", "--wait=30s")
+              .await();
+
+      assertThat(result.text()).as(result.err()).startsWith("yes: m2: 2 of 3 voters remain");
+    }
+  }
+
+  @Test
+  void doesNotHashManyKeysAndSaysSo() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 3, "--max-txn-ops=1000");
+        HttpClient http = HttpClient.newHttpClient()) {
+      assertThat(ask(cluster, "m2", "--wait=30s").text())
+          .startsWith("yes")
+          .doesNotContain("not compared");
+      List<Integer> before = hashes(cluster);
+      for (int first = 0; first < 51_000; first += 1000) {
+        // Eight digits are valid Base64.
+        String puts =
+            IntStream.range(first, first + 1000)
+                .mapToObj("{\"request_put\":{\"key\":\"%08d\"}}"::formatted)
+                .collect(Collectors.joining(",", "{\"success\":[", "]}"));
+        http.send(
+            HttpRequest.newBuilder(URI.create(cluster.url(0) + "/v3/kv/txn"))
+                .POST(HttpRequest.BodyPublishers.ofString(puts))
+                .build(),
+            HttpResponse.BodyHandlers.discarding());
+      }
+
+      assertThat(ask(cluster, "m2", "--wait=30s").text())
+          .startsWith("yes")
+          .contains("not compared, because hashing a database of this size would delay writes");
+      assertThat(hashes(cluster)).isEqualTo(before).doesNotContain(0);
+    }
+  }
+
+  /** Returns how many hashes each member has computed. */
+  private static List<Integer> hashes(EtcdCluster cluster) throws Exception {
+    List<Integer> counts = new ArrayList<>();
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      for (EtcdMember member : cluster.members()) {
+        String page =
+            http.send(
+                    HttpRequest.newBuilder(URI.create(member.url() + "/metrics")).build(),
+                    HttpResponse.BodyHandlers.ofString())
+                .body();
+        counts.add(
+            Integer.valueOf(
+                page.replaceFirst("(?s).*hash_rev_duration_seconds_count (\\d+).*", "$1")));
+      }
+    }
+    return counts;
   }
 
   private static void replace(EtcdMember member, EtcdBuild build) throws Exception {
@@ -375,6 +519,7 @@ class CanStopIT {
               .until(
                   "the sidecar reports that stopping is safe", () -> sidecar(port).status() == 0);
         }
+        assertThat(hashes(cluster)).as("hashes for clients of the sidecars").containsOnly(0);
         assertThat(cluster.member(0).ctl("get", "", "--from-key", "-w=json"))
             .contains("\"revision\":1,")
             .doesNotContain("kvs");
@@ -412,6 +557,7 @@ class CanStopIT {
     Result own = sidecar(port, "--wait=20s");
     assertThat(own.status()).as(own.err()).isZero();
     assertThat(own.out()).matches("(?s)yes: m2: .*");
+    assertThat(own.text()).contains("keys and values were not compared");
     assertThat(sidecar(port, "m7").err()).contains("'m7' is not a member. Use one of m1, m2, m3");
     sidecar.signal("TERM");
     sidecar.await();

@@ -140,4 +140,30 @@ class HandoverTest {
         .startsWith("no: m1: it is the leader, and no other voter is able to take over.");
     assertThat(requests).isEmpty();
   }
+
+  @Test
+  void movesLeadershipIfTheLinksAreTheOnlyDoubt() throws Exception {
+    reports.hiddenLinks = true;
+
+    assertThat(ask("m1", Duration.ZERO)).startsWith("yes");
+    assertThat(requests).containsExactly("http://m1:2379 2");
+  }
+
+  @Test
+  void doesNotMoveLeadershipIfLinksAreUnknownAndReadingsAreOld() throws Exception {
+    reports.hiddenLinks = true;
+    reports.thirdReadAt = time -> 0;
+
+    assertThat(ask("m1", WAIT)).startsWith("unknown");
+    assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void staysUnknownIfLinksAreUnknownAndTheLeadershipDoesNotMove() throws Exception {
+    reports.hiddenLinks = true;
+    reports.leader = time -> "1";
+
+    assertThat(ask("m1", WAIT)).startsWith("unknown");
+    assertThat(requests).hasSize(1);
+  }
 }

@@ -51,6 +51,9 @@ final class ScriptedReports implements Reports {
   /** Whether m2 and m3 are too slow to become the leader. */
   boolean slowFollowers;
 
+  /** Whether the links between the members are unknown. */
+  boolean hiddenLinks;
+
   StopPurpose purpose = StopPurpose.RESTART;
 
   @Nullable Handover handover;
@@ -82,7 +85,11 @@ final class ScriptedReports implements Reports {
         .with("name", name)
         .with("id", id)
         .with("leader", id.equals(leader.apply(millis)))
-        .with("links", new MemberAvailability.Links(2, 2, List.of(), Instant.ofEpochMilli(millis)))
+        .with(
+            "links",
+            hiddenLinks
+                ? null
+                : new MemberAvailability.Links(2, 2, List.of(), Instant.ofEpochMilli(millis)))
         .with("dbInUseBytes", 1L)
         .with(
             "impairment",

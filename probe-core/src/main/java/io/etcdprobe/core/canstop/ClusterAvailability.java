@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param version the cluster version, which is the minor version that the members agreed on, such
  *     as 3.5; null if unknown
  * @param comparing whether a hash comparison of the members' data is in progress
+ * @param notCompared the reason why the hashes of the serving voters were not all compared; null if
+ *     they were
  * @param hold the result of reading the hold key in etcd. With this key, can-stop --hold reserves
  *     the exclusive permission to stop one member. The result is present only if a can-stop command
  *     has just requested it; otherwise null
@@ -32,6 +34,7 @@ public record ClusterAvailability(
     List<Alarm> alarms,
     @Nullable String version,
     boolean comparing,
+    @Nullable String notCompared,
     @Nullable HoldReading hold,
     @Nullable KubernetesState kubernetes) {
 
@@ -81,7 +84,7 @@ public record ClusterAvailability(
     List<MemberAvailability> all =
         members.stream().map(each -> id.equals(each.id()) ? each.with(free) : each).toList();
     return new ClusterAvailability(
-        listError, all, alarmsSeen, alarms, version, comparing, hold, kubernetes);
+        listError, all, alarmsSeen, alarms, version, comparing, notCompared, hold, kubernetes);
   }
 
   /** Returns the voting members, including those that are not serving. */

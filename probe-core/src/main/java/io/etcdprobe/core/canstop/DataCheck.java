@@ -35,9 +35,15 @@ final class DataCheck {
               "the members hold different data, and no majority agrees",
               "Compare the members" + cluster.etcdctl("endpoint hashkv --cluster")));
     }
-    return cluster.comparing()
-        ? List.of(StopReason.unknown("the members' data is still being compared", null))
-        : List.of();
+    if (cluster.comparing()) {
+      return List.of(StopReason.unknown("the members' data is still being compared", null));
+    }
+    return cluster.notCompared() == null
+        ? List.of()
+        : List.of(
+            StopReason.note(
+                "the members' keys and values were not compared, because " + cluster.notCompared(),
+                null));
   }
 
   /**

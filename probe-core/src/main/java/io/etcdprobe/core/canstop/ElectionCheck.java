@@ -10,6 +10,11 @@ import java.util.List;
  * leader. But that does not prove that it can reach the other voters.
  */
 final class ElectionCheck {
+  /** The reason if nothing shows whether the remaining voters reach each other. */
+  static final StopReason UNVERIFIED =
+      StopReason.unknown(
+          "it is the leader, and the links between the other members could not be verified",
+          "Move the leadership to another member first, for example with --move-leader.");
 
   private final ClusterAvailability cluster;
   private final List<MemberAvailability> remaining;
@@ -39,9 +44,7 @@ final class ElectionCheck {
     String names = MemberAvailability.names(remaining);
     return List.of(
         remaining.stream().anyMatch(voter -> 1 + check.possible(voter) >= quorum)
-            ? StopReason.unknown(
-                "it is the leader, and the links between " + names + " could not be verified",
-                "Move the leadership to another member, then run this command again.")
+            ? UNVERIFIED
             : StopReason.no(
                 names + " cannot reach each other, so they could not elect a new leader",
                 "Check the firewalls and routes between their peer URLs"

@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.text.ShellWord;
 import io.etcdprobe.core.finding.EtcdctlTls;
 import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.V2Store;
+import io.etcdprobe.core.watch.member.VersionedOptions;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *     read
  * @param certificateError the reason why the certificate could not be read; null if no read failed
  * @param v2Store the state of the v2 store according to the member's v2 API; null if unknown
+ * @param options the member's options that not all etcd versions have; null unless a can-stop
+ *     command has just requested them
  * @param version the member's etcd version; null if unknown
  * @param storageVersion the version of the member's data format, reported since etcd 3.6; null if
  *     unknown
@@ -50,6 +53,7 @@ public record MemberAvailability(
     @Nullable PeerCertificate certificate,
     @Nullable String certificateError,
     @Nullable V2Store v2Store,
+    @Nullable VersionedOptions options,
     @Nullable String version,
     @Nullable String storageVersion,
     @Nullable Long dbInUseBytes,
@@ -114,6 +118,7 @@ public record MemberAvailability(
         certificate,
         certificateError,
         v2Store,
+        options,
         version,
         storageVersion,
         dbInUseBytes,

@@ -60,6 +60,17 @@ public record StopAnswer(
     return verdict == StopVerdict.YES;
   }
 
+  /**
+   * Returns whether the only doubt is that the other members can elect a leader. Moving the
+   * leadership removes this doubt.
+   */
+  public boolean doubtsOnlyElection() {
+    return reasons.stream()
+        .filter(reason -> reason.verdict() != StopVerdict.YES)
+        .toList()
+        .equals(List.of(ElectionCheck.UNVERIFIED));
+  }
+
   /** Returns a copy with the cluster's name, for use when several clusters are checked. */
   public StopAnswer of(String name) {
     return new StopAnswer(

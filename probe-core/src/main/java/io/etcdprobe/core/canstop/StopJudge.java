@@ -55,7 +55,7 @@ public final class StopJudge {
     if (hold != null && !hold.member().equals(member.id())) {
       return answer.refused(hold);
     }
-    if (!answer.allowed()) {
+    if (!answer.allowed() && !answer.doubtsOnlyElection()) {
       return answer.held(hold);
     }
     if (reading == null || reading.time().isBefore(requestTime)) {
@@ -80,6 +80,7 @@ public final class StopJudge {
       reasons.addAll(CertificateCheck.check(time, cluster, member, purpose));
       reasons.addAll(ApiServerCheck.check(time, cluster, member, notBefore));
       reasons.addAll(VersionCheck.check(cluster, member, purpose));
+      reasons.addAll(FlagCheck.check(member, purpose));
       reasons.addAll(VolumeSpaceCheck.check(member, purpose));
     }
     MemberAvailability successor = member.leader() ? successor(cluster, member) : null;

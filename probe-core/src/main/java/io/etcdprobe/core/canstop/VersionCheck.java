@@ -59,7 +59,25 @@ final class VersionCheck {
                   + target.series()
                   + member.etcdctl("endpoint status -w table")));
     }
-    return series.equals(agreed) ? List.of() : upgrade(cluster, member, target);
+    List<StopReason> reasons =
+        new ArrayList<>(series.equals(agreed) ? List.of() : upgrade(cluster, member, target));
+    if (agreed != null
+        && target.minor() - agreed.minor() > 1
+        && reasons.stream().noneMatch(reason -> reason.verdict() == StopVerdict.NO)) {
+      reasons.add(
+          StopReason.no(
+              "the cluster version is "
+                  + agreed.series()
+                  + ", and an upgrade cannot skip a minor version",
+              "Wait until the cluster version rises. If a downgrade is enabled, cancel it first."));
+    }
+    reasons.add(
+        StopReason.note(
+            "it was not checked that your build of "
+                + target
+                + " starts with this data and these option values, or works with your clients",
+            "Save a snapshot first" + cluster.etcdctl("snapshot save before-upgrade.db")));
+    return reasons;
   }
 
   private static List<StopReason> upgrade(
@@ -76,10 +94,11 @@ final class VersionCheck {
     }
     versions.forEach((version, members) -> reasons.addAll(upgradeFrom(version, members, target)));
     EtcdVersion own = parse(member.version());
-    if (own != null && target.compareTo(own.firstOfSeries()) < 0 && cluster.version() == null) {
+    if (own != null && !target.series().equals(own.series()) && cluster.version() == null) {
       reasons.add(
           StopReason.unknown(
-              "a rollback depends on the cluster version, which only /metrics shows",
+              (target.compareTo(own) < 0 ? "a rollback" : "an upgrade")
+                  + " depends on the cluster version, which only /metrics shows",
               "Pass --metrics-endpoints."));
     }
     if (own != null && own.compareTo(WITHOUT_V2) < 0 && target.compareTo(WITHOUT_V2) >= 0) {
@@ -144,12 +163,12 @@ final class VersionCheck {
     cluster.members().stream()
         .flatMap(each -> Stream.ofNullable(each.v2Store()))
         .forEach(seen::add);
-    String check = "`etcdutl check v2store --data-dir DIR`";
+    String check = ", with the etcdutl of 3.5: `etcdutl check v2store --data-dir DIR`";
     if (seen.contains(V2Store.IN_USE)) {
       return List.of(
           StopReason.no(
               "the v2 store is in use, and etcd 3.6 refuses to start on it",
-              "Move its clients to the v3 API and delete its keys. Then check each stopped member: "
+              "Move its clients to the v3 API and delete its keys. Then check each stopped member"
                   + check));
     }
     return seen.contains(V2Store.EMPTY)
@@ -157,6 +176,6 @@ final class VersionCheck {
         : List.of(
             StopReason.note(
                 "old keys in the v2 store would keep 3.6 from starting, and no v2 API shows them",
-                "Check once " + member.name() + " is stopped: " + check));
+                "Check once " + member.name() + " is stopped" + check));
   }
 }

@@ -3,6 +3,7 @@ package io.etcdprobe.core.canstop;
 import io.etcdprobe.core.canstop.MemberAvailability.Links;
 import io.etcdprobe.core.canstop.MemberAvailability.Service;
 import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.VersionedOptions;
 import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,6 +54,7 @@ final class Clusters {
         .with("leader", leader)
         .with("service", new Service(service, Instant.EPOCH, null))
         .with("version", "3.5.30")
+        .with("options", new VersionedOptions(List.of(), List.of()))
         .with("dbInUseBytes", 20_000_000L)
         .with("freeSpace", new FreeSpace(9_000_000_000L, null))
         .build();

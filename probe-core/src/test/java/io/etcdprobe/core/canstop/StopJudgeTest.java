@@ -19,6 +19,7 @@ import io.etcdprobe.core.canstop.MemberAvailability.Service;
 import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.V2Store;
+import io.etcdprobe.core.watch.member.VersionedOptions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,7 +202,8 @@ class StopJudgeTest {
         .startsWith(cut);
     assertThat(judge(change(healthy(3), "m2 m3", "links", hears(1, 2)), "m1", "restart"))
         .startsWith(
-            "unknown; it is the leader, and the links between m2, m3 could not be verified");
+            "unknown; it is the leader, and the links between the other members could not be"
+                + " verified");
     assertThat(judge(change(healthy(3), "m2 m3", "links", null), "m1", "restart"))
         .startsWith("unknown");
     assertThat(judge(change(healthy(3), "m2", "links", null), "m1", "restart")).startsWith(YES);
@@ -477,6 +479,11 @@ class StopJudgeTest {
             + " from 3.5 to 3.4.",
         " | 3.5.30 | 3.5.30 | 3.4.23 | unknown; a rollback depends on the cluster version, which"
             + " only /metrics shows -> Pass --metrics-endpoints.",
+        "3.5 | 3.6.14 | 3.6.14 | 3.7.1 | no; the cluster version is 3.5, and an upgrade cannot"
+            + " skip a minor version -> Wait until the cluster version rises. If a downgrade is"
+            + " enabled, cancel it first.",
+        " | 3.6.14 | 3.6.14 | 3.7.1 | unknown; an upgrade depends on the cluster version, which"
+            + " only /metrics shows -> Pass --metrics-endpoints.",
         "3.5 | 3.5.30 | | 3.6.0 | unknown; the version of m3 is unknown"
       })
   void followsEtcdsRulesForUpgradesAndRollbacks(
@@ -485,7 +492,58 @@ class StopJudgeTest {
         change(with(healthy(3), "version", agreed), "m1", "v2Store", V2Store.EMPTY);
     cluster = change(change(cluster, "m1 m2", "version", first), "m3", "version", third);
 
-    assertThat(judge(cluster, "m2", "upgrade=" + target)).isEqualTo(answer);
+    assertThat(upgrade(cluster, target)).isEqualTo(answer);
+  }
+
+  /** Returns the answer for m2 without the note about the snapshot, which every yes must have. */
+  private static String upgrade(ClusterAvailability cluster, String target) {
+    String answer = judge(cluster, "m2", "upgrade=" + target);
+    String note =
+        "; it was not checked that your build of "
+            + target
+            + " starts with this data and these option values, or works with your clients -> Save a"
+            + " snapshot first: `etcdctl --endpoints http://m1:2379 snapshot save"
+            + " before-upgrade.db`";
+    if (answer.startsWith("yes")) {
+      assertThat(answer).contains(note);
+    }
+    return answer.replace(note, "");
+  }
+
+  /**
+   * The columns are both versions, a flag, a configured option (empty if unreadable) and a reason.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "3.6.14 | 3.7.1 | experimental-initial-corrupt-check | | no; etcd 3.7 refuses to start"
+            + " with --experimental-initial-corrupt-check ->",
+        "3.5.30 | 3.6.6 | experimental-initial-corrupt-check | name | " + YES,
+        "3.6.14 | 3.5.30 | feature-gates | | no; etcd 3.5 refuses to start with --feature-gates",
+        "3.5.30 | 3.6.6 | name | proxy | "
+            + YES
+            + "; its configuration sets proxy, which etcd 3.6 ignores",
+        "3.5.30 | 3.6.6 | | proxy | unknown; its configuration sets proxy",
+        "3.5.30 | 3.6.6 | | | " + YES + "; its flags were not checked",
+        "3.5.30 | 3.6.6 | name | | " + YES + "; its ETCD_* variables and configuration file were",
+        "3.7.1 | 3.8.0 | feature-gates | name | " + YES + "; the flags of etcd 3.8 are unknown"
+      })
+  void checksThatTheTargetVersionHasTheMembersOptions(
+      String own,
+      String target,
+      @Nullable String flag,
+      @Nullable String configured,
+      String answer) {
+    String agreed = EtcdVersion.seriesOf(own.compareTo(target) < 0 ? own : target);
+    ClusterAvailability cluster =
+        change(with(healthy(3), "version", agreed), "m1 m2 m3", "version", own);
+    VersionedOptions options =
+        new VersionedOptions(
+            flag == null ? null : List.of(flag), configured == null ? null : List.of(configured));
+    cluster = change(change(cluster, "m2", "options", options), "m2", "v2Store", V2Store.EMPTY);
+
+    assertThat(upgrade(cluster, target)).startsWith(answer);
   }
 
   @Test
@@ -495,8 +553,7 @@ class StopJudgeTest {
 
     assertThat(judge(change(cluster, "m2", "storageVersion", "3.6.0"), "m2", "upgrade=3.5.30"))
         .startsWith("no; its data still has the format of 3.6");
-    assertThat(judge(change(cluster, "m2", "storageVersion", "3.5.0"), "m2", "upgrade=3.5.30"))
-        .isEqualTo(YES);
+    assertThat(upgrade(change(cluster, "m2", "storageVersion", "3.5.0"), "3.5.30")).isEqualTo(YES);
   }
 
   @Test
@@ -504,11 +561,14 @@ class StopJudgeTest {
     ClusterAvailability used = change(healthy(3), "m3", "v2Store", V2Store.IN_USE);
 
     assertThat(judge(used, "m2", "upgrade=3.6.6")).startsWith("no; the v2 store is in use");
-    assertThat(judge(used, "m2", "upgrade=3.5.31")).isEqualTo(YES);
+    assertThat(upgrade(used, "3.5.31")).isEqualTo(YES);
     assertThat(
-            judge(change(healthy(3), "m1 m2 m3", "v2Store", V2Store.HIDDEN), "m2", "upgrade=3.6.6"))
+            judge(
+                change(with(healthy(3), "version", "3.5"), "m1 m2 m3", "v2Store", V2Store.HIDDEN),
+                "m2",
+                "upgrade=3.6.6"))
         .startsWith(YES)
-        .contains("etcdutl check v2store");
+        .contains("with the etcdutl of 3.5: `etcdutl check v2store");
   }
 
   @Test

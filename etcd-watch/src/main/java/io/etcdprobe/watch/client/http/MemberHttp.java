@@ -130,6 +130,11 @@ public final class MemberHttp implements AutoCloseable {
         });
   }
 
+  /** Returns the command line that {@link #raftStatus} last saw, or an empty list. */
+  public List<String> commandLine() {
+    return variables.commandLine();
+  }
+
   /**
    * Reads {@code /health}. To respond, etcd checks for alarms, checks for a leader, and performs a
    * linearizable read.

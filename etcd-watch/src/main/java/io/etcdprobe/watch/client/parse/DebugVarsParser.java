@@ -60,6 +60,11 @@ public final class DebugVarsParser {
   /** Creates a parser with no cached command line. */
   public DebugVarsParser() {}
 
+  /** Returns the command line in the latest valid response, or an empty list. */
+  public List<String> commandLine() {
+    return List.copyOf(known.arguments);
+  }
+
   /**
    * Reads and parses a complete {@code /debug/vars} response.
    *

@@ -2,6 +2,7 @@ package io.etcdprobe.watch.client.start;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.watch.member.FlagsReading;
+import io.etcdprobe.core.watch.member.VersionedOptions;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import java.net.URI;
 import java.time.Duration;
@@ -83,6 +84,26 @@ public final class StartSettings {
    */
   public static StartSettings ofFile(Map<String, String> file) {
     return new StartSettings(Map.copyOf(file)::get, true);
+  }
+
+  /**
+   * Returns a member's options that not all etcd versions have.
+   *
+   * @param commandLine the program and its arguments, or an empty list if they are unknown
+   * @param local the settings that were read on the member's machine, or null
+   */
+  public static VersionedOptions versioned(
+      List<String> commandLine, @Nullable StartSettings local) {
+    // The flags after a subcommand, as in "k3s server --debug", are not etcd's.
+    boolean embedded = commandLine.size() > 1 && !commandLine.get(1).startsWith("-");
+    return new VersionedOptions(
+        commandLine.isEmpty()
+            ? null
+            : VersionedOptions.select(
+                name -> !embedded && CommandLine.flag(commandLine, name) != null),
+        local == null || !local.complete
+            ? null
+            : VersionedOptions.select(name -> local.value(name) != null));
   }
 
   /** Returns the configuration file that a member was started with, or null if there is none. */

@@ -4,6 +4,7 @@ import io.etcdprobe.core.watch.fact.Divergence;
 import io.etcdprobe.core.watch.fact.RaisedAlarms;
 import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.member.DataHash;
+import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.RevisionRead;
@@ -14,7 +15,6 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the members' revisions and data hashes for a {@link DataComparison}. This class is not
@@ -31,7 +32,8 @@ import java.util.stream.Stream;
  * <p>Normal polling reads the members at different times, seconds apart. On a busy cluster, it
  * therefore misses a small difference in revisions. This class detects such a difference by reading
  * one member immediately after the other. Hashes are expensive, so they are requested only during a
- * CORRUPT alarm, after a difference was found, or for the {@code can-stop} command.
+ * CORRUPT alarm, after a difference was found, or if {@link #requireHashes} was called. The members
+ * hash one after another, so that a quorum keeps serving.
  */
 final class DataSampler implements AutoCloseable {
 
@@ -46,6 +48,15 @@ final class DataSampler implements AutoCloseable {
    */
   private static final long LARGEST_HASHED_BYTES = 128_000_000;
 
+  /**
+   * The maximum number of keys plus uncompacted revisions for which a hash is requested. With small
+   * values, this number determines the time that a hash takes.
+   */
+  private static final long MOST_HASHED_ENTRIES = 50_000;
+
+  /** The size of a small entry, to estimate their number if no metrics can be read. */
+  private static final long SMALL_ENTRY_BYTES = 200;
+
   private final SleepClock clock;
   private final String key;
   private final BackgroundRequest<List<RevisionRead>> revisions;
@@ -53,8 +64,17 @@ final class DataSampler implements AutoCloseable {
   /** The IDs of the members whose revisions were read for the latest comparison. */
   private Set<String> visited = Set.of();
 
-  /** The running hash requests, by member ID. Their results are used once all have finished. */
-  private final Map<String, BackgroundRequest<DataHash>> pending = new HashMap<>();
+  /** The latest round of hash requests. Its response maps a member ID to that member's result. */
+  private final BackgroundRequest<Map<String, ReadResult<DataHash>>> round;
+
+  private boolean pending;
+  private boolean required;
+
+  /** Whether a member has stopped responding since the latest round began. */
+  private boolean missed;
+
+  private @Nullable String skipped;
+  private @Nullable String failure;
 
   private final Map<String, DataHash> hashes = new HashMap<>();
 
@@ -75,15 +95,26 @@ final class DataSampler implements AutoCloseable {
     this.clock = clock;
     this.key = key;
     this.revisions = new BackgroundRequest<>(clock);
+    this.round = new BackgroundRequest<>(clock);
+  }
+
+  /** Requests hashes from now on, even if nothing suggests that the members' data differs. */
+  void requireHashes() {
+    required = true;
+  }
+
+  /** Returns why hashes were not requested or why one failed, or null if neither happened. */
+  @Nullable String hashError() {
+    return skipped != null ? skipped : failure;
   }
 
   /** Returns the latest revisions and hashes. */
   DataComparison latest() {
-    if (hashing() && pending.values().stream().noneMatch(BackgroundRequest::running)) {
+    if (pending && !round.running()) {
       hashes.clear();
-      pending.forEach(
-          (id, request) -> Stream.ofNullable(request.answer()).forEach(it -> hashes.put(id, it)));
-      pending.clear();
+      failure = null;
+      Stream.ofNullable(round.answer()).forEach(results -> results.forEach(this::store));
+      pending = false;
     }
     if (!hashing() && clock.nanoTime() - hashedAt > 2 * ROUTINE_NANOS) {
       hashes.clear();
@@ -91,12 +122,21 @@ final class DataSampler implements AutoCloseable {
     return new DataComparison(Objects.requireNonNullElse(revisions.answer(), List.of()), hashes);
   }
 
+  private void store(String id, ReadResult<DataHash> result) {
+    ReadError error = result.error();
+    if (error == null) {
+      hashes.put(id, Objects.requireNonNull(result.answer()));
+    } else {
+      failure = error.refusal() ? "hashing needs the root role" : "a hash request failed";
+    }
+  }
+
   /**
    * Returns whether a request for the members' data hashes is pending. The request stays pending
    * until {@link #latest} has returned the hashes.
    */
   boolean hashing() {
-    return !pending.isEmpty();
+    return pending;
   }
 
   /** Returns whether a request is in progress. */
@@ -110,13 +150,15 @@ final class DataSampler implements AutoCloseable {
    * @param sources maps a member ID to the client for that member. A member is included only if it
    *     responded to its latest linearizable read.
    * @param suspected whether the responses so far show that the members' data differs
-   * @param onDemand whether a {@code can-stop} check is in progress
+   * @param onDemand whether a {@code can-stop} check is in progress. Any client of a sidecar can
+   *     cause this, so it has no effect on hashes.
    */
   void refresh(
       ClusterWindow window,
       Map<String, MemberSource> sources,
       boolean suspected,
       boolean onDemand) {
+    missed |= !sources.keySet().containsAll(hashed);
     if (sources.size() < 2) {
       return;
     }
@@ -136,11 +178,19 @@ final class DataSampler implements AutoCloseable {
         hashes.remove(member.id());
       }
     }
-    boolean complete = hashes.keySet().containsAll(sources.keySet());
+    boolean complete = !missed && hashes.keySet().containsAll(sources.keySet());
     boolean due =
         !hashed.containsAll(sources.keySet())
-            || clock.nanoTime() - hashedAt >= (complete ? every : ON_DEMAND_NANOS);
-    if (due && (corrupt(window) || ((suspected || onDemand) && small(window)))) {
+            || clock.nanoTime() - hashedAt >= (complete ? ROUTINE_NANOS : ON_DEMAND_NANOS);
+    if (corrupt(window)) {
+      skipped = null;
+    } else {
+      skipped =
+          suspected || required
+              ? tooCostly(window)
+              : "only can-stop without --sidecar or --fleet requests hashes";
+    }
+    if (due && skipped == null) {
       hash(window, sources);
     }
   }
@@ -195,11 +245,17 @@ final class DataSampler implements AutoCloseable {
     hashedAt = clock.nanoTime();
     hashed.clear();
     hashed.addAll(sources.keySet());
-    sources.forEach((id, source) -> {
-      BackgroundRequest<DataHash> request = new BackgroundRequest<>(clock);
-      request.refresh(0, 0, () -> source.hash(revision));
-      pending.put(id, request);
-    });
+    missed = false;
+    pending = true;
+    round.refresh(0, 0, () -> hashInTurn(sources, revision));
+  }
+
+  private ReadResult<Map<String, ReadResult<DataHash>>> hashInTurn(
+      Map<String, MemberSource> sources, long revision) {
+    long start = clock.nanoTime();
+    Map<String, ReadResult<DataHash>> results = new HashMap<>();
+    sources.forEach((id, source) -> results.put(id, source.hash(revision)));
+    return ReadResult.answered(start, clock.nanoTime(), results);
   }
 
   private static boolean corrupt(ClusterWindow window) {
@@ -207,18 +263,38 @@ final class DataSampler implements AutoCloseable {
         .anyMatch(alarm -> alarm.type().equals(Alarm.CORRUPT));
   }
 
-  private static boolean small(ClusterWindow window) {
-    return window.members().stream()
-        .flatMap(member -> Stream.ofNullable(Lookback.last(member.status())))
-        .map(StatusReading::dbInUseBytes)
-        .max(Comparator.naturalOrder())
-        .filter(bytes -> bytes <= LARGEST_HASHED_BYTES)
-        .isPresent();
+  /** Returns why a hash could delay writes noticeably, or null if it is cheap. */
+  private static @Nullable String tooCostly(ClusterWindow window) {
+    long bytes =
+        window.members().stream()
+            .flatMap(member -> Stream.ofNullable(Lookback.last(member.status())))
+            .mapToLong(StatusReading::dbInUseBytes)
+            .max()
+            .orElse(-1);
+    if (bytes < 0) {
+      return "the size of the database could not be read";
+    }
+    if (window.members().stream().allMatch(member -> member.metrics().isEmpty())) {
+      return "the number of keys has not been read yet";
+    }
+    double entries =
+        window.members().stream()
+            .flatMap(member -> Stream.ofNullable(Lookback.last(member.metrics())))
+            .mapToDouble(page ->
+                page.value(EtcdMetric.KEYS)
+                    + page.value(EtcdMetric.REVISION)
+                    - page.value(EtcdMetric.COMPACT_REVISION))
+            .filter(Double::isFinite)
+            .max()
+            .orElse((double) bytes / SMALL_ENTRY_BYTES);
+    return bytes > LARGEST_HASHED_BYTES || entries > MOST_HASHED_ENTRIES
+        ? "hashing a database of this size would delay writes"
+        : null;
   }
 
   @Override
   public void close() {
     revisions.cancel();
-    pending.values().forEach(BackgroundRequest::cancel);
+    round.cancel();
   }
 }

@@ -5,6 +5,7 @@ import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.V2Store;
+import io.etcdprobe.core.watch.member.VersionedOptions;
 import io.etcdprobe.core.watch.window.Inspection;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.util.HashMap;
@@ -18,7 +19,8 @@ import java.util.stream.Collectors;
  * thread. This class is not thread-safe.
  *
  * <p>The v2 store is normally read hourly, and more often during a {@code can-stop} check. During a
- * check, this class also reads the key that {@code can-stop --hold} uses as a lock.
+ * check, this class also reads the members' options and the key that {@code can-stop --hold} uses
+ * as a lock.
  */
 final class Inspector implements AutoCloseable {
 
@@ -29,6 +31,7 @@ final class Inspector implements AutoCloseable {
 
   private final SleepClock clock;
   private final Map<String, BackgroundRequest<V2Store>> v2Stores = new HashMap<>();
+  private final Map<String, BackgroundRequest<VersionedOptions>> options = new HashMap<>();
   private final BackgroundRequest<Optional<StopHold>> hold;
 
   Inspector(SleepClock clock) {
@@ -42,27 +45,38 @@ final class Inspector implements AutoCloseable {
    * @param sources maps a member ID to the client for that member. A member is included only if it
    *     responded to its latest linearizable read.
    * @param certificates maps a member ID to the latest result of reading its peer certificate
-   * @param hashing whether hashes of the members' data are being computed
+   * @param data the sampler that hashes the members' data
    * @param onDemand whether a {@code can-stop} check is in progress
    */
   Inspection update(
       List<MemberInfo> listed,
       Map<String, MemberSource> sources,
       Map<String, ReadResult<PeerCertificate>> certificates,
-      boolean hashing,
+      DataSampler data,
       boolean onDemand) {
     v2Stores.keySet().retainAll(listed.stream().map(MemberInfo::id).collect(Collectors.toSet()));
+    options.keySet().retainAll(v2Stores.keySet());
     if (!sources.isEmpty() && !listed.isEmpty()) {
       refresh(listed, sources, onDemand);
     }
-    Map<String, ReadResult<V2Store>> stores = new HashMap<>();
-    v2Stores.forEach((id, request) -> {
-      ReadResult<V2Store> last = request.latest();
+    return new Inspection(
+        certificates,
+        latest(v2Stores),
+        onDemand ? latest(options) : Map.of(),
+        data.hashing(),
+        data.hashError(),
+        onDemand ? hold.latest() : null);
+  }
+
+  private static <T> Map<String, ReadResult<T>> latest(Map<String, BackgroundRequest<T>> requests) {
+    Map<String, ReadResult<T>> results = new HashMap<>();
+    requests.forEach((id, request) -> {
+      ReadResult<T> last = request.latest();
       if (last != null) {
-        stores.put(id, last);
+        results.put(id, last);
       }
     });
-    return new Inspection(certificates, stores, hashing, onDemand ? hold.latest() : null);
+    return results;
   }
 
   private void refresh(
@@ -74,6 +88,11 @@ final class Inspector implements AutoCloseable {
         v2Stores
             .computeIfAbsent(member.id(), absent -> new BackgroundRequest<>(clock))
             .refresh(every, every, own::v2Store);
+        if (onDemand) {
+          options
+              .computeIfAbsent(member.id(), absent -> new BackgroundRequest<>(clock))
+              .refresh(SECOND, SECOND, own::versionedOptions);
+        }
       }
     }
     if (onDemand) {
@@ -84,6 +103,7 @@ final class Inspector implements AutoCloseable {
   @Override
   public void close() {
     v2Stores.values().forEach(BackgroundRequest::cancel);
+    options.values().forEach(BackgroundRequest::cancel);
     hold.cancel();
   }
 }

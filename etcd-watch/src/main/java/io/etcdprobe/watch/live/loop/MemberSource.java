@@ -14,6 +14,7 @@ import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.member.V2Store;
+import io.etcdprobe.core.watch.member.VersionedOptions;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,9 @@ public interface MemberSource extends AutoCloseable {
    * readable.
    */
   @Nullable FlagsReading start();
+
+  /** Returns the member's options that not all etcd versions have. Sends no request. */
+  ReadResult<VersionedOptions> versionedOptions() throws InterruptedException;
 
   @Override
   void close();

@@ -17,6 +17,7 @@ import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.member.V2Store;
+import io.etcdprobe.core.watch.member.VersionedOptions;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.grpc.HoldKey;
 import io.etcdprobe.watch.client.grpc.KubernetesKeys;
@@ -181,6 +182,12 @@ final class RemoteSource implements MemberSource {
   public @Nullable FlagsReading start() {
     StartSettings settings = startSettings();
     return settings == null ? null : settings.reading();
+  }
+
+  @Override
+  public ReadResult<VersionedOptions> versionedOptions() throws InterruptedException {
+    List<String> line = (raftAtSeparateHttp ? pages() : client).commandLine();
+    return send(() -> StartSettings.versioned(line, startSettings()));
   }
 
   /**

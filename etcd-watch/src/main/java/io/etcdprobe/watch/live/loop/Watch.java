@@ -293,11 +293,20 @@ public final class Watch implements AutoCloseable {
   /**
    * Speeds up polling to get the fresh data that {@code can-stop} needs before a member is stopped.
    * For 5s after each call, all members are polled every second. During that time, reports also
-   * compare the members' data. They also show who holds the lock for stopping a member ({@code
+   * compare the members' revisions. They also show who holds the lock for stopping a member ({@code
    * can-stop --hold}). Any thread may call this.
    */
   public void inspect() {
     quiet.inspect();
+  }
+
+  /**
+   * Makes reports compare hashes of the members' data, if the database is small enough. A hash
+   * delays the member's writes, so never call this for a remote client. Call it from the thread
+   * that calls {@link #judge}.
+   */
+  public void compareHashes() {
+    data.requireHashes();
   }
 
   /**
@@ -395,8 +404,7 @@ public final class Watch implements AutoCloseable {
     data.refresh(
         window, responding, judge.tracker().causes().contains(Cause.DATA_DIVERGED), onDemand);
     Inspection inspection =
-        inspector.update(
-            members.listed(), responding, certificates.ofPeers(), data.hashing(), onDemand);
+        inspector.update(members.listed(), responding, certificates.ofPeers(), data, onDemand);
     WatchReport report =
         local.completed(
             ClusterReport.of(

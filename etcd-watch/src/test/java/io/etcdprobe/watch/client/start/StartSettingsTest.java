@@ -3,6 +3,7 @@ package io.etcdprobe.watch.client.start;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.member.VersionedOptions;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import java.net.URI;
 import java.time.Duration;
@@ -185,5 +186,21 @@ class StartSettingsTest {
 
     assertThat(settings.clientUrls(List.of("127.0.0.1"))).hasSize(32);
     assertThat(settings.urls("listen-client-urls")).hasSize(32);
+  }
+
+  @Test
+  void tellsVersionedFlagsFromVariablesAndFromTheFlagsOfK3s() {
+    List<String> line = List.of("etcd", "-enable-v2", "--debug=true", "--experimental-`id`");
+
+    assertThat(StartSettings.versioned(line, StartSettings.of(line, Map.of("ETCD_PROXY", "off"))))
+        .isEqualTo(
+            new VersionedOptions(
+                List.of("debug", "enable-v2"), List.of("debug", "enable-v2", "proxy")));
+    assertThat(
+            StartSettings.versioned(
+                List.of("k3s", "server", "--debug"), StartSettings.ofFile(Map.of("proxy", "off"))))
+        .isEqualTo(new VersionedOptions(List.of(), List.of("proxy")));
+    assertThat(StartSettings.versioned(List.of(), StartSettings.of(line)))
+        .isEqualTo(new VersionedOptions(null, null));
   }
 }

@@ -8,6 +8,7 @@ import io.etcdprobe.core.watch.member.DataHash;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.V2Store;
+import io.etcdprobe.core.watch.member.VersionedOptions;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -55,5 +56,10 @@ interface PollingOnlySource extends MemberSource {
   @Override
   default @Nullable CertificateChain clientCertificate() {
     return null;
+  }
+
+  @Override
+  default ReadResult<VersionedOptions> versionedOptions() {
+    return refused();
   }
 }

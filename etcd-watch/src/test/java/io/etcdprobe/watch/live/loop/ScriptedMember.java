@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.member.ApiServerKeys;
 import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.DataHash;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.FlagsReading;
 import io.etcdprobe.core.watch.member.HealthReading;
@@ -16,6 +17,7 @@ import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.watch.live.timer.ScriptedClock;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +94,12 @@ public final class ScriptedMember implements PollingOnlySource {
 
   /** The revision that linearizable reads return. */
   volatile long revision = 1;
+
+  /** The revision of the last compaction. */
+  volatile long compacted;
+
+  /** The results of all hash requests. Each takes one second. */
+  final List<ReadResult<DataHash>> hashes = new CopyOnWriteArrayList<>();
 
   /** The keys of the API servers, or null if reading them is not permitted. */
   volatile @Nullable ApiServerKeys apiServers;
@@ -360,6 +368,13 @@ public final class ScriptedMember implements PollingOnlySource {
       return timesOut();
     }
     return answered(revision, cutOff ? TIMEOUT : Math.max(takes, stalledUntil - clock.nanoTime()));
+  }
+
+  @Override
+  public ReadResult<DataHash> hash(long at) {
+    ReadResult<DataHash> result = answered(new DataHash(at, compacted, 7), SECOND);
+    hashes.add(result);
+    return result;
   }
 
   @Override

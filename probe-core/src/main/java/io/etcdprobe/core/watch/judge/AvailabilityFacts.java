@@ -23,6 +23,7 @@ import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.member.V2Store;
+import io.etcdprobe.core.watch.member.VersionedOptions;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Inspection;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
@@ -34,6 +35,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +95,7 @@ public final class AvailabilityFacts {
         List.copyOf(RaisedAlarms.of(facts.window()).keySet()),
         builder.clusterVersion(),
         inspection.hashing(),
+        builder.notCompared(),
         builder.hold(),
         builder.kubernetes());
   }
@@ -145,6 +148,28 @@ public final class AvailabilityFacts {
     return page != null
         ? page.clusterVersion()
         : status != null ? EtcdVersion.seriesOf(status.downgradeTo()) : "";
+  }
+
+  /** Returns why the hashes of the serving voters were not all compared, or null if they were. */
+  private @Nullable String notCompared() {
+    List<MemberInfo> voters =
+        services.entrySet().stream()
+            .filter(
+                each -> !each.getKey().learner() && each.getValue().state() == ServingState.SERVING)
+            .map(Map.Entry::getKey)
+            .toList();
+    for (int i = 1; i < voters.size(); i++) {
+      MemberWindow one = watched(voters.get(i - 1));
+      MemberWindow other = watched(voters.get(i));
+      String reason =
+          one == null || other == null
+              ? "not every member can be reached from here"
+              : Divergence.incomparable(one, other, window);
+      if (reason != null) {
+        return Objects.requireNonNullElse(inspection.hashError(), reason);
+      }
+    }
+    return null;
   }
 
   private @Nullable HoldReading hold() {
@@ -203,6 +228,7 @@ public final class AvailabilityFacts {
     ReadResult<PeerCertificate> certificate = inspection.certificates().get(info.id());
     ReadError unread = certificate == null ? null : certificate.error();
     ReadResult<V2Store> v2Store = inspection.v2Stores().get(info.id());
+    ReadResult<VersionedOptions> options = inspection.options().get(info.id());
     return new MemberAvailability(
         member == null ? info.displayName() : member.name(),
         info.id().isEmpty() ? null : info.id(),
@@ -222,6 +248,7 @@ public final class AvailabilityFacts {
         certificate == null ? null : certificate.answer(),
         unread == null ? null : unread.text(),
         v2Store == null ? null : v2Store.answer(),
+        options == null ? null : options.answer(),
         member == null || member.version().isEmpty() ? null : member.version(),
         status == null || status.storageVersion().isEmpty() ? null : status.storageVersion(),
         member == null ? null : inUse(member, status),
