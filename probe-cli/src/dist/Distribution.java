@@ -105,7 +105,9 @@ final class Distribution {
     copyAll(module.resolve("src/dist/lib"), home.resolve("lib"));
     Files.copy(module.resolveSibling("LICENSE"), home.resolve("LICENSE"));
     // Printed advice refers to this file.
-    Files.copy(module.resolveSibling("docs/runbook.md"), Files.createDirectory(home.resolve("docs")).resolve("runbook.md"));
+    Files.copy(
+        module.resolveSibling("docs/runbook.md"),
+        Files.createDirectory(home.resolve("docs")).resolve("runbook.md"));
     // The SBOM can be missing, because its plugin does not run when Maven is offline.
     Path sbom = target.resolve("sbom.json");
     if (Files.exists(sbom)) {

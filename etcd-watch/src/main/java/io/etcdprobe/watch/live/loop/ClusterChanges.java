@@ -33,10 +33,15 @@ final class ClusterChanges {
   }
 
   /** Returns whether a member runs as a cluster of its own, but with the watched cluster's ID. */
-  static boolean isAlone(WatchedMember member, String cluster, List<MemberInfo> known, List<WatchedMember> watched) {
+  static boolean isAlone(
+      WatchedMember member, String cluster, List<MemberInfo> known, List<WatchedMember> watched) {
     List<MemberInfo> own = member.members.last();
     StatusReading status = member.status.last();
-if (status == null || !status.clusterId().equals(cluster) || own == null || own.size() != 1 || !own.getFirst().id().equals(member.latestId())) {
+    if (status == null
+        || !status.clusterId().equals(cluster)
+        || own == null
+        || own.size() != 1
+        || !own.getFirst().id().equals(member.latestId())) {
       return false;
     }
     ReadResult<List<MemberInfo>> list = member.members.latest();
@@ -62,8 +67,8 @@ if (status == null || !status.clusterId().equals(cluster) || own == null || own.
    * Updates a member's home cluster, and returns its move if it is in another cluster now.
    *
    * @param pinned whether it counts as a move even if all members have changed to the new cluster
- * @param othersServe whether members of the watched cluster still serve reads
- */
+   * @param othersServe whether members of the watched cluster still serve reads
+   */
   static Optional<Moved> update(WatchedMember member, boolean pinned, boolean othersServe) {
     StatusReading status = member.status.last();
     if (status == null || member.proxied()) {
@@ -77,7 +82,9 @@ if (status == null || !status.clusterId().equals(cluster) || own == null || own.
       member.homeName = member.displayName();
     }
     return member.alone || !cluster.equals(member.homeCluster)
-        ? Optional.of(new Moved(member.homeName, member.homeCluster, cluster, member.foreign() && othersServe))
+        ? Optional.of(
+            new Moved(
+                member.homeName, member.homeCluster, cluster, member.foreign() && othersServe))
         : Optional.empty();
   }
 }

@@ -323,7 +323,8 @@ final class ClusterMembers {
    *     cluster
    */
   Membership membership(List<MemberWindow> members, boolean local, long now) {
-    List<Membership.Moved> moved = new ArrayList<>(); boolean serving = met().stream().anyMatch(member -> member.linearizable.answers());
+    List<Membership.Moved> moved = new ArrayList<>();
+    boolean serving = met().stream().anyMatch(member -> member.linearizable.answers());
     for (WatchedMember member : watched()) {
       boolean pinned = local && member == first();
       // A remote member no longer matters once it is both stopped and removed.

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.finding.Cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
@@ -330,7 +330,10 @@ class WatchByScriptTest {
     member("1").cluster = "restored";
     judge(watch, 40);
 
-    assertThat(watch.judge().findings()).filteredOn(found -> found.cause() == Cause.OTHER_CLUSTER).singleElement().satisfies(found -> assertThat(found.advice()).startsWith("If you restored"));
+    assertThat(watch.judge().findings())
+        .filteredOn(found -> found.cause() == Cause.OTHER_CLUSTER)
+        .singleElement()
+        .satisfies(found -> assertThat(found.advice()).startsWith("If you restored"));
   }
 
   @Test

@@ -44,7 +44,9 @@ public final class MembershipRule implements Rule {
   }
 
   private static Suspicion suspicion(Moved moved, ClusterWindow cluster) {
-    String replace = "Stop etcd on %s and keep its data directory. Then follow \"other-cluster\" in docs/runbook.md.";
+    String replace =
+        "Stop etcd on %s and keep its data directory. Then follow \"other-cluster\" in"
+            + " docs/runbook.md.";
     String restored =
         "If you restored or recreated the cluster on purpose, restart etcd-probe. Otherwise, stop"
             + " etcd on %s and check that it uses the right data directory.";
