@@ -1,10 +1,12 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.window.Membership.Moved;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -12,24 +14,64 @@ import java.util.Optional;
  *
  * <p>A new cluster ID shows this. But etcd derives the ID from the initial members, so a cluster's
  * founder, such as the first kubeadm node, gets the same ID again. It is recognized because it
- * lists only itself while the other members keep serving reads.
+ * lists only itself while the other members keep serving reads, or after its Raft log started over.
  */
 final class ClusterChanges {
   private ClusterChanges() {}
 
   /**
    * Returns the members that contradict a member list with a single entry. They are in the known
-   * list, and their latest linearizable read succeeded. A removed member cannot serve such a read.
+   * list and still respond, whereas a removed member exits.
    */
-  static List<WatchedMember> contradicting(
+  private static List<WatchedMember> contradicting(
       List<MemberInfo> list, List<MemberInfo> known, List<WatchedMember> watched) {
-    if (list.size() != 1) {
-      return List.of();
-    }
+
     return watched.stream()
-        .filter(other -> !other.id.equals(list.getFirst().id()) && other.linearizable.answers())
-        .filter(other -> known.stream().anyMatch(info -> info.id().equals(other.id)))
+        .filter(other -> !other.latestId().equals(list.getFirst().id()) && other.answers())
+        .filter(other -> known.stream().anyMatch(info -> info.id().equals(other.latestId())))
         .toList();
+  }
+
+  /**
+   * Records whether a member's Raft log has started over. A crash sets the commit index back by a
+   * few entries, and {@code --force-new-cluster} keeps it, so only a drop by half counts.
+   */
+  static void followLog(WatchedMember member) {
+    List<ReadResult<RaftReading>> states = member.raftStates();
+    RaftReading now = states.isEmpty() ? null : states.getLast().answer();
+    if (now == null || !now.hasLeader()) {
+      return;
+    }
+    if (now.leads() && member.commit > 0 && now.commit() <= member.commit / 2) {
+      member.startedOver = states.getLast().endNanos();
+    }
+    member.commit = now.commit();
+    // A log also starts over when all members are restored together.
+    Long since = member.startedOver;
+    if (since != null
+        && member.members.all().stream()
+            .anyMatch(list ->
+                list.startNanos() - since > 0
+                    && list.answer() != null
+                    && list.answer().size() > 1)) {
+      member.startedOver = null;
+    }
+  }
+
+  /**
+   * Returns whether a member's list may replace the known one. A list of one needs more evidence.
+   */
+  static boolean isCredible(
+      WatchedMember member,
+      ReadResult<List<MemberInfo>> result,
+      List<MemberInfo> known,
+      List<WatchedMember> watched) {
+    List<MemberInfo> list = Objects.requireNonNull(result.answer());
+    return list.size() != 1
+        || known.size() <= 1
+        || (contradicting(list, known, watched).isEmpty()
+            && member.raftStates().stream()
+                .anyMatch(state -> state.startNanos() - result.endNanos() > 0));
   }
 
   /** Returns whether a member runs as a cluster of its own, but with the watched cluster's ID. */
@@ -46,6 +88,7 @@ final class ClusterChanges {
     }
     ReadResult<List<MemberInfo>> list = member.members.latest();
     return member.alone
+        || (member.startedOver != null && known.size() > 1)
         || (list != null
             && list.ok()
             && contradicting(own, known, watched).stream()

@@ -180,6 +180,7 @@ final class ClusterMembers {
     String cluster = ProxyDetector.cluster(watched);
     for (WatchedMember member : watched) {
       boolean wasForeign = member.foreign();
+      ClusterChanges.followLog(member);
       member.alone = ClusterChanges.isAlone(member, cluster, listed(), watched);
       member.unwatched = ProxyDetector.of(member, cluster);
       if (member.foreign() && !wasForeign) {
@@ -210,7 +211,7 @@ final class ClusterMembers {
         if (answer != null
             && !member.foreign()
             && !ProxyDetector.ofProxy(answer)
-            && ClusterChanges.contradicting(answer, listed(), watched()).isEmpty()
+            && ClusterChanges.isCredible(member, outcome, listed(), watched())
             && (!led || member.hadLeader(outcome.endNanos()))) {
           latest = outcome;
         }

@@ -86,6 +86,12 @@ final class WatchedMember {
   /** Whether the member runs as a cluster of its own. See {@link ClusterChanges}. */
   boolean alone;
 
+  /** The latest commit index that the member reported while it had a leader. */
+  long commit;
+
+  /** The monotonic time at which the member's Raft log started over, or null if it has not. */
+  @Nullable Long startedOver;
+
   /**
    * The reason why this endpoint is not treated as a member of the cluster, for example because it
    * is a proxy. Null if the endpoint appears to be a member.

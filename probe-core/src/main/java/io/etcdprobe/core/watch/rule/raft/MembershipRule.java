@@ -53,8 +53,7 @@ public final class MembershipRule implements Rule {
     return Suspicion.of(moved.name(), Cause.OTHER_CLUSTER, Severity.CRITICAL)
         .text(
             moved.from().equals(moved.to())
-                ? "it came back as a cluster of its own, while the other members continue without"
-                    + " it"
+                ? "it came back as a cluster of its own, without the other members"
                 : "it was in cluster %s, and came back in cluster %s"
                     .formatted(moved.from(), moved.to()))
         .evidence("voters", cluster.voters(), "Cluster.MemberList")
