@@ -19,6 +19,7 @@ public record DiskCard(DiskProbeReport probe, ElectionTiming timing) {
       case STARTING -> "starting";
       case RUNNING -> "sampling";
       case BACKING_OFF -> "backing off";
+      case PAUSED -> "paused";
       case OFF -> "off";
       case FAILED -> "failed";
     };
@@ -28,7 +29,7 @@ public record DiskCard(DiskProbeReport probe, ElectionTiming timing) {
   public StatusStyle look() {
     return switch (probe.state()) {
       case RUNNING -> StatusStyle.GOOD;
-      case STARTING, OFF -> StatusStyle.UNKNOWN;
+      case STARTING, PAUSED, OFF -> StatusStyle.UNKNOWN;
       case BACKING_OFF -> StatusStyle.WARNING;
       case FAILED -> StatusStyle.CRITICAL;
     };

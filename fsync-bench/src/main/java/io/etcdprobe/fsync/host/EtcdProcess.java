@@ -72,12 +72,14 @@ public final class EtcdProcess {
 
   private final Path procDirectory;
   private final ProcessOwner owner;
+  private final String executable;
   private final boolean ofNode;
   private volatile @Nullable List<String> commandLine;
 
   private EtcdProcess(Path procDirectory, Set<Long> nodeUsers) {
     this.procDirectory = procDirectory;
     this.owner = ProcessOwner.of(procDirectory);
+    this.executable = target(procDirectory.resolve("exe"));
     this.ofNode =
         inOurNetwork() && shares("user") && (nodeUsers.contains(owner.uid()) || unit() != null);
   }
@@ -146,11 +148,11 @@ public final class EtcdProcess {
     return line;
   }
 
-  /** Returns whether the process is still running. */
+  /** Returns whether the process is still running. This does not block if the process hangs. */
   public boolean isRunning() {
-    // Compare the owner too, because the process ID may have been reused.
-    return !commandLine().isEmpty()
-        && commandLine().equals(readCommandLine())
+    // A zombie has no network. The rest is compared because the ID may have been reused.
+    return Files.exists(procDirectory.resolve("net/dev"))
+        && executable.equals(target(procDirectory.resolve("exe")))
         && owner.equals(ProcessOwner.of(procDirectory));
   }
 
@@ -319,7 +321,7 @@ public final class EtcdProcess {
 
   /** Returns whether we have permission to read the environment and files of the process. */
   public boolean isInspectable() {
-    return !target(procDirectory.resolve("exe")).isEmpty();
+    return !executable.isEmpty();
   }
 
   /** Returns the user that the process runs as. */

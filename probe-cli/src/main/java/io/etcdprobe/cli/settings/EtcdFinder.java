@@ -68,14 +68,14 @@ final class EtcdFinder {
    * Opens the files that are named in the options of an etcd process. It opens them with the
    * permissions of the user who runs that process.
    */
-  private record OwnerFiles(ProcessOwner owner, Path processRoot, Set<Path> files)
+  private record OwnerFiles(ProcessOwner owner, @Nullable Path processRoot, Set<Path> files)
       implements FileOpener {
     @Override
     public InputStream open(Path file) throws IOException {
       if (!files.contains(file)) {
         return Files.newInputStream(file);
       }
-      return file.startsWith(processRoot)
+      return processRoot != null && file.startsWith(processRoot)
           ? owner.open(processRoot, processRoot.relativize(file), false)
           : owner.open(Path.of("/"), file, true);
     }
@@ -369,8 +369,8 @@ final class EtcdFinder {
         // process. This happens in a container that does not share the host's PID namespace.
         boolean running =
             urls.stream()
-                .anyMatch(url ->
-                    processes.listener(url).isPresent() && processes.stranger(url).isEmpty());
+                .anyMatch(
+                    url -> processes.listener(url).isPresent() && processes.portTaken(url) == null);
         Found found = fromFiles(layout, settings, urls, running, data);
         return running || Files.isDirectory(data.resolve("member"))
             ? found
@@ -515,7 +515,13 @@ final class EtcdFinder {
         null,
         null,
         null,
-        new OwnerFiles(process.owner(), process.root(), files));
+        // Without the process ID, the settings stay equal when etcd restarts.
+        new OwnerFiles(
+            process.owner(),
+            files.stream().anyMatch(file -> file.startsWith(process.root()))
+                ? process.root()
+                : null,
+            files));
   }
 
   private boolean isInstalled(Layout layout) {

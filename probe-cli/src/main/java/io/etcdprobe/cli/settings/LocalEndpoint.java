@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
+import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -53,6 +55,16 @@ public final class LocalEndpoint {
   public static boolean isLocal(ClientUrl endpoint) {
     return endpoint.host().equals("localhost")
         || (endpoint.numeric() && ours(InetAddress.ofLiteral(endpoint.host())));
+  }
+
+  /** Returns whether a TCP connection to an endpoint succeeds within a second. */
+  static boolean accepts(ClientUrl endpoint) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), 1000);
+      return true;
+    } catch (IOException refused) {
+      return false;
+    }
   }
 
   /** Returns whether a socket of this machine listens at an endpoint. Opens no connection. */

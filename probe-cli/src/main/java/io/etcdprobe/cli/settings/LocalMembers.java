@@ -82,7 +82,7 @@ public final class LocalMembers {
    *
    * <p>A member in a container also counts if the endpoint is an address of that container.
    */
-  static @Nullable EtcdProcess serving(URI endpoint) {
+  public static @Nullable EtcdProcess serving(URI endpoint) {
     List<ClientUrl> addresses = addresses(ClientUrl.of(endpoint));
     if (addresses.size() > 1 && !addresses.stream().allMatch(LocalEndpoint::isLocal)) {
       return null;

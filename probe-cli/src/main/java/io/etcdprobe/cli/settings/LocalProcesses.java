@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.settings;
 
+import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import java.nio.file.Path;
@@ -28,9 +29,19 @@ record LocalProcesses(Path proc, Set<Long> nodeUsers) {
     return find(EtcdProcess::ofNode, Integer.MAX_VALUE);
   }
 
-  /** Returns some of the other etcd processes, such as those of containers and ordinary users. */
-  List<EtcdProcess> others() {
-    return find(process -> !process.ofNode(), MAX_OTHERS);
+  /**
+   * Returns the other etcd processes, such as those of containers and ordinary users.
+   *
+   * @throws ProbeException if there are too many to read
+   */
+  List<EtcdProcess> others() throws ProbeException {
+    List<EtcdProcess> others = find(process -> !process.ofNode(), MAX_OTHERS + 1);
+    if (others.size() > MAX_OTHERS) {
+      throw new ProbeException(
+          "many etcd processes are running here, and none is this node's member. Choose one with"
+              + " --endpoints.");
+    }
+    return others;
   }
 
   /** Returns a process that has the database of a data directory open. */
@@ -77,13 +88,22 @@ record LocalProcesses(Path proc, Set<Long> nodeUsers) {
         .findAny();
   }
 
-  /** Returns an error message if a {@link #stranger} listens at a URL, or else null. */
+  /** Returns an error message if a URL of this machine leads to another etcd, or else null. */
   @Nullable String portTaken(ClientUrl url) {
     OptionalLong user = stranger(url);
-    return user.isEmpty()
-        ? null
-        : "a process of user %d listens at %s, and it is not this node's member. Stop it, or pass --endpoints %s to use it anyway"
-            .formatted(user.getAsLong(), url.authority(), url);
+    if (user.isPresent()) {
+      return "a process of user %d listens at %s, and it is not this node's member. Find it: `sudo ss -ltnp sport = :%d`"
+          .formatted(user.getAsLong(), url.authority(), url.port());
+    }
+    // If a container's etcd is visible, the node's member would be too. So the port is forwarded.
+    boolean published =
+        ofNode().isEmpty()
+            && !find(process -> !process.inOurNetwork() && !process.isRootless(), 1).isEmpty()
+            && LocalEndpoint.accepts(url);
+    return published
+        ? "this node's member is not running, and %s may lead to a container's etcd. To use it anyway, pass --endpoints."
+            .formatted(url.authority())
+        : null;
   }
 
   /** Returns the ID of the user that listens at a URL of this machine, or empty if none does. */

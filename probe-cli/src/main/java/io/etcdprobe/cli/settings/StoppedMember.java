@@ -1,10 +1,8 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.start.StoredMembers;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,13 +19,7 @@ public final class StoppedMember {
       return false;
     }
     // In a container, etcd can be reachable although its process is not visible.
-    URI endpoint = AccessOptions.uris(settings).getFirst();
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), 1000);
-      return false;
-    } catch (IOException refused) {
-      return true;
-    }
+    return !LocalEndpoint.accepts(ClientUrl.of(AccessOptions.uris(settings).getFirst()));
   }
 
   /**

@@ -53,8 +53,10 @@ final class LocalHost implements LocalSource, AutoCloseable {
    * again.
    */
   DiskProbeReport lastProbeReport() {
-    DiskProbeReport lastProbeReport = last;
-    return lastProbeReport == null ? probe() : lastProbeReport;
+    DiskProbeReport cached = last;
+    // Use it only once, because the Watch stops asking while the member is not in its cluster.
+    last = null;
+    return cached == null ? machine.probe() : cached;
   }
 
   LocalHostPoller machine() {

@@ -5,8 +5,8 @@ import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
+import io.etcdprobe.cli.settings.ClusterOptions;
 import io.etcdprobe.cli.settings.LocalEtcd;
-import io.etcdprobe.cli.settings.LocalSettings;
 import io.etcdprobe.cli.settings.ProbeOptions;
 import io.etcdprobe.cli.settings.Secrets;
 import io.etcdprobe.cli.settings.Setting;
@@ -44,15 +44,13 @@ public final class Sidecar implements AutoCloseable {
   /** The interval between evaluations while nothing is unusual. */
   private static final long QUIET_NANOS = 2 * SECOND_NANOS;
 
-  /** How often the sidecar searches for the local member while that member is not responding. */
-  private static final long SEARCH_NANOS = 5 * SECOND_NANOS;
-
   /** A source of settings, which is read at startup and on every reload. */
   public interface Configuration {
     Settings read();
   }
 
   private final Configuration source;
+  private final FollowedMember followed;
   private final LineSink stderr = LineSink.to("log", FileDescriptor.err, ignored -> {});
   private final NoticeLog log = new NoticeLog(stderr::offer, Instant::now, System::nanoTime);
   private final ProbeLog probeLog = new ProbeLog(log);
@@ -67,20 +65,12 @@ public final class Sidecar implements AutoCloseable {
   private volatile @Nullable SidecarReport latest;
   private Settings settings;
 
-  /** The discovered member that this sidecar stays with, or null until it was seen running. */
-  private @Nullable LocalEtcd followed;
-
-  /** Whether another user listens at the endpoint where the node's member is expected. */
-  private boolean portTaken;
-
-  private boolean localUp;
-  private long searchAt = System.nanoTime();
-
-  private Sidecar(Configuration source, Settings settings, SidecarOptions options)
+  private Sidecar(
+      Configuration source, FollowedMember followed, Settings settings, SidecarOptions options)
       throws UsageException {
     this.source = source;
     this.settings = settings;
-    follow(settings);
+    this.followed = followed;
     metrics = new SidecarMetrics(options.cluster().timing().timing());
     try {
       components = new SidecarComponents(options, log, metrics, pauses, loop.timer);
@@ -98,8 +88,9 @@ public final class Sidecar implements AutoCloseable {
    * @throws UsageException if a resource named in the configuration is unavailable
    */
   public static Sidecar open(Configuration source) throws FaultsException, UsageException {
-    Settings settings = LocalSettings.forSidecar(source.read(), null);
-    Sidecar sidecar = new Sidecar(source, settings, SidecarOptions.of(settings));
+    FollowedMember followed = new FollowedMember();
+    Settings settings = followed.complete(source.read());
+    Sidecar sidecar = new Sidecar(source, followed, settings, SidecarOptions.of(settings));
     try {
       sidecar.components.listen(sidecar::latest);
       return sidecar;
@@ -190,50 +181,24 @@ public final class Sidecar implements AutoCloseable {
     }
   }
 
-  /**
-   * Searches for the local member while it is not responding, because it may start later or change
-   * its address.
-   */
+  /** Reloads the settings if the discovered member has started, or has changed its address. */
   private void followLocalEtcd() {
-    boolean wasUp = localUp;
-    localUp = components.cluster().localResponds();
-    // A member that has just come up needs one more search, because its directories were unknown
-    // while it was down.
-    boolean due =
-        (localUp && !wasUp) || ((!localUp || portTaken) && System.nanoTime() - searchAt >= 0);
-    if (settings.discovery().isEmpty() || !due) {
+    if (settings.discovery().isEmpty()
+        || !followed.searchDue(components.cluster().localResponds(), System.nanoTime())) {
       return;
     }
-    searchAt = System.nanoTime() + SEARCH_NANOS;
-    Settings read = LocalSettings.forSidecar(source.read(), followed);
-    boolean known = followed != null;
-    follow(read);
+    boolean known = followed.found();
+    Settings read = followed.complete(source.read());
     LocalEtcd local = read.local();
-    String cluster = known ? components.cluster().watch().localCluster() : "";
     if (local != null && local.running() && !read.changes(settings).isEmpty()) {
       reload();
       logDiscovery();
     }
-    if (followed != null) {
-      // A reload must not forget the member's cluster. A cluster that responded before the member
-      // was found does not count.
-      components.cluster().watch().expectLocalCluster(cluster);
+    if (!known && followed.found()) {
+      // A cluster that responded before the member was found does not count.
+      components.cluster().watch().expectLocalCluster("");
     }
-    String taken =
-        settings.endpointsGiven()
-            ? null
-            : LocalSettings.portTaken(components.options().cluster().endpoints().getFirst());
-    if (taken != null && !portTaken) {
-      log.write("port", taken);
-    }
-    portTaken = taken != null;
-  }
-
-  private void follow(Settings read) {
-    LocalEtcd local = read.local();
-    if (local != null && local.ofNode() && local.running()) {
-      followed = local;
-    }
+    followed.verify(components.cluster().local(), settings.endpointsGiven(), log);
   }
 
   private void logListener() {
@@ -266,12 +231,9 @@ public final class Sidecar implements AutoCloseable {
     // check could count a response that arrived too late for the report.
     boolean settled = cluster.settled();
     WatchReport judged = cluster.watch().judge();
-    host.machine().pauseProbe(cluster.localStopped());
-    // Another user's server does not answer for the node, and it does not hide an outage either.
+    host.machine().pauseProbe(cluster.localStopped() || followed.portTaken());
     WatchReport watched =
-        portTaken && (followed == null || judged.status() != WatchStatus.CRITICAL)
-            ? WatchReport.unknown(judged.time())
-            : host.machine().complete(judged, cluster.localMember(judged));
+        followed.credible(host.machine().complete(judged, cluster.localMember(judged)));
     if (!settled
         && (watched.status() == WatchStatus.OK
             || (watched.status() == WatchStatus.UNKNOWN && latest != null))) {
@@ -317,12 +279,17 @@ public final class Sidecar implements AutoCloseable {
   private void reload() {
     components.events().reopen();
     try {
-      Settings read = LocalSettings.forSidecar(source.read(), followed);
+      Settings read = followed.complete(source.read());
       SidecarOptions wanted = SidecarOptions.of(read);
       List<Setting<?>> changed = read.changes(settings);
+      String cluster = components.cluster().watch().localCluster();
       components.change(wanted);
+      // The member must stay in its cluster, unless the user has chosen other endpoints.
+      if (!read.endpointsGiven() || !changed.contains(ClusterOptions.ENDPOINTS)) {
+        components.cluster().watch().expectLocalCluster(cluster);
+      }
       settings = read;
-      portTaken &= !read.endpointsGiven();
+      followed.verify(components.cluster().local(), read.endpointsGiven(), log);
       changed.stream()
           .filter(Setting::fixed)
           .forEach(fixed ->

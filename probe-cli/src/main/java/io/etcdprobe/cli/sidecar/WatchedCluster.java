@@ -103,6 +103,11 @@ final class WatchedCluster implements AutoCloseable {
     return watch;
   }
 
+  /** Returns the endpoint of the local member. */
+  URI local() {
+    return local;
+  }
+
   /** Returns whether the local member responded to its latest request. */
   boolean localResponds() {
     ReadResult<?> latest = watch.localResult();

@@ -214,7 +214,9 @@ class EtcdFinderIT {
   @Test
   void findsCrashedMemberEvenIfAnUnrelatedEtcdRunsInAContainer() throws Exception {
     kubeadmFiles();
-    write("/etc/kubernetes/manifests/etcd.yaml", "    - etcd\n    - --data-dir=/mnt/etcd\n");
+    write(
+        "/etc/kubernetes/manifests/etcd.yaml",
+        "    - etcd\n    - --data-dir=/mnt/etcd\n    - --listen-client-urls=https://127.0.0.1:1\n");
     Files.createDirectories(at("/mnt/etcd/member"));
     container(60);
 
@@ -361,6 +363,9 @@ class EtcdFinderIT {
     }
 
     assertThat(find().dataDirectory()).isEqualTo(at("/200"));
+
+    Files.delete(at("/proc/200/cmdline"));
+    assertThatThrownBy(this::find).hasMessageStartingWith("many etcd processes");
   }
 
   @Test

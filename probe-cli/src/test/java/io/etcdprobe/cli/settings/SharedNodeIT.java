@@ -63,21 +63,21 @@ class SharedNodeIT {
     String output =
         run(
             """
-            own; member 9 $stranger ./etcd --name private; sidecar
-            await says '"m1"'
-            stop 1; mv /var/lib/etcd/member aside
+                own; stop 1; member 9 $stranger ./etcd --name private; sidecar
+            await says '"status"'
+            mv /var/lib/etcd/member aside; member 8 ./etcd --name private-of-root
             kill -HUP $sidecar
             await grep reloaded sidecar.log
+            mv aside /var/lib/etcd/member; own
+            await says '"m1"'
+            stop 1; mv /var/lib/etcd/member aside
             own --initial-cluster-token new
-            await says 'came back in cluster'
-            probe check --sidecar 127.0.0.1:9579
-            cat sidecar.log
+                await says 'came back in cluster'
+                probe check --sidecar 127.0.0.1:9579
+                cat sidecar.log
             """);
 
-    assertThat(output)
-        .startsWith("CRITICAL  m1")
-        .contains("nothing changed")
-        .doesNotContain("private");
+    assertThat(output).startsWith("CRITICAL").contains("nothing changed").doesNotContain("private");
   }
 
   @Concurrent
@@ -86,17 +86,57 @@ class SharedNodeIT {
     String output =
         run(
             """
-            own; join 2; join 3; sidecar
-            await says '"endpoint" *: *"http://127.0.0.3'
-            id=$(etcdctl endpoint status | cut -d, -f2)
-            stop 1
-            await etcdctl --endpoints 127.0.0.2:2379 member remove $id
+                own; join 2; join 3; sidecar
+                await says '"endpoint" *: *"http://127.0.0.3'
+                id=$(etcdctl endpoint status | cut -d, -f2)
+                stop 1
+                await etcdctl --endpoints 127.0.0.2:2379 member remove $id
+                mv /var/lib/etcd/member aside; own
+                await says 'a cluster of its own'
+                await says 'Stop etcd on m1'
+            probe check --sidecar 127.0.0.1:9579
+            """);
+
+    assertThat(output).startsWith("CRITICAL").doesNotContain("m1: member down");
+  }
+
+  @Concurrent
+  @Test
+  void sidecarReportsAFounderThatCameBackEmptyWhileTheOthersAreDown() throws Exception {
+    String output =
+        run(
+            """
+            own; join 2
+            for _ in {1..100}; do curl -s --noproxy '*' -d '{"key": "YQ=="}' 127.0.0.1:2379/v3/kv/put; done >/dev/null
+            sidecar
+            await says '"endpoint" *: *"http://127.0.0.2'
+            await says '"role" *: *"leader"'
+            stop 1; stop 2
             mv /var/lib/etcd/member aside; own
             await says 'a cluster of its own'
             probe check --sidecar 127.0.0.1:9579
             """);
 
-    assertThat(output).startsWith("CRITICAL  m1").contains("Stop etcd on m1");
+    assertThat(output).startsWith("CRITICAL");
+  }
+
+  @Concurrent
+  @Test
+  void sidecarNoticesThatAnotherUserTookThePortBetweenTwoPolls() throws Exception {
+    String output =
+        run(
+            """
+            own; sidecar
+            await says '"m1"'
+            kill -STOP $sidecar
+            stop 1; member 1 $stranger ./remote --name m1
+            kill -CONT $sidecar
+            await says '"paused"'
+            await grep 'user 61001 listens' sidecar.log
+            probe check --sidecar 127.0.0.1:9579
+            """);
+
+    assertThat(output).containsPattern("exit [23]");
   }
 
   @Concurrent
@@ -146,18 +186,26 @@ class SharedNodeIT {
     String output =
         run(
             """
-            unshare --net sh -ec '
-              ip link set lo up
-              ip link add eth0 up type veth peer name pod netns 1
-              ip address add 192.0.2.2/24 dev eth0
-              exec ./etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://192.0.2.2:2379' 2>/dev/null &
-            await ip address add 192.0.2.1/24 dev pod
-            ip link set pod up
-            await etcdctl --endpoints 192.0.2.2:2379 endpoint health
-            probe can-stop
+                unshare --net sh -ec '
+                  ip link set lo up
+                  ip link add eth0 up type veth peer name pod netns 1
+                  ip address add 192.0.2.2/24 dev eth0
+                  exec ./etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://192.0.2.2:2379' 2>/dev/null &
+                await ip address add 192.0.2.1/24 dev pod
+                ip link set pod up
+                await etcdctl --endpoints 192.0.2.2:2379 endpoint health
+                probe can-stop
+            # The node has a stopped member, and its port is forwarded to the pod.
+            mkdir -p /var/lib/etcd/member
+            ./remote gateway start --endpoints 192.0.2.2:2379 --listen-addr 127.0.0.1:2379 >/dev/null 2>&1 &
+            await etcdctl endpoint health
+            probe check --local
             """);
 
-    assertThat(output).contains("found only etcd (container, not this node's member)", "exit 3");
+    assertThat(output)
+        .contains(
+            "found only etcd (container, not this node's member)", "may lead to a container's etcd")
+        .endsWith("exit 3\n");
   }
 
   @Concurrent

@@ -1,0 +1,80 @@
+package io.etcdprobe.cli.sidecar;
+
+import io.etcdprobe.cli.settings.LocalEtcd;
+import io.etcdprobe.cli.settings.LocalMembers;
+import io.etcdprobe.cli.settings.LocalSettings;
+import io.etcdprobe.cli.settings.Settings;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.fsync.host.EtcdProcess;
+import java.net.URI;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a sidecar with the member that it discovered. The member may start later or change its
+ * address, and another server may take its port while it is stopped. Not thread-safe.
+ */
+final class FollowedMember {
+  private static final long SEARCH_NANOS = Duration.ofSeconds(5).toNanos();
+
+  /** The node's member, or null until it is found. */
+  private @Nullable LocalEtcd member;
+
+  /** The process at the local endpoint, or null if none is visible. */
+  private @Nullable EtcdProcess process;
+
+  private boolean responded;
+  private boolean portTaken;
+  private long searchAt = System.nanoTime();
+
+  /** Fills in the settings that the user did not give. Once found, the member stays the same. */
+  Settings complete(Settings given) {
+    Settings settings = LocalSettings.forSidecar(given, member);
+    LocalEtcd local = settings.local();
+    if (local != null && local.ofNode()) {
+      member = local;
+    }
+    return settings;
+  }
+
+  boolean found() {
+    return member != null;
+  }
+
+  boolean portTaken() {
+    return portTaken;
+  }
+
+  /** Returns whether to search for the member now. Call this before each evaluation. */
+  boolean searchDue(boolean responds, long now) {
+    // The directories of a member that has just come up were unknown before.
+    boolean changed = (responds && !responded) || (process != null && !process.isRunning());
+    responded = responds;
+    boolean due = changed || ((process == null || portTaken) && now - searchAt >= 0);
+    if (due) {
+      searchAt = now + SEARCH_NANOS;
+    }
+    return due;
+  }
+
+  /** Checks who serves the local endpoint. An endpoint that the user gave is never questioned. */
+  void verify(URI endpoint, boolean given, NoticeLog log) {
+    process = LocalMembers.serving(endpoint);
+    String taken = given ? null : LocalSettings.portTaken(endpoint);
+    if (taken != null && !portTaken) {
+      log.write("port", taken);
+    }
+    portTaken = taken != null;
+  }
+
+  /**
+   * Returns an UNKNOWN report if another server has the member's port. A critical report on the
+   * member's cluster is kept, so that such a server cannot hide an outage either.
+   */
+  WatchReport credible(WatchReport report) {
+    return portTaken && !(found() && report.status() == WatchStatus.CRITICAL)
+        ? WatchReport.unknown(report.time())
+        : report;
+  }
+}
