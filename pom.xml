@@ -24,7 +24,7 @@
     <module>etcd-watch</module>
     <module>exporters</module>
     <module>probe-cli</module>
-    <module>examples</module>
+    <module>lab</module>
   </modules>
 
   <properties>

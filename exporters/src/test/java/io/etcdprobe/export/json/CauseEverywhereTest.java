@@ -36,14 +36,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Verifies that no cause is forgotten. Every cause that {@code watch} can report must appear in all
- * output formats, in the documentation and in the fault injection scenarios in {@code
- * examples/lab}.
+ * output formats, in the documentation and in the fault injection scenarios in {@code lab}.
  */
 class CauseEverywhereTest {
 
   /**
-   * The causes that are not tested by a fault injection scenario in {@code examples/lab}. Each
-   * entry has a comment that explains why.
+   * The causes that are not tested by a fault injection scenario in {@code lab}. Each entry has a
+   * comment that explains why.
    */
   private static final Set<Cause> NOT_PLAYED =
       Set.of(
@@ -125,7 +124,7 @@ class CauseEverywhereTest {
   @Test
   void everyCauseHasAFaultScenarioOrIsListedAsAnException() throws IOException {
     Set<String> covered = new HashSet<>();
-    try (Stream<Path> scenarios = Files.list(Path.of("../examples/lab/scenarios"))) {
+    try (Stream<Path> scenarios = Files.list(Path.of("../lab/scenarios"))) {
       for (Path scenario : scenarios.toList()) {
         for (JsonNode truth : MAPPER.readTree(scenario.toFile()).get("truth")) {
           truth.get("causes").forEach(cause -> covered.add(cause.asText()));
@@ -135,7 +134,7 @@ class CauseEverywhereTest {
 
     // Some traces were recorded by hand, without a scenario. A cause also counts as covered if such
     // a trace lists it in a "must" line.
-    try (Stream<Path> traces = Files.list(Path.of("../examples/lab/traces"))) {
+    try (Stream<Path> traces = Files.list(Path.of("../lab/traces"))) {
       for (Path truth : traces.filter(file -> file.toString().endsWith(".txt")).toList()) {
         Files.readAllLines(truth).stream()
             .filter(line -> line.startsWith("must "))

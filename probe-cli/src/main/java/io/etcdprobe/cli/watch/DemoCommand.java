@@ -49,8 +49,8 @@ public final class DemoCommand extends ProbeCommand {
       "Not your cluster. In this replay the leader's disk hangs for 20s.";
 
   /**
-   * A copy of kubernetes-leader-disk-hangs.3.5.30.3.trace.xz in examples/lab/traces. The disk
-   * starts to hang 15s into the trace.
+   * A copy of kubernetes-leader-disk-hangs.3.5.30.3.trace.xz in lab/traces. The disk starts to hang
+   * 15s into the trace.
    */
   private static final TraceReplay TRACE =
       new TraceReplay(

@@ -16,8 +16,7 @@ import java.util.zip.GZIPInputStream;
 
 /**
  * Replays a recording of the files that a pod saw on a cgroup v2 node. The recorded files are
- * written into a directory, one snapshot at a time. The README in examples/cgroup2 describes the
- * node.
+ * written into a directory, one snapshot at a time. The README in lab/cgroup2 describes the node.
  */
 public final class Cgroup2Recording implements AutoCloseable {
 

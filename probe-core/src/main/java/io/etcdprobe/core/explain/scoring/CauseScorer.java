@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *
  * <p>The weights are round numbers. Strong evidence, such as a process exit or a logged fdatasync
  * of 1s or more, has a high weight. Weak evidence, such as a slow request, has a low weight. The
- * weights were tuned by injecting faults into real clusters (the lab in {@code examples}).
+ * weights were tuned by injecting faults into real clusters (see the module {@code lab}).
  */
 final class CauseScorer {
 

@@ -1,5 +1,0 @@
-/** Measures the memory allocation of the measuring thread, in bytes per operation. */
-@NullMarked
-package io.etcdprobe.examples.bench.allocation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Measures the overhead of Java by comparing the measurement loop with a C loop that makes the same
- * system calls.
- */
-@NullMarked
-package io.etcdprobe.examples.bench.cloop;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Measures the size of the release packages and the startup time of the program. */
-@NullMarked
-package io.etcdprobe.examples.bench.distribution;
-
-import org.jspecify.annotations.NullMarked;

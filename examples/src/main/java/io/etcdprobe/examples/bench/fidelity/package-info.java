@@ -1,5 +1,0 @@
-/** Compares the probe's fdatasync latency with etcd's, as measured by a kernel trace. */
-@NullMarked
-package io.etcdprobe.examples.bench.fidelity;
-
-import org.jspecify.annotations.NullMarked;

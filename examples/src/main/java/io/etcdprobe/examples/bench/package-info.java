@@ -1,8 +1,0 @@
-/**
- * Contains benchmarks that run against real disks, real etcd members and the tools that are in
- * common use.
- */
-@NullMarked
-package io.etcdprobe.examples.bench;
-
-import org.jspecify.annotations.NullMarked;

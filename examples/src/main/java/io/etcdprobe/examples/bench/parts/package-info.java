@@ -1,5 +1,0 @@
-/** Runs the programs that benchmarks use: etcd clients, the probe, a sidecar, fio and tracefs. */
-@NullMarked
-package io.etcdprobe.examples.bench.parts;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Compares the speed of {@code explain} with grep, jq and promtool. */
-@NullMarked
-package io.etcdprobe.examples.bench.past;
-
-import org.jspecify.annotations.NullMarked;

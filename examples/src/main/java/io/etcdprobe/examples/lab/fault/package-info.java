@@ -1,5 +1,0 @@
-/** Defines the fault types, their timing and their targets, and injects the faults. */
-@NullMarked
-package io.etcdprobe.examples.lab.fault;
-
-import org.jspecify.annotations.NullMarked;

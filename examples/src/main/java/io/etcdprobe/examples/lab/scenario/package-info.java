@@ -1,5 +1,0 @@
-/** Defines scenarios, including their files, timelines and expected findings. */
-@NullMarked
-package io.etcdprobe.examples.lab.scenario;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Manages the processes that an example starts, and cleans up everything that the example creates.
- */
-@NullMarked
-package io.etcdprobe.examples.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,102 @@
+package io.etcdprobe.lab.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.testing.Require;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the scripts that prepare the build, its tests and a release. */
+class BuildScriptsIT {
+
+  private static final Path NEWER_PEERS = Path.of("../build/newer-peers");
+
+  @Test
+  void warnsInOneLineAndContinuesWhenNewerEtcdAndPrometheusDownloadsFail(@TempDir Path directory)
+      throws Exception {
+    ProcessBuilder command =
+        new ProcessBuilder("/bin/sh", NEWER_PEERS.toString(), directory.resolve("peers").toString())
+            .redirectErrorStream(true);
+    command.environment().put("PATH", Files.createDirectory(directory.resolve("bin")).toString());
+
+    Tool.Result result = Tool.run(command);
+
+    assertThat(result.output())
+        .hasLineCount(1)
+        .contains("no newer etcd and Prometheus", "apt-get", "skipped");
+    assertThat(result.status()).isZero();
+    assertThat(directory.resolve("peers")).doesNotExist();
+  }
+
+  @Test
+  void warnsAndContinuesWhenTestToolsCannotBeDownloaded(@TempDir Path directory) throws Exception {
+    ProcessBuilder command =
+        new ProcessBuilder("../build/unpack-test-tools", directory.resolve("tools").toString())
+            .redirectErrorStream(true);
+    command.environment().put("PATH", directory.toString());
+
+    Tool.Result result = Tool.run(command);
+
+    assertThat(result.output())
+        .hasLineCount(2)
+        .contains("actionlint is missing", "cannot download etcd etcdctl", "has no apt-get");
+    assertThat(result.status()).isZero();
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void skipsDownloadWhenEtcdAndPrometheusAreAlreadyPresent(@TempDir Path directory)
+      throws Exception {
+    Files.createDirectory(directory.resolve("etcd-3.5.30"));
+    Files.createDirectory(directory.resolve("prometheus-3.5.3"));
+
+    Tool.Result result = Tool.run("/bin/sh", NEWER_PEERS.toString(), directory.toString());
+
+    assertThat(result.output()).isEmpty();
+    assertThat(result.status()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ETCD_PROBE_ETCD_DIRS, /nowhere/at/all, '/nowhere/at/all has no etcd, nor has its bin/'",
+    "ETCD_PROBE_PROMETHEUS_DIRS, /nowhere/at/all, has no prometheus",
+    "ETCD_PROBE_ETCD_DIRS, target/peers, 'write the whole path, from /'"
+  })
+  void verifyRejectsInvalidEtcdOrPrometheusDirectoryBeforeBuilding(
+      String variable, String directories, String reason) throws Exception {
+    ProcessBuilder command = new ProcessBuilder("../verify").redirectErrorStream(true);
+    command.environment().remove("ETCD_PROBE_ETCD_DIRS");
+    command.environment().remove("ETCD_PROBE_PROMETHEUS_DIRS");
+    command.environment().put(variable, directories);
+
+    Tool.Result result = Tool.run(command);
+
+    assertThat(result.output()).hasLineCount(1).contains("verify: " + variable + ": ", reason);
+    assertThat(result.status()).isEqualTo(3);
+  }
+
+  @Test
+  void refusesReleaseWhenDockerfileHasDifferentVersion(@TempDir Path directory) throws Exception {
+    Require.programs("git", "mvn");
+    Files.copy(Path.of("../release"), directory.resolve("release"));
+    Files.writeString(
+        directory.resolve("pom.xml"),
+        "<artifactId>etcd-probe-parent</artifactId>\n<version>0.2.0</version>\n<packaging>");
+    Path image = Files.createDirectories(directory.resolve("examples/docker"));
+    Files.writeString(image.resolve("Dockerfile"), "ARG VERSION=0.1.0\n");
+    String commit = "git init -q . && git add . && git -c user.name=a -c user.email=a commit -qm a";
+
+    Tool.Result result =
+        Tool.run(
+            "sh", "-c", "cd \"$0\" && " + commit + " && ./release 0.2.0", directory.toString());
+
+    assertThat(result.output())
+        .hasLineCount(1)
+        .contains("examples/docker/Dockerfile", "write ARG VERSION=0.2.0");
+    assertThat(result.status()).isEqualTo(3);
+  }
+}

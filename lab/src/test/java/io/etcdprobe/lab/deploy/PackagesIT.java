@@ -1,0 +1,169 @@
+package io.etcdprobe.lab.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.testing.Concurrent;
+import io.etcdprobe.testing.Require;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Installs the Debian and RPM packages on this system, as a user would. In-memory overlays cover
+ * the system directories, so all changes disappear when the process exits.
+ */
+class PackagesIT {
+
+  /**
+   * The first part of a test shell script. It mounts overlay file systems on the directories that a
+   * package writes to. The test steps are appended to it.
+   */
+  private static final String IN_LAYERS =
+      """
+      set -eu
+      # It may lie in a folder that is about to be hidden.
+      exec 3<"$1"
+      work=/mnt
+      mount -t tmpfs none $work
+      package=$work/package
+      cat <&3 >$package
+      for folder in usr etc var; do
+        mkdir -p $work/$folder/upper $work/$folder/work
+        mount -t overlay none -o lowerdir=/$folder,upperdir=$work/$folder/upper,workdir=$work/$folder/work /$folder
+      done
+      mkdir -p /run/systemd
+      mount -t tmpfs none /run/systemd
+      mount -t tmpfs none /tmp
+      export PATH=/usr/sbin:/usr/bin:/sbin:/bin
+      left() {
+        find $work/*/upper -path '*etcd-probe*' ! -path '*/dpkg/*' ! -path '*/cache/*' ! -type c | sed 's/^/left: /'
+      }
+      use() {
+        etcd-probe --version
+        sh -c "$(sed 's/^ *\\$how "$java"/$how "$java" -XX:AOTMode=on/' /usr/lib/etcd-probe/bin/etcd-probe)" \\
+          /usr/bin/etcd-probe --version >/dev/null && echo "the cache fits"
+        etcd-probe ioping -c 2 -i 0 /tmp | head -n 1
+        ls /usr/share/man/man1/etcd-probe-disk.1.gz /usr/share/bash-completion/completions/etcd-probe
+        cat /usr/share/doc/etcd-probe/copyright | head -n 1
+      }
+      """;
+
+  @BeforeEach
+  void requireOverlaySupport() {
+    Require.root();
+    Require.programs("unshare");
+  }
+
+  @Concurrent
+  @Test
+  void installsUpgradesRunsAndRemovesDebianPackage() throws Exception {
+    Require.programs("dpkg", "dpkg-deb");
+    Tool.Result result =
+        inLayers(
+            packaged("_amd64.deb", "_arm64.deb"),
+            """
+            alias dpkg='dpkg --no-triggers'
+            mkdir /tmp/old
+            dpkg-deb -R "$package" /tmp/old/files
+            sed -i 's/^Version: .*/Version: 0.0.9/' /tmp/old/files/DEBIAN/control
+            # The old version's caches are of no use here.
+            printf '#!/bin/sh\n' >/tmp/old/files/usr/lib/etcd-probe/lib/make-caches
+            echo "from the old version" >/tmp/old/files/usr/lib/etcd-probe/lib/old.jar
+            dpkg-deb -Znone --build /tmp/old/files /tmp/old/old.deb >/dev/null
+            dpkg -i /tmp/old/old.deb
+            echo "listen: 127.0.0.1:9580" >>/etc/etcd-probe/probe.yaml
+
+            touch /etc/systemd/system/etcd-probe.service
+            # The caches are made in memory all the same.
+            TMPDIR=/missing dpkg -i "$package"
+            rm /etc/systemd/system/etcd-probe.service
+            dpkg -V etcd-probe | sed 's/^/changed: /'
+            use
+            # What an installation leaves that was ended by force.
+            touch /usr/lib/etcd-probe/lib/disk.aot.config
+            dpkg -r etcd-probe
+            left
+            dpkg -P etcd-probe
+            echo "and purged"
+            left
+            """);
+
+    assertThat(result.output())
+        .contains("Unpacking etcd-probe (0.1.0) over (0.0.9)")
+        .contains("/etc/systemd/system/etcd-probe.service is from an earlier installation")
+        // The user's edit of probe.yaml is kept. All other files still match the package.
+        .contains("changed: ??5?????? c /etc/etcd-probe/probe.yaml");
+    assertThat(result.output().lines().filter(line -> line.startsWith("changed: "))).hasSize(1);
+    used(result);
+    assertThat(result.output().split("and purged", 2)[0]).contains("left: ");
+    assertThat(result.output().split("and purged", 2)[1]).doesNotContain("left: ");
+    assertThat(result.status()).as(result.output()).isZero();
+  }
+
+  @Concurrent
+  @Test
+  void installsRunsAndRemovesRpmPackage() throws Exception {
+    Require.programs("rpm");
+    Tool.Result result =
+        inLayers(
+            packaged(".x86_64.rpm", ".aarch64.rpm"),
+            """
+            alias rpm='rpm --dbpath /tmp/rpm'
+            rpm --initdb
+            rpm --checksig "$package"
+            rpm -q --requires -p "$package"
+            # Nothing on this machine was installed by rpm, so it knows neither a libc nor a shell.
+            rpm -i --nodeps "$package"
+            rpm -V --nodeps etcd-probe | sed 's/^/changed: /'
+            use
+            rpm -e etcd-probe
+            left
+            """);
+
+    assertThat(result.output())
+        .contains("digests OK", "libc.so.6(GLIBC_", "/bin/sh")
+        .doesNotContain("changed: ", "left: ");
+    used(result);
+    assertThat(result.status()).as(result.output()).isZero();
+  }
+
+  private static void used(Tool.Result result) {
+    assertThat(result.output())
+        .contains(
+            "etcd-probe 0.1.0",
+            "the cache fits",
+            "4 KiB <<< /tmp",
+            "etcd-probe-disk.1.gz",
+            "Format: ");
+  }
+
+  private static Tool.Result inLayers(Path file, String steps) throws Exception {
+    return Tool.run(
+        "unshare",
+        "--mount",
+        "--propagation=private",
+        "sh",
+        "-c",
+        IN_LAYERS + steps,
+        "sh",
+        file.toRealPath().toString());
+  }
+
+  /**
+   * Returns the package for this machine's CPU architecture. The build directory may also contain a
+   * package for another architecture.
+   */
+  private static Path packaged(String onX86, String onArm) throws IOException {
+    String ending = System.getProperty("os.arch").equals("aarch64") ? onArm : onX86;
+    Path target = Tool.distribution().getParent().getParent();
+    try (Stream<Path> files = Files.list(target)) {
+      List<Path> found = files.filter(file -> file.toString().endsWith(ending)).toList();
+      Require.that(!found.isEmpty(), "the " + ending + " of the build");
+      return found.getFirst();
+    }
+  }
+}

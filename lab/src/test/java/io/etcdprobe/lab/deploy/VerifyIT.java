@@ -1,0 +1,138 @@
+package io.etcdprobe.lab.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests the messages of {@code ./verify} when it cannot do its work. Stub scripts replace Maven and
+ * the other helpers.
+ */
+class VerifyIT {
+
+  private static final Path SOURCE = Path.of("..").toAbsolutePath().normalize();
+
+  /** The system programs that {@code ./verify} needs before it starts Maven. */
+  private static final List<String> PROGRAMS =
+      List.of(
+          "sh",
+          "awk",
+          "cat",
+          "cp",
+          "cut",
+          "date",
+          "df",
+          "dirname",
+          "env",
+          "grep",
+          "head",
+          "id",
+          "mkdir",
+          "mktemp",
+          "paste",
+          "readlink",
+          "rm",
+          "sed",
+          "sort",
+          "tr");
+
+  @TempDir Path directory;
+  private Path clone;
+  private Path path;
+
+  @BeforeEach
+  void layOut() throws Exception {
+    clone = Files.createDirectories(directory.resolve("clone/build")).getParent();
+    Files.copy(SOURCE.resolve("verify"), clone.resolve("verify"));
+    path = Files.createDirectory(directory.resolve("bin"));
+    for (String program : PROGRAMS) {
+      String found = Tool.run("sh", "-c", "command -v " + program).output().strip();
+      script(path.resolve(program), "exec " + found + " \"$@\"");
+    }
+    Files.writeString(clone.resolve("build/tools.sh"), "tools() { :; }\n");
+    script(clone.resolve("build/newer-peers"), "");
+    script(clone.resolve("build/unpack-test-tools"), "");
+    script(clone.resolve("build/test-times"), "echo no times");
+    Files.copy(
+        SOURCE.resolve("build/install-test-tools"), clone.resolve("build/install-test-tools"));
+    script(path.resolve("mvn"), "echo '[INFO] BUILD SUCCESS'");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--nosuch", "--full now", "more"})
+  void rejectsUnknownArguments(String arguments) throws Exception {
+    refused(arguments + ": not known; ./verify builds and tests", arguments.split(" ", -1));
+  }
+
+  @Test
+  void reportsWhichDiskIsFull() throws Exception {
+    Files.delete(path.resolve("df"));
+    script(path.resolve("df"), "printf 'Filesystem\\nx 9 9 1048576 1%% /\\n'");
+
+    refused(clone + " has 1024 MB left, and this takes 2000 MB; make room there");
+  }
+
+  @Test
+  void reportsThatMavenCannotDownloadDependencies() throws Exception {
+    script(
+        path.resolve("mvn"),
+        """
+        echo '[ERROR] Plugin x could not be resolved: Could not transfer artifact a:b:pom:1 from/to central: no route'
+        echo '[ERROR] Re-run Maven'
+        exit 1\
+        """);
+
+    Tool.Result result = verify();
+
+    assertThat(result.output().lines().toList())
+        .last()
+        .isEqualTo(
+            "verify: Maven cannot fetch what the build needs the first time: Could not transfer"
+                + " artifact a:b:pom:1 from/to central: no route");
+    assertThat(result.output()).doesNotContain("Re-run");
+    assertThat(result.status()).isEqualTo(3);
+  }
+
+  /** {@code ./verify} does not install the missing tools, and continues without them. */
+  @Test
+  void listsMissingToolsInOneLine() throws Exception {
+    Tool.Result result = verify();
+
+    assertThat(result.output().lines().filter(line -> line.contains("missing")))
+        .singleElement()
+        .asString()
+        .startsWith("verify: missing prometheus ")
+        .endsWith("some tests need them. Run: sudo build/install-test-tools");
+    assertThat(result.output()).contains("BUILD SUCCESS");
+    assertThat(result.status()).isZero();
+  }
+
+  private void refused(String reason, String... arguments) throws Exception {
+    Tool.Result result = verify(arguments);
+
+    assertThat(result.output()).startsWith("verify: " + reason).hasLineCount(1);
+    assertThat(result.status()).isEqualTo(3);
+  }
+
+  private Tool.Result verify(String... arguments) throws Exception {
+    ProcessBuilder command = new ProcessBuilder(clone.resolve("verify").toString());
+    command.command().addAll(List.of(arguments));
+    command.redirectErrorStream(true).environment().put("PATH", path.toString());
+    command.environment().remove("ETCD_PROBE_ETCD_DIRS");
+    command.environment().remove("ETCD_PROBE_PROMETHEUS_DIRS");
+    return Tool.run(command);
+  }
+
+  private static void script(Path file, String text) throws IOException {
+    Files.writeString(file, "#!/bin/sh\n" + text + "\n");
+    assertThat(file.toFile().setExecutable(true)).isTrue();
+  }
+}
