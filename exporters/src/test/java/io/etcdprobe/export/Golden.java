@@ -1,5 +1,6 @@
 package io.etcdprobe.export;
 
+import io.etcdprobe.testing.Generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,19 +16,10 @@ public final class Golden {
   private Golden() {}
 
   /**
-   * Asserts that the text equals the expected text in the named file (the "golden" file). If the
-   * texts differ, overwrites the file and fails. You can then review the change with {@code git
-   * diff}.
+   * Asserts that the text equals the expected text in the named file (the "golden" file). See {@link Generated} for how to update it.
    */
   public static void assertMatches(String name, String text) {
-    Path file = DIRECTORY.resolve(name);
-    try {
-      String expected = Files.exists(file) ? Files.readString(file) : "";
-      if (!expected.equals(text)) {
-        Files.createDirectories(DIRECTORY);
-        Files.writeString(file, text);
-      }
-      assertThat(text).as("%s was rewritten; review it with git diff", file).isEqualTo(expected);
+    try { Generated.assertFile(DIRECTORY.resolve(name), text);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

@@ -7,21 +7,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Checks repository files that are generated from the code. If the code has changed, the test
- * rewrites the file and fails once. Review the diff and commit it.
+ * Checks repository files that are generated from the code. With {@code -Drewrite}, it updates them instead. Review the diff and commit it.
  */
 public final class Generated {
 
   private Generated() {}
 
-  /** Asserts that a file has this text, and rewrites the file if it does not. */
+  /** Asserts that a file has this text. With {@code -Drewrite}, writes the text instead. */
   public static void assertFile(Path file, String text) throws IOException {
-    boolean same = Files.exists(file) && Files.readString(file).equals(text);
-    if (!same) {
+    String before = Files.exists(file) ? Files.readString(file) : "";
+    if (!Boolean.getBoolean("rewrite")) {
+      assertThat(text).as("%s is out of date. To update it, run this test with -Drewrite", file).isEqualTo(before);
+    } else if (!before.equals(text)) {
       Files.writeString(file, text);
     }
-    assertThat(same).as("%s was rewritten; review it with git diff and commit it", file).isTrue();
   }
+
 
   /**
    * Asserts that a document has this text between a marker comment and {@code <!-- end -->}.

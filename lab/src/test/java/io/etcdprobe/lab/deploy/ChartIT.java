@@ -1,5 +1,6 @@
 package io.etcdprobe.lab.deploy;
 
+import io.etcdprobe.testing.Generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -209,7 +210,7 @@ class ChartIT {
     "../examples/grafana/etcd-probe.json, dashboard.json"
   })
   void containsUpToDateCopiesOfRulesAndDashboard(Path source, String copy) throws IOException {
-    assertGenerated(Helm.CHART.resolve("files").resolve(copy), Files.readString(source));
+    Generated.assertFile(Helm.CHART.resolve("files").resolve(copy), Files.readString(source));
   }
 
   @ParameterizedTest
@@ -222,23 +223,13 @@ class ChartIT {
     Tool.Result result = Helm.template("mode=" + mode, "--no-hooks");
     assertThat(result.status()).as(result.output()).isZero();
 
-    assertGenerated(
+    Generated.assertFile(
         Path.of("../examples/kubernetes", file),
         "# Generated from the chart with mode=%s. Replace registry.example.com with your registry.\n%s\n"
             .formatted(mode, result.output().replaceFirst("---\n# Source: .*\n", "").strip()));
   }
 
-  /**
-   * Checks that a generated file has the expected text. If not, it rewrites the file and fails the
-   * test.
-   */
-  private static void assertGenerated(Path file, String text) throws IOException {
-    boolean current = Files.exists(file) && Files.readString(file).equals(text);
-    if (!current) {
-      Files.writeString(file, text);
-    }
-    assertThat(current).as("%s was rewritten; review it with git diff", file).isTrue();
-  }
+
 
   /**
    * Maps each of 60 clusters to the Deployment that watches it. Fails if a cluster is in two

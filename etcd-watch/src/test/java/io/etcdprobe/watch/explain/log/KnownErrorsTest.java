@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.explain.log;
 
+import io.etcdprobe.testing.Generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Incident;
@@ -233,14 +234,6 @@ class KnownErrorsTest {
                   cause,
                   entry.error().advice("the member").replace("|", "\\|")));
     }
-    Path file = Path.of("../docs/reference/errors.md");
-    String before = Files.exists(file) ? Files.readString(file) : "";
-    if (!before.contentEquals(page)) {
-      Files.writeString(file, page);
-    }
-
-    assertThat(before.contentEquals(page))
-        .as("%s was rewritten; review it with git diff", file)
-        .isTrue();
+    Generated.assertFile(Path.of("../docs/reference/errors.md"), page.toString());
   }
 }
