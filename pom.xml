@@ -36,6 +36,14 @@
          Guava. -->
     <errorprone.off>-Xep:DirectInvocationOnMock:OFF -Xep:MockNotUsedInProduction:OFF -Xep:DoNotMock:OFF -Xep:TruthIncompatibleType:OFF -Xep:JUnit3TestNotRun:OFF -Xep:MissingFail:OFF -Xep:AssertThrowsMinimizer:OFF -Xep:FloggerArgumentToString:OFF -Xep:FloggerSplitLogStatement:OFF -Xep:FutureTransformAsync:OFF -Xep:ForOverride:OFF -Xep:LenientFormatStringValidation:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:CheckNotNullMultipleTimes:OFF -Xep:JodaWithDurationAddedLong:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:TypeEquals:OFF</errorprone.off>
 
+    <!-- Compiling inside Maven's own JVM is faster than starting one for each module. -->
+    <toolchain.jdk.mode>IfMatch</toolchain.jdk.mode>
+    <!-- A Git revision. Spotless checks only the files that differ from it. -->
+    <format.since>NONE</format.since>
+
+    <!-- The tag of the unit tests to leave out, and that of the integration tests to run. -->
+    <test.excluded>slow</test.excluded>
+    <test.integration>smoke</test.integration>
     <!-- JaCoCo puts its agent here. -->
     <argLine/>
     <test.jvm>-XX:+UseSerialGC ${test.jit} -Xmx512m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true</test.jvm>
@@ -372,6 +380,7 @@
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
+            <ratchetFrom>${format.since}</ratchetFrom>
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>
@@ -417,6 +426,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
+            <excludedGroups>${test.excluded}</excludedGroups>
             <forkCount>2</forkCount>
             <runOrder>alphabetical</runOrder>
             <argLine>@{argLine} ${test.jvm}</argLine>
@@ -434,6 +444,7 @@
             <argLine>@{argLine} ${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedEnvironmentVariables>${test.unset}</excludedEnvironmentVariables>
+            <groups>${test.integration}</groups>
             <!-- Uses the classes instead of the jar, because the manifest of etcd-probe.jar adds libraries to the class
                  path. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -454,8 +465,8 @@
 
   <profiles>
     <profile>
-      <!-- The default: static analysis, tests and the distribution. -->
-      <id>checked</id>
+      <!-- The default: the unit tests and the @Smoke tests. -->
+      <id>tests</id>
       <activation>
         <property>
           <name>!quick</name>
@@ -475,13 +486,52 @@
                 </goals>
                 <configuration>
                   <version>[25,)</version>
-                  <!-- Select a toolchain even if Maven already runs on JDK 25. Otherwise the exec plugin uses the java
-                       on the PATH. -->
-                  <useJdk>Never</useJdk>
+                  <useJdk>${toolchain.jdk.mode}</useJdk>
                 </configuration>
               </execution>
             </executions>
           </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- -Dquick builds only the jars, for ./etcd-probe and the lab. Maven itself must run on JDK 25. The output has
+           its own directory, so that the default build is not disturbed. -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+        <maven.compiler.proc>none</maven.compiler.proc>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/quick</directory>
+      </build>
+    </profile>
+    <profile>
+      <!-- Adds static analysis, all tests and a coverage report in target/site/jacoco. Some tests also need -Pdist. -->
+      <id>full</id>
+      <properties>
+        <test.excluded/>
+        <test.integration/>
+      </properties>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
@@ -510,22 +560,9 @@
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <fork>true</fork>
-              <showWarnings>true</showWarnings>
               <compilerArgs>
                 <arg>-Xlint:all,-processing,-classfile,-serial</arg>
                 <arg>-Werror</arg>
@@ -578,31 +615,6 @@
               </execution>
             </executions>
           </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- -Dquick builds only the jars, for ./etcd-probe and the lab. Maven itself must run on JDK 25. The output has
-           its own directory, so that the default build never reuses classes that skipped static analysis. -->
-      <id>quick</id>
-      <activation>
-        <property>
-          <name>quick</name>
-        </property>
-      </activation>
-      <properties>
-        <skipTests>true</skipTests>
-        <maven.compiler.proc>none</maven.compiler.proc>
-      </properties>
-      <build>
-        <directory>${project.basedir}/target/quick</directory>
-      </build>
-    </profile>
-    <profile>
-      <!-- Records the lines that a module's tests run in their own JVM. jacoco:report writes target/site/jacoco. -->
-      <id>coverage</id>
-      <build>
-        <plugins>
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
@@ -618,10 +630,36 @@
                   </includes>
                 </configuration>
               </execution>
+              <execution>
+                <id>report</id>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
             </executions>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Adds the distribution and the packages. See probe-cli. -->
+      <id>dist</id>
+      <properties>
+        <!-- Select a toolchain even if Maven already runs on JDK 25. Otherwise the exec plugin uses the java on the PATH. -->
+        <toolchain.jdk.mode>Never</toolchain.jdk.mode>
+      </properties>
+    </profile>
+    <profile>
+      <!-- An integration test that is chosen by its name runs whatever its tags are. -->
+      <id>one-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.integration/>
+      </properties>
     </profile>
   </profiles>
 </project>

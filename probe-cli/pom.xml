@@ -166,12 +166,7 @@
   <profiles>
     <profile>
       <!-- The archive with its runtime, the SBOM and the packages. -->
-      <id>distribution</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
+      <id>dist</id>
       <build>
         <plugins>
           <plugin>

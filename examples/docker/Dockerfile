@@ -1,6 +1,6 @@
 # Builds etcd-probe images for x86-64 and arm64. They contain the release archive and glibc, but no shell or package
 # manager. The default image runs the sidecar. Use --target tool for the other commands (disk, ioping, watch), and
-# --target fleet for hundreds of clusters. Build from the repository's root, after `mvn package` or `./release`:
+# --target fleet for hundreds of clusters. Build from the repository's root, after `mvn package -Pdist` or `./release`:
 #   docker build -f examples/docker/Dockerfile -t etcd-probe:0.1.0 .
 #   docker buildx build -f examples/docker/Dockerfile --platform linux/amd64,linux/arm64 \
 #     --build-arg ARCHIVES=target/release/0.1.0 -t REGISTRY/etcd-probe:0.1.0 --push .

@@ -1,11 +1,10 @@
 package io.etcdprobe.export;
 
-import io.etcdprobe.testing.Generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.testing.Generated;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Compares output with a file in {@code src/test/resources/golden}. */
@@ -16,10 +15,12 @@ public final class Golden {
   private Golden() {}
 
   /**
-   * Asserts that the text equals the expected text in the named file (the "golden" file). See {@link Generated} for how to update it.
+   * Asserts that the text equals the expected text in the named file (the "golden" file). See
+   * {@link Generated} for how to update it.
    */
   public static void assertMatches(String name, String text) {
-    try { Generated.assertFile(DIRECTORY.resolve(name), text);
+    try {
+      Generated.assertFile(DIRECTORY.resolve(name), text);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

@@ -7,7 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Checks repository files that are generated from the code. With {@code -Drewrite}, it updates them instead. Review the diff and commit it.
+ * Checks repository files that are generated from the code. With {@code -Drewrite}, it updates them
+ * instead. Review the diff and commit it.
  */
 public final class Generated {
 
@@ -17,12 +18,13 @@ public final class Generated {
   public static void assertFile(Path file, String text) throws IOException {
     String before = Files.exists(file) ? Files.readString(file) : "";
     if (!Boolean.getBoolean("rewrite")) {
-      assertThat(text).as("%s is out of date. To update it, run this test with -Drewrite", file).isEqualTo(before);
+      assertThat(text)
+          .as("%s is out of date. To update it, run this test with -Drewrite", file)
+          .isEqualTo(before);
     } else if (!before.equals(text)) {
       Files.writeString(file, text);
     }
   }
-
 
   /**
    * Asserts that a document has this text between a marker comment and {@code <!-- end -->}.

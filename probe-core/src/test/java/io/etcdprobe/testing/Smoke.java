@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks the few integration tests that {@code ./verify} runs, one for each main command. All other
- * integration tests run only with {@code ./verify --full}.
+ * Marks the few integration tests that {@code ./verify} runs, one each for check, disk and the
+ * sidecar. All other integration tests run only with {@code ./verify --full}.
  */
 @Tag("smoke")
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,10 +1,10 @@
 package io.etcdprobe.lab.deploy;
 
-import io.etcdprobe.testing.Generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.testing.Concurrent;
+import io.etcdprobe.testing.Generated;
 import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -228,8 +228,6 @@ class ChartIT {
         "# Generated from the chart with mode=%s. Replace registry.example.com with your registry.\n%s\n"
             .formatted(mode, result.output().replaceFirst("---\n# Source: .*\n", "").strip()));
   }
-
-
 
   /**
    * Maps each of 60 clusters to the Deployment that watches it. Fails if a cluster is in two

@@ -4,7 +4,6 @@ import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.testing.Require;
-import io.etcdprobe.testing.Smoke;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -124,7 +123,6 @@ class LauncherIT {
     assertThat(result.out).contains(" -Xmx2g ").doesNotContain("-Xmx24m");
   }
 
-  @Smoke
   @Test
   void startsThroughSymlinkToBinDirectory() throws Exception {
     Path link = Files.createSymbolicLink(directory.resolve("tools"), home.resolve("bin"));

@@ -55,7 +55,7 @@ public final class Tool {
   /** Returns the distribution that the build created, which must exist. */
   public static Path distribution() throws IOException {
     Path current = Path.of("../probe-cli/target/dist/current");
-    Require.that(Files.isDirectory(current), "the packaged distribution (run ./verify)");
+    Require.that(Files.isDirectory(current), "the packaged distribution (run ./verify --full)");
     return current.toRealPath();
   }
 

@@ -42,6 +42,7 @@ class VerifyIT {
           "rm",
           "sed",
           "sort",
+          "tee",
           "tr");
 
   @TempDir Path directory;
@@ -113,6 +114,16 @@ class VerifyIT {
         .endsWith("some tests need them. Run: sudo build/install-test-tools");
     assertThat(result.output()).contains("BUILD SUCCESS");
     assertThat(result.status()).isZero();
+  }
+
+  @Test
+  void showsProgressAndExitsWithMavensStatus() throws Exception {
+    script(path.resolve("mvn"), "echo '[INFO] Tests run: 2'; echo '[ERROR] a test failed'; exit 7");
+
+    Tool.Result result = verify();
+
+    assertThat(result.output()).containsSubsequence("Tests run: 2", "a test failed", "verify.log");
+    assertThat(result.status()).isEqualTo(7);
   }
 
   private void refused(String reason, String... arguments) throws Exception {

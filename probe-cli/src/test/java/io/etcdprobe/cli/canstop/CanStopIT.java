@@ -16,7 +16,6 @@ import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Programs;
 import io.etcdprobe.testing.Require;
-import io.etcdprobe.testing.Smoke;
 import io.etcdprobe.watch.client.start.StoredMembers;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -52,7 +51,6 @@ class CanStopIT {
     return ProbeProcess.inside(all.toArray(String[]::new));
   }
 
-  @Smoke
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void namesASuccessorOnlyIfTheMemberToStopIsTheLeader(EtcdBuild build) throws Exception {

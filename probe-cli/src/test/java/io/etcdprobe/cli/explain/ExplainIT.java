@@ -10,7 +10,6 @@ import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.MemoryDirectory;
-import io.etcdprobe.testing.Smoke;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,7 +31,6 @@ class ExplainIT {
 
   @TempDir Path scratch;
 
-  @Smoke
   @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")

@@ -6,7 +6,6 @@ import io.etcdprobe.cli.LoopDisk;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.Require;
-import io.etcdprobe.testing.Smoke;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -142,7 +141,6 @@ class IopingIT {
     assertThat(counts.out()).containsPattern("CRITICAL  ([7-9]|1[0-2]) of 30 requests");
   }
 
-  @Smoke
   @Test
   void printsStatisticsWhenInterrupted() throws Exception {
     ProbeProcess started =

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
-import io.etcdprobe.testing.Smoke;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -27,7 +26,6 @@ class PreflightListenIT {
     token = Files.writeString(scratch.resolve("token"), "a token of all members\n");
   }
 
-  @Smoke
   @Test
   void listenerRunsUntilIdleTimeoutOrSignal() throws Exception {
     String[] listen = {"preflight", "listen", "--listen=127.0.0.1:0", "--token-file=" + token};

@@ -10,7 +10,6 @@ import io.etcdprobe.cli.Tmux;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.MemoryDirectory;
-import io.etcdprobe.testing.Smoke;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import java.io.IOException;
@@ -75,7 +74,6 @@ class TopIT {
     }
   }
 
-  @Smoke
   @Test
   void reportsTheMostWrittenKey() throws Exception {
     Result result =

@@ -12,7 +12,6 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.MemoryDirectory;
-import io.etcdprobe.testing.Smoke;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -41,7 +40,6 @@ class WatchIT {
     EtcdBuild.onPath().require();
   }
 
-  @Smoke
   @ResourceLock(Concurrent.MACHINE)
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")

@@ -1,16 +1,15 @@
 package io.etcdprobe.watch.explain.log;
 
-import io.etcdprobe.testing.Generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.KnownError;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.testing.Generated;
 import io.etcdprobe.watch.explain.errors.ErrorEntry;
 import io.etcdprobe.watch.explain.errors.KnownErrors;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

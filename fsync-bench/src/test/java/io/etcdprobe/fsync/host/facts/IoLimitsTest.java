@@ -3,6 +3,7 @@ package io.etcdprobe.fsync.host.facts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.fsync.host.usage.Cgroup2Recording;
+import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 class IoLimitsTest {
 
   @Test
-  void findsSystemdIoLimitInRecordedCgroupFiles(@TempDir Path root) throws IOException {
+  void findsSystemdIoLimitInRecordedCgroupFiles(@TempDir(factory = MemoryDirectory.class) Path root)
+      throws IOException {
     try (Cgroup2Recording node = new Cgroup2Recording(root)) {
       node.skipTo("io-limit", 8);
 

@@ -13,6 +13,7 @@ import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,9 @@ class Cgroup2Test {
           new HostReading.Pressure(null, null, null),
           new HostReading.Device("vda", 1, 1, 1, null, null, 1));
 
-  @TempDir Path root;
+  @TempDir(factory = MemoryDirectory.class)
+  Path root;
+
   private Cgroup2Recording node;
 
   @BeforeEach

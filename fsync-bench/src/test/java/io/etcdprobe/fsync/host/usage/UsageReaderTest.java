@@ -10,6 +10,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,7 +45,9 @@ class UsageReaderTest {
   private static final String NOT_ALL =
       "Disk use rose, but no process accounts for it (etcd-probe cannot read all processes)";
 
-  @TempDir Path root;
+  @TempDir(factory = MemoryDirectory.class)
+  Path root;
+
   private RecordedMachine machine;
 
   /** Updates the fake files for each simulated second. */

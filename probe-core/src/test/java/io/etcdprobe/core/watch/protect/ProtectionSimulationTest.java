@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs three sidecars through random sequences of faults, elections, restarts and partitions. Each
  * sidecar has its own view of the cluster, and its saved state may be old.
  */
+@Tag("slow")
 class ProtectionSimulationTest {
 
   private static final int SCHEDULES = 10_000;
