@@ -30,6 +30,8 @@ final class Node {
       mkdir -p /var/bin /var/default /var/lib/etcd/etcd-probe /var/lib/fast
       mount --bind "$2" /var/bin
       mount --bind /var/default /etc/default
+      echo 'hosts: files' >/var/nsswitch.conf
+      mount --bind /var/nsswitch.conf /etc/nsswitch.conf
       mount --bind /var/lib/etcd /var/lib/etcd
       chmod 755 /var /var/lib
       chown 111:111 /var/lib/etcd /var/lib/fast

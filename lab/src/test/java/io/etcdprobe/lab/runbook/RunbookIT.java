@@ -83,6 +83,11 @@ class RunbookIT {
   @Concurrent
   void keepsAMemberThatTheQuorumNeeds() throws Exception {
     m3.crash();
+    // m3 may be removed, but this is the shell of m2.
+    assertThat(m2.attempt("NAME=m3" + m2.block("Replace 1")).output()).contains("NAME differs");
+    assertThat(m2.attempt("DATA=/var/lib" + m2.block("Recover")).output()).contains("DATA differs");
+    m2.run("! switched_off");
+
     m1.refuses("Replace 1", "quorum");
     m1.refuses("Replace 2", "not stopped");
     m1.refuses("Add 1", "not stopped");
@@ -145,6 +150,7 @@ class RunbookIT {
     m1.fill("SNAPSHOT_FILE", snapshot);
     m1.step("Restore 1");
     m1.refuses("Restore 2", "is still running");
+    assertThat(m1.attempt("OTHERS=https://ADDRESS2:2379" + m1.block("Restore 2")).output()).contains("does not resolve");
 
     m1.run("head -c -32 " + snapshot + " >/var/damaged.db");
     m1.fill("SNAPSHOT_FILE", "/var/damaged.db");
@@ -157,7 +163,13 @@ class RunbookIT {
     m2.run("stop_etcd");
     m3.run("stop_etcd");
     m1.step("Restore 2");
+    m2.run("start_etcd");
+    m3.run("start_etcd");
+    await("the split is noticed").untilAsserted(() -> m1.refuses("Confirm", "different clusters"));
+    m2.run("stop_etcd");
+    m3.run("stop_etcd");
     add(m2);
+    m2.step("Add 2");
     add(m3);
     assertClusterHas("first");
     assertThat(m3.attempt("etcdctl get first --rev 3").output()).contains("has been compacted");
@@ -173,7 +185,7 @@ class RunbookIT {
     for (Node node : nodes()) {
       node.run("start_etcd");
     }
-    assertClusterHas("first", "later");
+    assertClusterHas("first", "later"); m1.step("Confirm");
   }
 
   @Test
