@@ -58,6 +58,8 @@ class RunbookIT {
     pause(m1);
     m1.step("Replace 2");
     pause(m1);
+    m1.eventually(
+        "env -u ETCDCTL_ENDPOINTS etcd-probe can-stop 2>&1 | grep 'not a member. Use one of'");
     m2.eventually("etcdctl put meanwhile 1");
 
     // A learner that cannot start leaves the cluster writable, and can be removed again.
@@ -150,7 +152,8 @@ class RunbookIT {
     m1.fill("SNAPSHOT_FILE", snapshot);
     m1.step("Restore 1");
     m1.refuses("Restore 2", "is still running");
-    assertThat(m1.attempt("OTHERS=https://ADDRESS2:2379" + m1.block("Restore 2")).output()).contains("does not resolve");
+    assertThat(m1.attempt("OTHERS=https://ADDRESS2:2379" + m1.block("Restore 2")).output())
+        .contains("does not resolve");
 
     m1.run("head -c -32 " + snapshot + " >/var/damaged.db");
     m1.fill("SNAPSHOT_FILE", "/var/damaged.db");
@@ -185,7 +188,8 @@ class RunbookIT {
     for (Node node : nodes()) {
       node.run("start_etcd");
     }
-    assertClusterHas("first", "later"); m1.step("Confirm");
+    assertClusterHas("first", "later");
+    m1.step("Confirm");
   }
 
   @Test

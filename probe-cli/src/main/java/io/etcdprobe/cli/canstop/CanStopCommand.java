@@ -184,9 +184,7 @@ public final class CanStopCommand extends ProbeCommand {
     Settings settings =
         access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
     settings.requireNodeMember();
-    if (!holding.release()) {
-      askOthersIfStopped(settings);
-    }
+    boolean stopped = !holding.release() && askOthersIfStopped(settings);
     List<URI> endpoints = LocalEndpoint.first(AccessOptions.uris(settings));
     try (MemberSources sources = access.sources(settings);
         Holds holds = new Holds(sources, endpoints, holding.holder(), InstantSource.system())) {
@@ -198,8 +196,9 @@ public final class CanStopCommand extends ProbeCommand {
             "no endpoint is on this node, so name the member: etcd-probe can-stop MEMBER");
       }
       // Skips the connection check if --wait was given, because members may still be restarting.
-      // Connection errors then appear in the progress lines.
-      if (wait.isZero()) {
+      // Connection errors then appear in the progress lines. A stopped member's list is not checked
+      // either, because it may be out of date.
+      if (wait.isZero() && !stopped) {
         AccessOptions.checkConnection(settings, sources);
       }
       AccessOptions.announce(settings);
@@ -215,8 +214,10 @@ public final class CanStopCommand extends ProbeCommand {
    * Connects to the other members if the only endpoint is that of this node's stopped member. The
    * default member is then identified by its ID, because the first endpoint may be another
    * member's.
+   *
+   * @return whether the endpoints were replaced
    */
-  private void askOthersIfStopped(Settings settings) throws UsageException {
+  private boolean askOthersIfStopped(Settings settings) throws UsageException {
     LocalEtcd etcd = settings.local();
     if (etcd != null
         && AccessOptions.uris(settings).size() == 1
@@ -224,8 +225,10 @@ public final class CanStopCommand extends ProbeCommand {
       String meant = member != null ? member : StoppedMember.id(etcd);
       if (meant != null && StoppedMember.connectToOthers(etcd, settings)) {
         member = meant;
+        return true;
       }
     }
+    return false;
   }
 
   private StopGate gate(Reports reports, @Nullable Handover handover) throws UsageException {
