@@ -434,7 +434,7 @@ class SidecarMetricsTest {
 
     assertThat(Scrape.of(metrics).series())
         .filteredOn(line -> line.startsWith("etcd_probe_disk"))
-        .hasSize(5)
+        .hasSize(6)
         .allMatch(line -> line.startsWith("etcd_probe_disk_probe_state"));
   }
 
