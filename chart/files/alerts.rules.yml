@@ -87,15 +87,13 @@ groups:
             ),
             "kind", "$1", "cause", "(.+)"
           )
-      # Under another job name, a sidecar is a target that had its metrics in the last day. Fleet targets lose their
-      # cluster label, because one etcd-probe that is down fails hundreds of them.
+      # Under another job name, a sidecar is a target that had its metrics in the last day.
       - record: instance:etcd_probe_blind:info
         expr: |-
           group by (job, namespace, cluster, instance, cause) (
             label_replace(
               up{job="control-plane-probe"} == 0
-              or max without (cluster) (up{job="control-plane-fleet"} == 0)
-              or up{job!="control-plane-fleet"} == 0
+              or up == 0
                 and on (job, namespace, instance) last_over_time(etcd_probe_status{status="unknown"}[1d]),
               "cause", "scrape-fails", "", ""
             )

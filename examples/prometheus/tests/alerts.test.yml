@@ -334,14 +334,14 @@ tests:
   - name: a fleet process that is down is one alert
     interval: 1m
     input_series:
-      - {series: 'up{job="control-plane-fleet", instance="n1:9579", cluster="eu"}', values: '0x20'}
-      - {series: 'up{job="control-plane-fleet", instance="n2:9579", cluster="us"}', values: '0x20'}
-      - {series: 'up{job="control-plane-fleet-self", instance="n3:9579"}', values: '0x20'}
+      - {series: 'etcd_probe_status{job="fleet", instance="n1:9579", status="unknown", cluster="eu"}', values: '0 stale'}
+      - {series: 'etcd_probe_status{job="fleet", instance="n1:9579", status="unknown", cluster="us"}', values: '0 stale'}
+      - {series: 'up{job="fleet", instance="n1:9579"}', values: '1 0x20'}
     promql_expr_test:
       - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
         eval_time: 15m
         exp_samples:
-          - {labels: '{alertname="EtcdProbeBlind", member="cluster"}', value: 1}
+          - {labels: '{alertname="EtcdProbeBlind", member="n1:9579"}', value: 1}
 
   - name: a sidecar that responds can be blind too
     interval: 1m

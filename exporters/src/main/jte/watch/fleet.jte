@@ -27,7 +27,7 @@
   </form>
   !{var rows = page.rows();}
   @if(page.report().clusters().isEmpty())
-    <p class="card quiet">Add clusters to the fleet file, or scrape <code>/probe</code>.</p>
+    <p class="card quiet">Add clusters to the fleet file.</p>
   @elseif(rows.isEmpty())
     <p class="card quiet">No cluster matches this search.</p>
   @else

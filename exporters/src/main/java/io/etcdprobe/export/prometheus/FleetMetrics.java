@@ -50,21 +50,6 @@ public final class FleetMetrics {
     return registry;
   }
 
-  /** Returns a registry with the metrics of one cluster, without the {@code cluster} label. */
-  public static CollectorRegistry of(ClusterState cluster) {
-    CollectorRegistry registry = new CollectorRegistry();
-    registry.register(
-        new Collector() {
-          @Override
-          public List<MetricFamilySamples> collect() {
-            MetricFamilies families = new MetricFamilies();
-            put(families, cluster);
-            return families.list();
-          }
-        });
-    return registry;
-  }
-
   private static void put(MetricFamilies families, ClusterState cluster) {
     WatchReport report = cluster.report();
     if (report != null) {

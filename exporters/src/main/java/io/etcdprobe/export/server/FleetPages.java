@@ -1,7 +1,6 @@
 package io.etcdprobe.export.server;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.core.watch.fleet.FleetSummary;
@@ -11,7 +10,6 @@ import io.etcdprobe.export.html.ClusterPage;
 import io.etcdprobe.export.html.FleetPage;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.prometheus.FleetMetrics;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -22,43 +20,27 @@ import org.jspecify.annotations.Nullable;
 /** Serves the HTTP endpoints for a fleet of clusters. See {@code docs/reference/fleet.md}. */
 final class FleetPages implements RequestHandler.Site {
 
-  private static final int BAD_REQUEST = 400;
   private static final int NOT_FOUND = 404;
-  private static final int TOO_MANY_REQUESTS = 429;
   private static final int UNAVAILABLE = 503;
-
-  /** The request header in which Prometheus sends its scrape timeout. */
-  private static final String TIMEOUT_HEADER = "X-Prometheus-Scrape-Timeout-Seconds";
-
-  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
-
-  /**
-   * The time that the response may need to reach the scraper. It is subtracted from the scrape
-   * timeout.
-   */
-  private static final Duration MARGIN = Duration.ofMillis(500);
 
   private final MetricsResponder metrics;
   private final Supplier<FleetReport> latest;
   private final Function<String, @Nullable Heatmap> heatmaps;
   private final Function<String, ClusterHistory> histories;
-  private final TargetJudge judge;
 
   FleetPages(
       FleetMetrics metrics,
       Supplier<FleetReport> latest,
       Function<String, @Nullable Heatmap> heatmaps,
-      Function<String, ClusterHistory> histories,
-      TargetJudge judge) {
+      Function<String, ClusterHistory> histories) {
     this.metrics = new MetricsResponder(metrics.registry());
     this.latest = latest;
     this.heatmaps = heatmaps;
     this.histories = histories;
-    this.judge = judge;
   }
 
   @Override
-  public Callable<WebResponse> answering(HttpExchange exchange) throws InterruptedException {
+  public Callable<WebResponse> answering(HttpExchange exchange) {
     Query query = new Query(exchange.getRequestURI());
     String path = String.valueOf(exchange.getRequestURI().getPath());
     return switch (path) {
@@ -66,7 +48,6 @@ final class FleetPages implements RequestHandler.Site {
       case "/cluster" -> () -> cluster(query.first("name"));
       case "/runbook" -> WebResponse::runbook;
       case "/metrics" -> () -> metrics.to(exchange.getRequestURI(), exchange.getRequestHeaders());
-      case "/probe" -> probe(exchange, query);
       case "/api/v1/clusters" -> () -> json(query.all("name"));
       case "/api/v1/heatmap" -> () -> heatmap(query.first("name"));
       case "/-/healthy" -> () -> WebResponse.plain(SidecarPages.OK, "etcd-probe is healthy.");
@@ -108,39 +89,6 @@ final class FleetPages implements RequestHandler.Site {
     return found == null
         ? WebResponse.plain(NOT_FOUND, "Cluster not found.")
         : WebResponse.json(DocumentType.HEATMAP.line(found));
-  }
-
-  /**
-   * Handles {@code /probe}, which returns the metrics of the requested cluster. This method waits
-   * until that cluster has been checked. Each client has its own thread, so the wait does not block
-   * other clients.
-   */
-  private Callable<WebResponse> probe(HttpExchange exchange, Query query)
-      throws InterruptedException {
-    String target = query.first("target");
-    if (target.isEmpty()) {
-      return () ->
-          WebResponse.plain(BAD_REQUEST, "target is missing: /probe?target=HOST:2379&module=M");
-    }
-    try {
-      ClusterState judged = judge.judge(target, query.first("module"), timeout(exchange));
-      return () ->
-          new MetricsResponder(FleetMetrics.of(judged))
-              .to(exchange.getRequestURI(), exchange.getRequestHeaders());
-    } catch (TargetJudge.RefusedException refused) {
-      int status = refused instanceof TargetJudge.FullException ? TOO_MANY_REQUESTS : BAD_REQUEST;
-      return () ->
-          WebResponse.plain(status, OneLine.cut(String.valueOf(refused.getMessage()), 1000));
-    }
-  }
-
-  private static Duration timeout(HttpExchange exchange) {
-    String header = exchange.getRequestHeaders().getFirst(TIMEOUT_HEADER);
-    if (header == null || !header.matches("[0-9]{1,4}([.][0-9]{1,9})?")) {
-      return MAX_WAIT;
-    }
-    Duration given = Duration.ofMillis(Math.round(1000 * Double.parseDouble(header))).minus(MARGIN);
-    return given.isNegative() ? Duration.ZERO : given.compareTo(MAX_WAIT) < 0 ? given : MAX_WAIT;
   }
 
   private WebResponse ready() {

@@ -100,7 +100,6 @@ public final class HttpListener implements AutoCloseable {
    * @param heatmaps maps a cluster name to its fdatasync heat map for the last 24 hours. It returns
    *     null if the cluster is not monitored.
    * @param histories maps a cluster name to its recent latencies and statuses
-   * @param judge the object that checks a cluster when a client requests {@code /probe?target=...}
    * @throws ListenException if the address or the web configuration cannot be used
    */
   public static HttpListener start(
@@ -108,13 +107,12 @@ public final class HttpListener implements AutoCloseable {
       FleetMetrics metrics,
       Supplier<FleetReport> latest,
       Function<String, @Nullable Heatmap> heatmaps,
-      Function<String, ClusterHistory> histories,
-      TargetJudge judge)
+      Function<String, ClusterHistory> histories)
       throws ListenException {
     return start(
         options,
         WebConfigReloader.of(options.webConfig()),
-        new FleetPages(metrics, latest, heatmaps, histories, judge),
+        new FleetPages(metrics, latest, heatmaps, histories),
         limits());
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.core.watch.fleet.FleetSummary;
 import io.etcdprobe.core.watch.history.ClusterHistory;
@@ -18,8 +17,6 @@ import io.etcdprobe.export.json.Schemas;
 import io.etcdprobe.export.prometheus.FleetMetrics;
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,7 +26,6 @@ class FleetPagesTest {
   private static final int CLUSTERS = 333;
   private static final FleetReport REPORT = FleetReports.of(CLUSTERS);
   private static final ClusterHistory TROUBLED = Histories.troubled();
-  private static final AtomicReference<Duration> LAST_TIMEOUT = new AtomicReference<>();
 
   private static HttpListener listener;
 
@@ -42,20 +38,7 @@ class FleetPagesTest {
             new FleetMetrics(() -> REPORT, () -> self, "1", "r"),
             () -> REPORT,
             name -> name.equals("c1") ? Heatmaps.members() : null,
-            name -> name.equals("c1") ? TROUBLED : new ClusterHistory(),
-            FleetPagesTest::judge);
-  }
-
-  private static ClusterState judge(String target, String module, Duration timeout)
-      throws TargetJudge.RefusedException {
-    LAST_TIMEOUT.set(timeout);
-    if (target.equals("one-more")) {
-      throw new TargetJudge.FullException("at most 3 members");
-    }
-    if (!module.equals("m")) {
-      throw new TargetJudge.RefusedException("module " + module + " is not configured");
-    }
-    return REPORT.cluster(target).orElseThrow();
+            name -> name.equals("c1") ? TROUBLED : new ClusterHistory());
   }
 
   @AfterAll
@@ -162,32 +145,5 @@ class FleetPagesTest {
     assertThat(Schemas.of("heatmap-v1").validate(map)).isEmpty();
     assertThat(map.at("/columns")).hasSize(144);
     assertThat(Listeners.get(listener, "/api/v1/heatmap?name=c9").statusCode()).isEqualTo(404);
-  }
-
-  @Test
-  void probeEndpointChecksTheRequestedClusterWithinTheScrapeTimeout() throws Exception {
-    HttpResponse<String> judged =
-        Listeners.get(
-            listener,
-            "/probe?target=c1&module=m",
-            "X-Prometheus-Scrape-Timeout-Seconds",
-            "5.000000");
-
-    assertThat(judged.body())
-        .contains("etcd_probe_finding_severity{member=\"m1\",cause=\"disk-stall\",} 3.0\n");
-    assertThat(LAST_TIMEOUT.get()).isEqualTo(Duration.ofMillis(4500));
-  }
-
-  @Test
-  void explainsInOneLineWhyAProbeRequestIsRejected() throws Exception {
-    HttpResponse<String> refused = Listeners.get(listener, "/probe?target=c1&module=x");
-
-    assertThat(refused.statusCode()).isEqualTo(400);
-    assertThat(refused.body()).isEqualTo("module x is not configured\n");
-    assertThat(Listeners.get(listener, "/probe").statusCode()).isEqualTo(400);
-
-    HttpResponse<String> full = Listeners.get(listener, "/probe?target=one-more&module=m");
-    assertThat(full.statusCode()).isEqualTo(429);
-    assertThat(full.body()).isEqualTo("at most 3 members\n");
   }
 }

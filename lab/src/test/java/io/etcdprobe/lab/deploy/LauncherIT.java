@@ -112,11 +112,11 @@ class LauncherIT {
   }
 
   @Test
-  void usesHeapSizeOfMultiClusterModeWhenConfigContainsOnlyModules() throws Exception {
+  void usesHeapSizeOfMultiClusterModeWhenConfigContainsOnlyClusters() throws Exception {
     Path java = own("runtime/bin/java");
     String echo = "#!/bin/sh\necho \"$@\"\nexit\n";
     Files.writeString(java, echo + "#".repeat((int) Files.size(java) - echo.length()));
-    Path config = Files.writeString(directory.resolve("probe.yaml"), "modules: []\n");
+    Path config = Files.writeString(directory.resolve("probe.yaml"), "clusters: []\n");
 
     RunResult result = run(Map.of(), launcher(), "sidecar", "--config=" + config);
 

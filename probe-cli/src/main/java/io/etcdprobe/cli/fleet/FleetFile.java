@@ -22,7 +22,6 @@ import io.etcdprobe.watch.live.loop.MetricsEndpoints;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,8 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one fleet file (a YAML file with the clusters to watch) and collects all of its errors. The
- * file either describes a single cluster, or lists clusters and modules. A module ({@link
- * ProbeModule}) holds connection settings for clusters that a scraper requests.
+ * file either describes a single cluster, or lists clusters.
  *
  * <p>A cluster has the same keys as in a sidecar's configuration, plus {@code name} and {@code
  * labels}. Relative paths are resolved against the file's directory.
@@ -50,14 +48,11 @@ final class FleetFile {
   private final Path path;
   private final YamlFile yaml;
   private final List<ClusterPlan> clusters = new ArrayList<>();
-  private final List<ProbeModule> modules = new ArrayList<>();
   private final List<String> faults = new ArrayList<>();
   private final List<Path> exposed = new ArrayList<>();
 
   /** Maps the name of each invalid cluster to its first error. */
   private final Map<String, String> faulty = new TreeMap<>();
-
-  private final Set<String> faultyModules = new HashSet<>();
 
   /** Whether the whole file is unusable. */
   private boolean unusable;
@@ -80,19 +75,15 @@ final class FleetFile {
       file.faulty.put(file.nameOfFile(), file.faults.getFirst());
     }
     if (before != null) {
-      if (file.unusable && !(before.clusters().isEmpty() && before.modules().isEmpty())) {
-        return new FleetPlan(
-            before.clusters(), before.modules(), before.refused(), file.faults, before.exposed());
+      if (file.unusable && !before.clusters().isEmpty()) {
+        return new FleetPlan(before.clusters(), before.refused(), file.faults, before.exposed());
       }
       before.clusters().stream()
           .filter(cluster -> file.faulty.containsKey(cluster.name()))
           .forEach(file.clusters::add);
-      before.modules().stream()
-          .filter(module -> file.faultyModules.contains(module.name()))
-          .forEach(file.modules::add);
     }
     file.clusters.forEach(cluster -> file.faulty.remove(cluster.name()));
-    return new FleetPlan(file.clusters, file.modules, file.refused(), file.faults, file.exposed);
+    return new FleetPlan(file.clusters, file.refused(), file.faults, file.exposed);
   }
 
   /**
@@ -126,7 +117,7 @@ final class FleetFile {
       unusable = true;
       return;
     }
-    if (all.get("clusters") == null && all.get("modules") == null) {
+    if (all.get("clusters") == null) {
       cluster(all, nameOfFile());
       unusable = !faults.isEmpty();
       return;
@@ -134,7 +125,6 @@ final class FleetFile {
     for (Entry entry : all.entries()) {
       switch (entry.key()) {
         case "clusters" -> list(entry).forEach(each -> cluster(each, ""));
-        case "modules" -> list(entry).forEach(this::module);
         default -> {
           Setting<?> setting = Settings.ofKey(entry.key());
           if (setting != null && ClusterOptions.isOfCluster(setting)) {
@@ -144,8 +134,7 @@ final class FleetFile {
             yaml.add(
                 entry.line(),
                 entry.key(),
-                "unknown key"
-                    + SpellingSuggestion.suggestion(entry.key(), List.of("clusters", "modules")));
+                "unknown key" + SpellingSuggestion.suggestion(entry.key(), List.of("clusters")));
           }
         }
       }
@@ -168,7 +157,7 @@ final class FleetFile {
           entry.line(),
           entry.key(),
           "expected a list. Start each item with '- name: ...', or write [] for none.");
-      unusable |= entry.key().equals("clusters");
+      unusable = true;
     }
     return found;
   }
@@ -188,7 +177,7 @@ final class FleetFile {
   private void cluster(Mapping mapping, String otherwise) {
     int before = faults.size();
     String name = name(mapping, otherwise);
-    ClusterPlan plan = plan(mapping, name, labels(mapping), Set.of("name", "labels", SIDECARS));
+    ClusterPlan plan = plan(mapping, name, labels(mapping));
     if (faults.size() > before || plan == null) {
       faulty.put(name, faults.get(before));
     } else if (clusters.stream().anyMatch(other -> other.name().equals(name))) {
@@ -196,42 +185,6 @@ final class FleetFile {
     } else {
       clusters.add(plan);
     }
-  }
-
-  private void module(Mapping mapping) {
-    int before = faults.size();
-    String name = name(mapping, "");
-    List<String> targets = targets(mapping, name);
-    ClusterPlan plan = plan(mapping, name, Map.of(), Set.of("name", "targets", SIDECARS));
-    if (faults.size() > before || plan == null) {
-      faultyModules.add(name);
-    } else {
-      modules.add(new ProbeModule(plan, targets));
-    }
-  }
-
-  private List<String> targets(Mapping mapping, String module) {
-    List<String> targets = new ArrayList<>();
-    int before = faults.size();
-    if (mapping.get("targets") instanceof Sequence sequence) {
-      for (YamlNode element : sequence.elements()) {
-        if (element instanceof Scalar scalar && scalar.text().matches(".+:([0-9]+|[*])")) {
-          targets.add(scalar.text());
-        } else {
-          yaml.add(
-              element.line(),
-              module + ".targets",
-              "expected HOST:PORT, where * matches any characters in HOST, or any PORT");
-        }
-      }
-    }
-    if (targets.isEmpty() && faults.size() == before) {
-      yaml.add(
-          mapping.line(),
-          module,
-          "needs targets. List the allowed addresses, such as [\"10.0.*:2379\"].");
-    }
-    return targets;
   }
 
   private String name(Mapping mapping, String otherwise) {
@@ -270,33 +223,20 @@ final class FleetFile {
   /**
    * Builds a cluster's connection settings from its YAML keys, or returns null if they are invalid.
    */
-  private @Nullable ClusterPlan plan(
-      Mapping mapping, String name, Map<String, String> labels, Set<String> others) {
+  private @Nullable ClusterPlan plan(Mapping mapping, String name, Map<String, String> labels) {
     List<SettingValue> values = new ArrayList<>();
     int before = faults.size();
     for (Entry entry : mapping.entries()) {
-      if (!others.contains(entry.key())) {
+      if (!Set.of("name", "labels", SIDECARS).contains(entry.key())) {
         read(entry, name, values);
       }
     }
-    boolean module = others.contains("targets");
-    if (module && has(values, ClusterOptions.ENDPOINTS)) {
-      yaml.add(
-          mapping.line(), name, "a module uses targets instead of endpoints. Remove endpoints.");
-      return null;
-    }
-    if (!module && !has(values, ClusterOptions.ENDPOINTS)) {
+    if (!has(values, ClusterOptions.ENDPOINTS)) {
       // Skip this error if another error was already reported, such as a misspelled key.
       if (faults.size() == before) {
         yaml.add(mapping.line(), name, "needs endpoints. List its members' client URLs.");
       }
       return null;
-    }
-    if (module && !has(values, ClusterOptions.NO_WRITES)) {
-      // Disable test writes by default for a module. With a module, a scraper can name a cluster
-      // that is not in the configuration. A GET request to /probe must not cause writes to such a
-      // cluster.
-      values.add(new SettingValue(ClusterOptions.NO_WRITES, "true", yaml.place(mapping.line())));
     }
     try {
       ClusterOptions options = ClusterOptions.of(Settings.of(Map.of(), values));
@@ -357,7 +297,7 @@ final class FleetFile {
                   SpellingSuggestion.suggestion(
                       entry.key(),
                       Stream.concat(
-                              Stream.of("name", "labels", SIDECARS, "clusters", "modules"),
+                              Stream.of("name", "labels", SIDECARS, "clusters"),
                               SidecarOptions.SETTINGS.stream()
                                   .filter(ClusterOptions::isOfCluster)
                                   .map(Setting::key))

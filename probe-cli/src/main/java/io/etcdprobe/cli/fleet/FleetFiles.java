@@ -71,7 +71,6 @@ public final class FleetFiles {
   private FleetPlan joined() {
     Map<String, Path> names = new LinkedHashMap<>();
     List<ClusterPlan> clusters = new ArrayList<>();
-    Map<String, ProbeModule> modules = new LinkedHashMap<>();
     List<ClusterState> refused = new ArrayList<>();
     List<String> faults = new ArrayList<>();
     List<Path> exposed = new ArrayList<>();
@@ -89,14 +88,9 @@ public final class FleetFiles {
                   .formatted(path, cluster.name(), before));
         }
       }
-      for (ProbeModule module : file.modules()) {
-        if (modules.putIfAbsent(module.name(), module) != null) {
-          faults.add(path + ": module " + module.name() + " is listed twice. Remove one.");
-        }
-      }
     });
     refused.removeIf(cluster -> names.containsKey(cluster.name()));
-    return new FleetPlan(clusters, List.copyOf(modules.values()), refused, faults, exposed);
+    return new FleetPlan(clusters, refused, faults, exposed);
   }
 
   private Set<Path> listed() throws UsageException {

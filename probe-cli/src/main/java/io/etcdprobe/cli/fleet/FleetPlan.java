@@ -12,8 +12,6 @@ import java.util.Optional;
  * The content of one fleet file (a list of clusters to watch), or of all fleet files combined.
  *
  * @param clusters the clusters to watch, with unique names
- * @param modules the connection settings for clusters that are not in the list. A scraper such as
- *     Prometheus requests such clusters at {@code /probe}
  * @param refused the clusters that are not watched because their configuration is invalid, each
  *     with the reason
  * @param faults the errors in the files, one line each. A cluster with an error keeps its previous
@@ -22,7 +20,6 @@ import java.util.Optional;
  */
 public record FleetPlan(
     List<ClusterPlan> clusters,
-    List<ProbeModule> modules,
     List<ClusterState> refused,
     List<String> faults,
     List<Path> exposed) {
@@ -30,7 +27,6 @@ public record FleetPlan(
   /** Copies the lists. */
   public FleetPlan {
     clusters = List.copyOf(clusters);
-    modules = List.copyOf(modules);
     refused = List.copyOf(refused);
     faults = List.copyOf(faults);
     exposed = List.copyOf(exposed);

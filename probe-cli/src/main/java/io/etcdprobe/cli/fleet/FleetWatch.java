@@ -39,7 +39,7 @@ public final class FleetWatch {
   private final Style style;
   private final PrintStream out;
   private final FleetChanges changes;
-  private FleetPlan plan = new FleetPlan(List.of(), List.of(), List.of(), List.of(), List.of());
+  private FleetPlan plan = new FleetPlan(List.of(), List.of(), List.of(), List.of());
   private List<String> faults = List.of();
 
   /**

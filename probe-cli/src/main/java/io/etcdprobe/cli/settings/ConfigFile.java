@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the settings of a configuration file, with their line numbers. */
@@ -22,21 +21,12 @@ final class ConfigFile {
   /** The maximum file size, which is about 50 times the size of a file with all keys. */
   private static final int MAX_BYTES = 64 * 1024;
 
-  /**
-   * The top-level keys of a fleet file (the list of clusters to watch). The configuration file may
-   * contain them too.
-   */
-  private static final Set<String> LISTS = Set.of("clusters", "modules");
-
   private final Path path;
   private final YamlFile file;
   private final List<SettingValue> values = new ArrayList<>();
   private final Map<String, Integer> lines = new HashMap<>();
 
-  /**
-   * The file's first {@code clusters} or {@code modules} entry (see {@link #LISTS}), or null if it
-   * has neither.
-   */
+  /** The file's {@code clusters} entry, or null if it has none. */
   private @Nullable Entry listed;
 
   private ConfigFile(Path path, List<String> faults) {
@@ -88,9 +78,9 @@ final class ConfigFile {
       file.add(entry.line(), key, "already set in line " + before + ". Remove one.");
     } else if (Secrets.isSecret(key)) {
       file.add(entry.line(), key, Secrets.ADVICE);
-    } else if (LISTS.contains(key) && entry.value() instanceof Sequence) {
-      listed = listed == null ? entry : listed;
-    } else if (LISTS.contains(key)) {
+    } else if (key.equals("clusters") && entry.value() instanceof Sequence) {
+      listed = entry;
+    } else if (key.equals("clusters")) {
       file.add(entry.line(), key, "expected a list. Start each item with '- name: ...'.");
     } else if (setting == null) {
       file.add(entry.line(), key, unknown(key));
@@ -106,8 +96,8 @@ final class ConfigFile {
 
   /**
    * Lets this configuration file also serve as the fleet file (the list of clusters to watch). This
-   * applies if the file has a {@code clusters} or {@code modules} key. {@link FleetOptions#FLEET}
-   * is then set to this file's path, so that {@code FleetFile} reads those lists.
+   * applies if the file has a {@code clusters} key. {@link FleetOptions#FLEET} is then set to this
+   * file's path, so that {@code FleetFile} reads that list.
    */
   private void useAsFleetFile() {
     Entry list = listed;

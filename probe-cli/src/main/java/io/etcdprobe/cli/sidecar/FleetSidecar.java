@@ -6,7 +6,6 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.fleet.FleetFiles;
 import io.etcdprobe.cli.fleet.FleetPlan;
-import io.etcdprobe.cli.fleet.ProbeTargets;
 import io.etcdprobe.cli.settings.ListenAddress;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.SidecarOptions;
@@ -14,7 +13,6 @@ import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
-import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.export.log.LineSink;
 import io.etcdprobe.export.prometheus.FleetMetrics;
@@ -26,7 +24,6 @@ import io.etcdprobe.watch.live.fleet.Fleet;
 import java.io.FileDescriptor;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,7 +49,6 @@ final class FleetSidecar implements AutoCloseable {
   private final PauseWatch pauses = PauseWatch.start();
   private final SelfReader self = new SelfReader(pauses);
   private final FleetFiles files;
-  private final ProbeTargets targets;
   private final Fleet fleet;
   private final ServiceLoop loop = new ServiceLoop();
 
@@ -77,7 +73,6 @@ final class FleetSidecar implements AutoCloseable {
     this.events = events;
     this.files = files;
     this.plan = plan;
-    this.targets = new ProbeTargets(options.fleet().interval(), this::judged);
     this.fleet = Fleet.start(options.fleet().interval(), this::judged);
   }
 
@@ -161,8 +156,7 @@ final class FleetSidecar implements AutoCloseable {
               address,
               options.output().webConfig(),
               wanted ->
-                  HttpListener.start(
-                      wanted, metrics, this::everything, this::heatmap, this::history, targets));
+                  HttpListener.start(wanted, metrics, this::listed, fleet::heatmap, this::history));
     }
   }
 
@@ -171,31 +165,14 @@ final class FleetSidecar implements AutoCloseable {
     return plan.with(fleet.report());
   }
 
-  /**
-   * Returns one report for all clusters: those listed in the fleet file, and those that a scraper
-   * requested at {@code /probe}.
-   */
-  private FleetReport everything() {
-    List<ClusterState> all = new ArrayList<>(listed().clusters());
-    all.addAll(targets.clusters());
-    return FleetReport.of(Instant.now(), all);
-  }
-
-  private @Nullable Heatmap heatmap(String name) {
-    Heatmap ofListed = fleet.heatmap(name);
-    return ofListed == null ? targets.heatmap(name) : ofListed;
-  }
-
   private ClusterHistory history(String name) {
-    ClusterHistory ofListed = fleet.history(name);
-    ClusterHistory found = ofListed == null ? targets.history(name) : ofListed;
+    ClusterHistory found = fleet.history(name);
     return found == null ? new ClusterHistory() : found;
   }
 
   private void follow(FleetPlan now) {
     plan = now;
     fleet.follow(now.clusters());
-    targets.use(now.modules());
     now.faults().stream()
         .filter(fault -> !faults.contains(fault))
         .forEach(fault -> log.write("clusters " + fault, fault));
@@ -232,11 +209,10 @@ final class FleetSidecar implements AutoCloseable {
       listener.logChanges(log);
     }
     if (filesDue) {
-      targets.forget();
       reported
           .keySet()
           .retainAll(
-              everything().clusters().stream().map(ClusterState::name).collect(Collectors.toSet()));
+              listed().clusters().stream().map(ClusterState::name).collect(Collectors.toSet()));
     }
   }
 
@@ -273,7 +249,6 @@ final class FleetSidecar implements AutoCloseable {
     if (listener != null) {
       listener.close();
     }
-    targets.close();
     fleet.close();
     pauses.close();
     log.end();

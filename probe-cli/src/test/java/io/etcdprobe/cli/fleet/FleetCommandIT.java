@@ -10,11 +10,9 @@ import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,8 +44,7 @@ class FleetCommandIT {
           "clusters:\n"
               + entry("one", first)
               + "  - {name: gone, endpoints: 'http://127.0.0.1:1'}\n"
-              + "  - {name: typo, endpoint: h}\n"
-              + "modules:\n  - {name: plain, targets: ['127.0.0.1:*']}\n");
+              + "  - {name: typo, endpoint: h}\n");
 
       ProbeProcess watch =
           ProbeProcess.start(scratch, List.of(), "check", "--fleet=" + file, "--duration=9s");
@@ -63,10 +60,6 @@ class FleetCommandIT {
       sidecar.until(
           "the cluster has a verdict",
           () -> get(port, "/cluster?name=one").contains("<title>OK: "));
-      assertThat(get(port, "/probe?module=plain&target=" + encoded(second.endpoints())))
-          .contains("etcd_probe_cluster_size 3.0");
-      assertThat(get(port, "/api/v1/clusters")).contains("\"name\":\"plain " + second.endpoints());
-      assertThat(get(port, "/probe?module=plain&target=10.0.0.1:2379")).contains("does not allow");
 
       Result once = watch.await();
       assertThat(once.out())
@@ -116,31 +109,27 @@ class FleetCommandIT {
   }
 
   @Test
-  void readsModulesFromSidecarConfiguration() throws Exception {
+  void readsClustersFromSidecarConfiguration() throws Exception {
     Path config = scratch.resolve("sidecar.yaml");
     int port = FreePorts.one();
-    String modules = "modules: [{name: plain, targets: ['127.0.0.1:*']}]\n";
-    Files.writeString(config, "listen: 127.0.0.1:" + port + "\n" + modules);
     EtcdCluster cluster = EtcdCluster.shared(EtcdBuild.onPath());
+    String clusters = "clusters:\n" + entry("one", cluster);
+    Files.writeString(config, "listen: 127.0.0.1:" + port + "\n" + clusters);
     ProbeProcess sidecar = ProbeProcess.start(scratch, List.of(), "sidecar", "--config=" + config);
-    String probe = "/probe?module=plain&target=" + encoded(cluster.endpoints());
     sidecar.until(
-        "the cluster is probed", () -> get(port, probe).contains("etcd_probe_cluster_size 3.0"));
+        "the cluster is watched",
+        () -> get(port, "/metrics").contains("etcd_probe_cluster_size{cluster=\"one\",} 3.0"));
     sidecar.signal("TERM");
     assertThat(sidecar.await().status()).isZero();
 
-    Files.writeString(config, "fleet: " + scratch + "\n" + modules);
+    Files.writeString(config, "fleet: " + scratch + "\n" + clusters);
     Result apart = ProbeProcess.inside("sidecar", "--config=" + config);
 
     assertThat(apart.errLines())
         .singleElement()
         .asString()
-        .contains(config + ":2: modules: cannot be used with 'fleet'");
+        .contains(config + ":2: clusters: cannot be used with 'fleet'");
     assertThat(apart.status()).isEqualTo(3);
-  }
-
-  private static String encoded(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
   /** Returns the response body, or an empty string if the server is not listening yet. */

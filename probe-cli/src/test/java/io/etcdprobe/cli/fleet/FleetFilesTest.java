@@ -14,8 +14,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,8 +156,7 @@ class FleetFilesTest {
     assertThat(broken.clusters()).isEqualTo(before.clusters());
     assertThat(broken.faults()).singleElement().asString().startsWith(file.toString());
     assertThat(unknown.refused()).singleElement().extracting(ClusterState::name).isEqualTo("a");
-    assertThat(files.read())
-        .isEqualTo(new FleetPlan(List.of(), List.of(), List.of(), List.of(), List.of()));
+    assertThat(files.read()).isEqualTo(new FleetPlan(List.of(), List.of(), List.of(), List.of()));
   }
 
   @ParameterizedTest
@@ -203,23 +200,6 @@ class FleetFilesTest {
   }
 
   @Test
-  void keepsOldModulesIfFileIsEmptyAndStillReadsClustersIfModulesAreInvalid() throws Exception {
-    String modules = "modules:\n  - {name: m, targets: ['10.0.*:2379']}\n";
-    Path file = write("a.yaml", modules);
-    FleetFiles files = new FleetFiles(directory);
-    FleetPlan before = files.read();
-
-    Files.writeString(file, "");
-    assertThat(files.read().modules()).isEqualTo(before.modules());
-
-    Files.writeString(file, "clusters:\n  - {name: a, endpoints: 10.0.0.1:2379}\nmodules:\n");
-    FleetPlan half = files.read();
-    assertThat(half.clusters()).singleElement().extracting(ClusterPlan::name).isEqualTo("a");
-    assertThat(half.refused()).isEmpty();
-    assertThat(half.faults()).hasSize(1);
-  }
-
-  @Test
   void rejectsDuplicateClusterName() throws Exception {
     write("a.yaml", "clusters:\n  - {name: x, endpoints: 10.0.0.1:2379}\n");
     write("b.yaml", "clusters:\n  - {name: x, endpoints: 10.0.0.2:2379}\n");
@@ -255,97 +235,5 @@ class FleetFilesTest {
     assertThatThrownBy(() -> read(directory)).hasMessageContaining("no .yaml or .yml file");
     assertThatThrownBy(() -> read(directory.resolve("gone")))
         .hasMessageContaining("does not exist");
-  }
-
-  @Test
-  void acceptsScrapeTargetOnlyIfItMatchesAnAddressPatternOfTheModule() throws Exception {
-    Path file =
-        write(
-            "fleet.yaml",
-            """
-            modules:
-              - name: clients
-                targets: ["10.0.*:2379", "*.etcd.svc:2379", "[fd00::*]:2379"]
-            """);
-    ProbeModule module = read(file).modules().getFirst();
-    assertThat(module.planFor("[fd00::1]:2379", "x").endpoints()).hasSize(1);
-
-    ClusterPlan plan = module.planFor("10.0.0.1:2379,a.etcd.svc:2379", "x");
-    assertThat(plan.endpoints()).hasSize(2);
-    assertThat(plan.discover()).as("a target must not add endpoints through discovery").isFalse();
-    assertThat(plan.canary().written()).as("a scrape must not write").isFalse();
-    for (String target :
-        new String[] {
-          "10.1.0.1:2379",
-          "[fd01::1]:2379",
-          "10.0.1.somebody.example:2379",
-          "10.0.0.1:22",
-          "https://10.0.0.1:2379",
-          "file:///etc/passwd",
-          "user:pass@10.0.0.1:2379",
-          "unix:/run/etcd.sock"
-        }) {
-      assertThatThrownBy(() -> module.planFor(target, "x"))
-          .as(target)
-          .isInstanceOf(UsageException.class);
-    }
-  }
-
-  @Test
-  void requiresExplicitHttpUrlBeforeSendingAModulePasswordWithoutTls() throws Exception {
-    write("password", "hunter2\n");
-    Path file =
-        write(
-            "a.yaml",
-            "modules: [{name: m, targets: ['10.0.*:2379'], user: me, password-file: password}]\n");
-    ProbeModule module = read(file).modules().getFirst();
-
-    assertThatThrownBy(() -> module.planFor("10.0.0.1:2379", "x"))
-        .hasMessageContaining("Use an http:// target");
-    assertThat(module.planFor("http://10.0.0.1:2379", "x").endpoints()).hasSize(1);
-  }
-
-  /**
-   * A module holds only connection settings, because the scraper supplies the addresses. If a
-   * module could have an https endpoint, users would wrongly believe that its password is always
-   * sent over TLS.
-   */
-  @Test
-  void rejectsEndpointsKeyInAScrapeModule() throws Exception {
-    Path file =
-        write(
-            "a.yaml",
-            """
-            modules:
-              - {name: good, targets: ['a:1']}
-              - {name: bad, targets: ['a:1'], endpoints: 'https://a:1'}
-            """);
-
-    assertThat(read(file).faults()).singleElement().asString().contains("Remove endpoints");
-  }
-
-  @Test
-  void sendsTestWritesToScrapedClusterOnlyIfItsModuleEnablesThem() throws Exception {
-    Path file =
-        write("a.yaml", "modules: [{name: m, targets: ['10.0.*:2379'], no-writes: false}]\n");
-
-    ClusterPlan plan = read(file).modules().getFirst().planFor("10.0.0.1:2379", "x");
-
-    assertThat(plan.canary().written()).isTrue();
-  }
-
-  @Test
-  void rejectsScrapeTargetWithTooManyMembers() throws Exception {
-    Path file = write("a.yaml", "modules: [{name: m, targets: ['10.0.*:2379']}]\n");
-    ProbeModule module = read(file).modules().getFirst();
-    String members =
-        IntStream.rangeClosed(1, 14)
-            .mapToObj(host -> "10.0.0." + host + ":2379")
-            .collect(Collectors.joining(","));
-
-    assertThat(module.planFor(members, "x").endpoints()).hasSize(14);
-    assertThatThrownBy(() -> module.planFor(members + ",10.0.0.15:2379", "x"))
-        .hasMessage(
-            "the target lists 15 members, but the limit is 14. Use one target for each cluster.");
   }
 }

@@ -211,29 +211,6 @@ public final class Fleet implements AutoCloseable {
     }
   }
 
-  /**
-   * Starts monitoring a cluster. Does nothing if the cluster is already monitored with the same
-   * configuration ({@link ClusterPlan}).
-   */
-  public void add(ClusterPlan plan) {
-    synchronized (this) {
-      if (follows(plan)) {
-        return;
-      }
-      leave(plan.name());
-      clusters.put(plan.name(), watch(plan, clock.nanoTime()));
-    }
-    wake();
-  }
-
-  /** Stops monitoring a cluster. */
-  public void remove(String name) {
-    synchronized (this) {
-      leave(name);
-    }
-    wake();
-  }
-
   /** Returns the current state of all clusters. */
   public synchronized FleetReport report() {
     return FleetReport.of(
