@@ -96,9 +96,6 @@
       <div><dt>Directory</dt><dd>${report.target().path()}</dd></div>
       <div><dt>File system</dt><dd>${DiskHeader.fileSystem(report.target())}</dd></div>
       <div><dt>Device</dt><dd>${DiskHeader.device(report.target())}</dd></div>
-      @if(report.workload().like() != null)
-        <div><dt>Load copied from</dt><dd>${DiskHeader.like(report.workload().like())}</dd></div>
-      @endif
     </dl>
   </section>
   <section aria-labelledby="${id}-noise">

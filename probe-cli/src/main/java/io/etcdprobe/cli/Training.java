@@ -1,7 +1,6 @@
 package io.etcdprobe.cli;
 
 import io.etcdprobe.cli.disk.DiskCommand;
-import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.sidecar.Sidecar;
 import io.etcdprobe.export.server.HttpListener;
@@ -55,8 +54,7 @@ public final class Training {
     List<String> disk =
         new ArrayList<>(List.of("disk", "--count=300", "--rate=max", "--warmup=100ms"));
     for (OptionSpec option : new CommandLine(new DiskCommand()).getCommandSpec().options()) {
-      // Skips the connection options, because their files are inputs, not outputs.
-      if (option.paramLabel().equals("FILE") && !AccessOptions.contains(option)) {
+      if (option.paramLabel().equals("FILE")) {
         disk.add(option.longestName() + "=" + work.resolve(option.longestName().substring(2)));
       }
     }

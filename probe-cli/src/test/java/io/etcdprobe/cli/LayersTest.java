@@ -143,13 +143,8 @@ class LayersTest {
               "findings name the processes and keys that cause the load"),
           new Allowed(
               Feature.WATCH,
-              List.of("core.disk.TargetWarning", "core.disk.CopiedLoad"),
-              "the sidecar reports unsafe mounts, and LoadReader measures the load for disk"
-                  + " --like"),
-          new Allowed(
-              Feature.DISK,
-              List.of("watch.live"),
-              "disk --like copies the write load of a running member"),
+              List.of("core.disk.TargetWarning"),
+              "the sidecar reports unsafe mounts"),
           new Allowed(Feature.ATTRIBUTION, List.of("watch.live"), "top reads a running member"),
           new Allowed(
               Feature.ATTRIBUTION,

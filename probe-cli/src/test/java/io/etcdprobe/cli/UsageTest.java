@@ -3,7 +3,6 @@ package io.etcdprobe.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.disk.DiskCommand;
-import io.etcdprobe.cli.settings.AccessOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -66,21 +65,10 @@ public class UsageTest {
         "--output=|--output: the file name is empty",
         "--members 0|--members must be between 1 and 7",
         "--members 8|--members must be between 1 and 7",
-        "--scale 2|--scale needs --like.",
-        "--like-duration 5s|--like-duration needs --like.",
-        "--like a:1 --like-duration 1ms|--like-duration must be 1s or more.",
-        "--like a:1 --rate 5|Use --scale instead of --rate.",
-        "--like a:1 --pattern fio|--like always uses the etcd pattern. Remove --pattern.",
-        "--like a:1 --scale 0|--scale must be more than 0 and at most 1000.",
-        "--like a:1,b:1|--like takes one endpoint",
-        "--like=|--like: no endpoint was specified",
-        "--like u@h:1|--like: a URL must not contain a user",
-        "--cacert /no/such|--cacert needs --like.",
-        "--timeout 1s|--timeout needs --like.",
-        "--like a:1 --members 9|--members must be between 1 and 7",
-        "--like a:1 --max-stall x|--max-stall",
-        "--like a:1 --timeout 0s|--timeout must be more than 0",
-        "--like a:1 --cacert /no/such|/no/such",
+        "--like a:1|unknown option",
+        "--cacert /no/such|unknown option",
+        "--members 9|--members must be between 1 and 7",
+        "--max-stall x|--max-stall",
         "--format xml|--format: invalid value 'xml'. Use text, json, nagios or npd.",
         "--unknown|unknown option '--unknown'"
       })
@@ -119,7 +107,6 @@ public class UsageTest {
         "2|watch --format=npd|needs a single verdict. Use etcd-probe check.",
         "2|check --format=npd --duration=10s|--format npd must finish within 5s, but this run",
         "2|disk --format=npd --duration=60s .|--format npd must finish within 5s, but this run",
-        "2|disk --format=npd --like=a:1 .|--format npd must finish within 5s, but this run",
         "2|preflight run --format=npd --members=a,b --token-file=/no|Use text, json or nagios.",
         "3|check --sidecar=a:1 --duration=5s --format=nagios|--duration does not work with"
             + " --sidecar",
@@ -173,8 +160,7 @@ public class UsageTest {
         "sidecar --check-config --metrics-endpoints http://me:hunter2@host",
         "sidecar --check-config --listen http://me:hunter2@host",
         "explain http://me:hunter2@host/etcd.log",
-        "explain --prometheus http://me:hunter2/x@host",
-        "disk --like http://me:hunter2@host /tmp"
+        "explain --prometheus http://me:hunter2/x@host"
       })
   void hidesPasswordOfRejectedUrl(String command) {
     Output output = run(command.split(" "));
@@ -230,7 +216,7 @@ public class UsageTest {
   public static List<String> fileOptions() {
     return new CommandLine(new DiskCommand())
         .getCommandSpec().options().stream()
-            .filter(option -> option.paramLabel().equals("FILE") && !AccessOptions.contains(option))
+            .filter(option -> option.paramLabel().equals("FILE"))
             .map(OptionSpec::longestName)
             .toList();
   }

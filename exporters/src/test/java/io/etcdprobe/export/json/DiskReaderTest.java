@@ -42,7 +42,7 @@ class DiskReaderTest {
     ObjectMapper mapper = new ObjectMapper();
     ObjectNode old = (ObjectNode) mapper.readTree(written(Reports.stalling()));
     old.remove("timeline");
-    ((ObjectNode) old.get("workload")).remove(List.of("decided", "like"));
+    ((ObjectNode) old.get("workload")).remove("decided");
     old.remove("forecast");
     old.put("of_a_later_version", 1);
 

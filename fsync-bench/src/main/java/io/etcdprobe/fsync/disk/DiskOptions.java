@@ -1,12 +1,10 @@
 package io.etcdprobe.fsync.disk;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.disk.CopiedLoad;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.WritePattern;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a disk measurement.
@@ -26,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param timing the cluster's heartbeat interval and election timeout
  * @param members the number of voting members in the cluster
  * @param bounds the thresholds for the verdict
- * @param like the write load of a running etcd member. The run imitates this load. Null if no
- *     member is imitated
  * @param burst whether a fixed-rate run ends with a short test that writes as fast as possible
  */
 public record DiskOptions(
@@ -43,7 +39,6 @@ public record DiskOptions(
     ElectionTiming timing,
     int members,
     DiskBounds bounds,
-    @Nullable CopiedLoad like,
     boolean burst) {
 
   /**
@@ -80,7 +75,6 @@ public record DiskOptions(
         timing,
         3,
         DiskBounds.defaults(timing),
-        null,
         false);
   }
 
@@ -102,7 +96,6 @@ public record DiskOptions(
         timing,
         members,
         bounds,
-        like,
         burst);
   }
 }

@@ -282,7 +282,6 @@ final class ReportBuilder {
             workload.preallocation() == null ? null : workload.preallocation().key()),
         ended.stopRequested(),
         ended.check.certain(),
-        options.timing(),
-        options.like());
+        options.timing());
   }
 }

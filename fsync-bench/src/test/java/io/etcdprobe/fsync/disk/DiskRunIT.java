@@ -189,7 +189,6 @@ class DiskRunIT {
               TIMING,
               3,
               DiskBounds.defaults(TIMING),
-              null,
               true);
       try (DiskRun run = DiskRun.open(hours, "test")) {
         List<Path> left = new ArrayList<>();
@@ -249,7 +248,6 @@ class DiskRunIT {
               TIMING,
               3,
               DiskBounds.defaults(TIMING),
-              null,
               true);
       Reason writes =
           measure(paced).verdict().reasons().stream()
@@ -278,7 +276,6 @@ class DiskRunIT {
             TIMING,
             3,
             DiskBounds.defaults(TIMING),
-            null,
             true);
 
     assertThat(measure(large).workload().counts().proposals()).isEqualTo(22);
@@ -312,7 +309,6 @@ class DiskRunIT {
             TIMING,
             3,
             DiskBounds.defaults(TIMING),
-            null,
             true);
 
     assertThatThrownBy(() -> DiskRun.open(missing, "test"))
@@ -372,7 +368,6 @@ class DiskRunIT {
         TIMING,
         3,
         DiskBounds.defaults(TIMING),
-        null,
         true);
   }
 }

@@ -51,7 +51,6 @@ class EarlyBurstRunIT {
             ElectionTiming.DEFAULT,
             3,
             WIDE,
-            null,
             true);
     DiskReport report;
     try (DiskRun run = DiskRun.open(options, "test")) {

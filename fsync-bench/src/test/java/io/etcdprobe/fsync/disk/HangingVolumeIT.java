@@ -89,7 +89,6 @@ class HangingVolumeIT {
         TIMING,
         3,
         DiskBounds.defaults(TIMING),
-        null,
         true);
   }
 

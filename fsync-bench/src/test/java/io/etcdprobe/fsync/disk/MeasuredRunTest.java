@@ -51,7 +51,6 @@ class MeasuredRunTest {
         ElectionTiming.DEFAULT,
         3,
         DiskBounds.defaults(ElectionTiming.DEFAULT),
-        null,
         true);
   }
 

@@ -94,7 +94,6 @@ class SpaceCheckTest {
         TIMING,
         3,
         DiskBounds.defaults(TIMING),
-        null,
         true);
   }
 }

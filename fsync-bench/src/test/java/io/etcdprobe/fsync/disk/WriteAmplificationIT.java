@@ -51,7 +51,6 @@ class WriteAmplificationIT {
             timing,
             3,
             DiskBounds.defaults(timing),
-            null,
             true);
     try (DiskRun run = DiskRun.open(options, "test")) {
       return run.measure(DiskObserver.NONE);

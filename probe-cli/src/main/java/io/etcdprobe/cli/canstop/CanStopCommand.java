@@ -181,8 +181,7 @@ public final class CanStopCommand extends ProbeCommand {
     if (moveLeader && holding.release()) {
       throw new UsageException("--move-leader has no effect with --release. Remove one of them.");
     }
-    Settings settings =
-        access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
+    Settings settings = access.settings(cluster.given().get(ClusterOptions.ENDPOINTS));
     settings.requireNodeMember();
     boolean stopped = !holding.release() && askOthersIfStopped(settings);
     List<URI> endpoints = LocalEndpoint.first(AccessOptions.uris(settings));

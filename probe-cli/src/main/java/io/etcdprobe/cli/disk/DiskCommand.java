@@ -20,7 +20,6 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.timing.ElectionLaw;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.Burst;
-import io.etcdprobe.core.disk.CopiedLoad;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.core.finding.WatchStatus;
@@ -48,8 +47,7 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "A LIMIT is WARNING or WARNING,CRITICAL, for example 10ms,50ms. In sizes, k, m and g are"
-          + " powers of 1024, and kB, MB and GB are powers of 1000.",
-      "The connection options apply to the member of --like."
+          + " powers of 1024, and kB, MB and GB are powers of 1000."
     },
     exitCodeList = {
       "0:OK",
@@ -62,9 +60,9 @@ import picocli.CommandLine.Spec;
     examples = {
       "sudo etcd-probe disk /mnt/new # test an unused disk",
       "sudo etcd-probe disk --no-burst /var/lib/etcd # next to a running member",
-      "etcd-probe disk --like 10.0.0.1:2379 . # with that member's load"
+      "etcd-probe disk --rate 500 /mnt/new # with a heavier load"
     },
-    options = {"--duration", "--no-burst", "--like", "--output", "--format"})
+    options = {"--duration", "--no-burst", "--rate", "--output", "--format"})
 public final class DiskCommand extends ProbeCommand {
 
   private static final int MEMBERS = 3;
@@ -114,10 +112,8 @@ public final class DiskCommand extends ProbeCommand {
       names = "--size",
       paramLabel = "BYTES",
       converter = SizeText.class,
-      description = "size of one write (default: 2300, or from --like)")
+      description = "size of one write (default: 2300)")
   private @Nullable Long size;
-
-  @Mixin private final LikeOptions like = new LikeOptions();
 
   @Option(
       names = "--duration",
@@ -156,7 +152,7 @@ public final class DiskCommand extends ProbeCommand {
   @Option(
       names = "--members",
       paramLabel = "N",
-      description = "number of voting members (default: 3, or from --like)")
+      description = "number of voting members (default: 3)")
   private @Nullable Integer members;
 
   @Mixin private final DiskLimitOptions limits = new DiskLimitOptions();
@@ -244,16 +240,13 @@ public final class DiskCommand extends ProbeCommand {
     warmup = warmup == null && pattern != WritePattern.FIO ? Duration.ofMillis(500) : warmup;
     duration = duration == null ? Duration.ofMillis(2500) : duration;
     new OutputAudience(format.get())
-        .checkTime(
-            like.readingTime().plus(warmup()).plus(duration).plus(burst()),
-            "Shorten --duration and --warmup, and do not use --like.");
+        .checkTime(warmup().plus(duration).plus(burst()), "Shorten --duration and --warmup.");
   }
 
   private DiskOptions options() throws Exception {
     if (directory != null && directory.toString().isEmpty()) {
       throw new UsageException("DIR is empty. Pass a directory, or . for the current one.");
     }
-    like.check(rate != null, pattern);
     if (noBurst && ratePerSecond() == RateText.MAX) {
       throw new UsageException(
           "--no-burst conflicts with writing at full speed. Remove it, or set --rate.");
@@ -266,7 +259,7 @@ public final class DiskCommand extends ProbeCommand {
     long writes = checkedCount();
     int voters =
         members == null
-            ? 0
+            ? MEMBERS
             : upTo(
                 ElectionLaw.MAX_MEMBERS,
                 "--members",
@@ -277,8 +270,7 @@ public final class DiskCommand extends ProbeCommand {
     if (timing.complete()) {
       timing.or(ElectionTiming.DEFAULT);
     }
-    CopiedLoad copied = like.read();
-    ElectionTiming ofMember = copied == null ? null : copied.timing();
+    ElectionTiming ofMember = null;
     Path target = directory;
     boolean live = false;
     if (target == null) {
@@ -288,29 +280,22 @@ public final class DiskCommand extends ProbeCommand {
       }
       target = found.path();
       live = found.live();
-      ofMember = ofMember == null ? found.timing() : ofMember;
+      ofMember = found.timing();
     }
     ElectionTiming used = timing.or(ofMember == null ? ElectionTiming.DEFAULT : ofMember);
     return new DiskOptions(
         target,
         pattern,
-        copied != null ? copied.ratePerSecond() : ratePerSecond(),
-        copied != null && size == null
-            ? copied.sizeBytes(DiskOptions.DEFAULT_SIZE, DiskOptions.MAX_SIZE)
-            : bytes,
+        ratePerSecond(),
+        bytes,
         nanos,
         enoughNanos(nanos),
         writes,
         warmup().toNanos(),
         full || count != null || pattern == WritePattern.FIO,
         used,
-        voters != 0
-            ? voters
-            : copied != null && copied.voters() != null
-                ? Math.min(copied.voters(), ElectionLaw.MAX_MEMBERS)
-                : MEMBERS,
+        voters,
         limits.bounds(used),
-        copied,
         !noBurst && !live && ratePerSecond() != RateText.MAX);
   }
 

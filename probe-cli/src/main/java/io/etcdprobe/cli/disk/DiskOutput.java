@@ -65,8 +65,7 @@ final class DiskOutput implements AutoCloseable {
             options.count(),
             options.warmupNanos(),
             options.full(),
-            options.burst() ? Burst.maxNanos(options.durationNanos()) : 0,
-            options.like());
+            options.burst() ? Burst.maxNanos(options.durationNanos()) : 0);
     if (style.verbose() && format == Format.text) {
       DiskHeader.render(run.target().path(), plan, style, err);
     }

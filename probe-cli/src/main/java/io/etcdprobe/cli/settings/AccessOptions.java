@@ -122,26 +122,23 @@ public final class AccessOptions {
    * Settings#local()}).
    *
    * @param endpoints the comma-separated endpoints from the user, or null to use etcdctl's variable
-   * @param option the name of the endpoints option, for error messages
    * @throws ProbeException if no endpoints are given and the search for the local member fails,
    *     because a permission is missing or there are several members
    */
-  public Settings settings(@Nullable String endpoints, String option)
-      throws ProbeException, UsageException {
-    Settings settings = settings(endpoints, option, System.getenv());
+  public Settings settings(@Nullable String endpoints) throws ProbeException, UsageException {
+    Settings settings = settings(endpoints, System.getenv());
     LocalSettings.complete(settings);
     return settings;
   }
 
-  private Settings settings(
-      @Nullable String endpoints, String option, Map<String, String> environment)
+  private Settings settings(@Nullable String endpoints, Map<String, String> environment)
       throws UsageException {
     if (timeout().isZero()) {
       throw new UsageException("--timeout must be more than 0, for example 2s.");
     }
     List<SettingValue> values = new ArrayList<>();
     if (endpoints != null) {
-      values.add(new SettingValue(ClusterOptions.ENDPOINTS, endpoints, option));
+      values.add(new SettingValue(ClusterOptions.ENDPOINTS, endpoints, "--endpoints"));
     }
     options
         .given()
@@ -181,7 +178,7 @@ public final class AccessOptions {
    * the same settings as {@link #credentials()}.
    */
   boolean impliesTls() throws UsageException {
-    return settings(null, "", Map.of()).impliesTls();
+    return settings(null, Map.of()).impliesTls();
   }
 
   /**
@@ -189,7 +186,7 @@ public final class AccessOptions {
    * variables.
    */
   public Credentials credentials() throws ProbeException, UsageException {
-    return credentials(settings(null, "", Map.of()));
+    return credentials(settings(null, Map.of()));
   }
 
   /** Creates the data sources for reading from members. */

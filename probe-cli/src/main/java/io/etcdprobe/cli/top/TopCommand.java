@@ -103,8 +103,7 @@ public final class TopCommand extends ProbeCommand {
     if (length != null && length.isZero()) {
       throw new UsageException("--duration must be more than 0, for example 10s.");
     }
-    Settings settings =
-        access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
+    Settings settings = access.settings(cluster.given().get(ClusterOptions.ENDPOINTS));
     try (MemberSources sources = access.sources(settings)) {
       List<URI> endpoints = AccessOptions.uris(settings);
       AccessOptions.checkConnection(settings, sources);

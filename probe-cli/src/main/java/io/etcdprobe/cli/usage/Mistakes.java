@@ -29,7 +29,6 @@ public final class Mistakes {
           new Synonyms("--purpose", "--for"),
           new Synonyms("--duration", "--for --time --runtime"),
           new Synonyms("--endpoints", "--url --host"),
-          new Synonyms("--like", "--endpoints --endpoint"),
           new Synonyms("--members", "--endpoints --endpoint"),
           new Synonyms("--prometheus", "--endpoints --endpoint"),
           new Synonyms("--cacert", "--ca-file --trusted-ca-file"),

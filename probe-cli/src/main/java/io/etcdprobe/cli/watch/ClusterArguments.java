@@ -40,7 +40,7 @@ public final class ClusterArguments {
    * Returns the connection settings. Missing values are taken from etcdctl's environment variables.
    */
   public Settings settings() throws UsageException, ProbeException {
-    return access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
+    return access.settings(cluster.given().get(ClusterOptions.ENDPOINTS));
   }
 
   /** Returns the options for the heartbeat interval and the election timeout. */

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param interrupted whether a signal stopped the run early
  * @param decided whether the run stopped early because the verdict was certain
  * @param timing the heartbeat interval and election timeout used to judge the run
- * @param like the load that the run copied from a live member; null if the run did not copy a
- *     member's load
  */
 public record WorkloadFacts(
     WritePattern pattern,
@@ -34,8 +32,7 @@ public record WorkloadFacts(
     @JsonUnwrapped SegmentFacts segments,
     boolean interrupted,
     boolean decided,
-    ElectionTiming timing,
-    @Nullable CopiedLoad like) {
+    ElectionTiming timing) {
 
   /**
    * How much was written during the measurement.

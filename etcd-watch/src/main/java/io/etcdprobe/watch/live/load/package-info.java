@@ -1,4 +1,4 @@
-/** Measures the load of a running member, for the commands {@code disk --like} and {@code top}. */
+/** Measures the load of a running member, for {@code top}. */
 @NullMarked
 package io.etcdprobe.watch.live.load;
 

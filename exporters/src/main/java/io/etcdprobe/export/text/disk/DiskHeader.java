@@ -1,8 +1,6 @@
 package io.etcdprobe.export.text.disk;
 
 import io.etcdprobe.core.common.latency.LatencyText;
-import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.disk.CopiedLoad;
 import io.etcdprobe.core.disk.EarlyEnd;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.WritePattern;
@@ -12,7 +10,6 @@ import io.etcdprobe.export.text.Style;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Describes what a disk measurement will do, and the file system and device that it measures. */
 public final class DiskHeader {
@@ -30,9 +27,6 @@ public final class DiskHeader {
   public static void render(String path, DiskPlan plan, Style style, Appendable out) {
     Page page = new Page(out, style);
     page.text(intent(plan, path));
-    if (plan.like() != null) {
-      page.labelled("load copied", like(plan.like()));
-    }
     String tooShort = tooShort(plan);
     if (!tooShort.isEmpty()) {
       page.labelled("note", tooShort);
@@ -60,45 +54,6 @@ public final class DiskHeader {
         + Quantity.bytes(plan.sizeBytes())
         + length(plan)
         + ". Ctrl-C ends it early.";
-  }
-
-  /**
-   * Describes the write load that was measured on a running etcd member. The disk test imitates
-   * this load.
-   */
-  public static String like(CopiedLoad like) {
-    return like.endpoint()
-        + (like.version() == null ? "" : " (etcd " + like.version() + ")")
-        + ", read for "
-        + LatencyText.of(like.watchedNanos())
-        + ": "
-        + LatencyText.significant(like.proposalsPerSecond())
-        + " proposals/s"
-        + (like.walBytesPerProposal() == null
-            ? " of unknown size"
-            : " of " + Math.round(like.walBytesPerProposal()) + " B in the WAL")
-        + ", "
-        + LatencyText.significant(like.syncsPerSecond())
-        + " fdatasyncs/s, "
-        + LatencyText.significant(like.commitsPerSecond())
-        + " commits/s; "
-        + timing(like.timing())
-        + (like.voters() == null
-            ? ""
-            : "; " + like.voters() + " voting member" + (like.voters() == 1 ? "" : "s"))
-        + (like.scale() == 1
-            ? ""
-            : "; the rate is multiplied by " + LatencyText.significant(like.scale()));
-  }
-
-  private static String timing(@Nullable ElectionTiming timing) {
-    return timing == null
-        ? "its timing is unknown, so pass --heartbeat-interval and --election-timeout unless it"
-            + " uses the defaults"
-        : "heartbeat interval "
-            + LatencyText.of(timing.heartbeatNanos())
-            + ", election timeout "
-            + LatencyText.of(timing.election().toNanos());
   }
 
   private static String length(DiskPlan plan) {

@@ -1,8 +1,6 @@
 package io.etcdprobe.export.text.disk;
 
-import io.etcdprobe.core.disk.CopiedLoad;
 import io.etcdprobe.core.disk.WritePattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The plan of a disk measurement.
@@ -16,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param full whether the run continues to the end even if the verdict is certain earlier
  * @param burstNanos the time limit for the test after the run, which writes as fast as possible. 0
  *     skips that test
- * @param like the write load of a running etcd member. The run imitates this load. Null if no
- *     member is imitated
  */
 public record DiskPlan(
     WritePattern pattern,
@@ -27,5 +23,4 @@ public record DiskPlan(
     long count,
     long warmupNanos,
     boolean full,
-    long burstNanos,
-    @Nullable CopiedLoad like) {}
+    long burstNanos) {}

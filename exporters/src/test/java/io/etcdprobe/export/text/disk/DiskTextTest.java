@@ -93,12 +93,9 @@ class DiskTextTest {
 
   @Test
   void explainsWhyARunIsTooShortForAnOkVerdict() {
-    assertThat(
-            header(
-                new DiskPlan(WritePattern.DSYNC, 50, 2300, 3_000_000_000L, 0, 0, false, 0, null)))
+    assertThat(header(new DiskPlan(WritePattern.DSYNC, 50, 2300, 3_000_000_000L, 0, 0, false, 0)))
         .contains("3s is too short for an OK, which takes 382 writes. Use --duration 10s or more.");
-    assertThat(
-            header(new DiskPlan(WritePattern.DSYNC, 0, 2300, 3_000_000_000L, 0, 0, false, 0, null)))
+    assertThat(header(new DiskPlan(WritePattern.DSYNC, 0, 2300, 3_000_000_000L, 0, 0, false, 0)))
         .doesNotContain("too short");
   }
 
@@ -126,10 +123,7 @@ class DiskTextTest {
       String text = text(Reports.hostile(), style);
       StringBuilder header = new StringBuilder();
       DiskHeader.render(
-          "/\u001b[2J\r",
-          new DiskPlan(WritePattern.FIO, 0, 1, 0, 7, 0, true, 0, null),
-          style,
-          header);
+          "/\u001b[2J\r", new DiskPlan(WritePattern.FIO, 0, 1, 0, 7, 0, true, 0), style, header);
 
       assertThat(text + header).doesNotContain("\u001b", "\r", "\u0007");
     }

@@ -35,7 +35,7 @@ final class Trial {
 
   /**
    * The size of the Raft proposal that etcd creates for one put with a value of {@code
-   * VALUE_BYTES}. It was measured on a real member with {@code disk --like}.
+   * VALUE_BYTES}. It was measured on a real member.
    */
   private static final int PROPOSAL_BYTES = 280;
 

@@ -44,7 +44,6 @@ public record ProbeJob(
         ElectionTiming.DEFAULT,
         3,
         DiskBounds.defaults(ElectionTiming.DEFAULT),
-        null,
         false);
   }
 }

@@ -28,8 +28,7 @@ final class Comparability {
   private static final double MAX_LOAD_RATIO = 2;
 
   /**
-   * Loads that differ by less than this ratio count as equal. {@code --like} measures the load of a
-   * live member again for each run, so the loads vary slightly.
+   * Loads that differ by less than this ratio count as equal.
    */
   private static final double SAME_LOAD_RATIO = 1.1;
 
