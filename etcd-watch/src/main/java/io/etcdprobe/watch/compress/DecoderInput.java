@@ -28,10 +28,7 @@ final class DecoderInput extends InputStream {
     this.step = step;
   }
 
-  /**
-   * Wraps a decoder without limiting the size of each read. Use this for a decoder that keeps its
-   * output when a read fails.
-   */
+  /** Wraps a decoder without limiting the size of each read. */
   static InputStream of(InputStream decoder) {
     return new DecoderInput(decoder, Integer.MAX_VALUE);
   }

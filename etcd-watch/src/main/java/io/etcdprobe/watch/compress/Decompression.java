@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.compress;
 
+import io.airlift.compress.zstd.ZstdInputStream;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import org.apache.commons.io.input.ProxyInputStream;
 import org.apache.commons.io.input.ReaderInputStream;
 import org.jspecify.annotations.Nullable;
 import org.tukaani.xz.MemoryLimitException;
+import org.tukaani.xz.XZInputStream;
 
 /** Detects and decodes gzip, Zstandard, xz and UTF-16. */
 public final class Decompression {
@@ -55,12 +57,31 @@ public final class Decompression {
       return buffered(DecoderInput.of(limited(new GZIPInputStream(in, BUFFER_BYTES), counted)));
     }
     return switch (magic) {
-      case "28b52ffd" ->
-          buffered(DecoderInput.inSmallReads(limited(ZstdBlocks.decode(in), counted)));
-      case "fd377a58" ->
-          buffered(DecoderInput.inSmallReads(limited(XzChunks.decode(in, xzKib), counted)));
+      case "28b52ffd" -> buffered(DecoderInput.of(limited(zstd(in), counted)));
+      case "fd377a58" -> buffered(DecoderInput.of(limited(Xz.decode(in, xzKib), counted)));
       default -> in;
     };
+  }
+
+  /** Returns a decoder that reports truncation with an EOFException, as the other decoders do. */
+  private static InputStream zstd(InputStream compressed) {
+    return new ProxyInputStream(new ZstdInputStream(compressed)) {
+      @Override
+      protected void handleIOException(IOException failed) throws IOException {
+        throw compressed.read() < 0 ? new EOFException() : failed;
+      }
+    };
+  }
+
+  /**
+   * Keeps the XZ library's stream classes out of the JVM's ahead-of-time cache. The library's jar
+   * is sealed, and if one class of a sealed package comes from the cache, JDK 25 refuses to load
+   * the rest of the package.
+   */
+  private static final class Xz {
+    static InputStream decode(InputStream in, int maxKib) throws IOException {
+      return new XZInputStream(in, maxKib);
+    }
   }
 
   /** Wraps a decoder so that reading fails when the compression ratio exceeds the limit. */

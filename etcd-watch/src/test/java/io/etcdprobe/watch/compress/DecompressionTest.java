@@ -13,10 +13,7 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tukaani.xz.LZMA2Options;
-import org.tukaani.xz.XZOutputStream;
 
 class DecompressionTest {
 
@@ -50,19 +47,13 @@ class DecompressionTest {
     assertThat(open(twice.toByteArray(), twice.size()).readAllBytes()).isEqualTo(TEXT);
   }
 
-  /**
-   * {@code maxLoss} is how many bytes may be lost just before the point where the file is
-   * truncated. It is larger for Zstandard, which can decode a 128 KiB block only if the block is
-   * complete.
-   */
-  @ParameterizedTest
-  @CsvSource({"gz, 20000", "xz, 20000", "zst, 150000"})
-  void returnsTheDataBeforeATruncation(String type, int maxLoss) throws IOException {
-    byte[] whole = TestData.compress(type, TEXT);
+  @Test
+  void returnsTheDataBeforeATruncationOfGzip() throws IOException {
+    byte[] whole = TestData.compress("gz", TEXT);
 
     for (int length = whole.length - 1; length > 0; length -= whole.length / 23) {
       long share = (long) TEXT.length * length / whole.length;
-      assertThat((long) readTruncated(whole, length)).isGreaterThan(share - maxLoss);
+      assertThat((long) readTruncated(whole, length)).isGreaterThan(share - 20_000);
     }
   }
 
@@ -74,22 +65,6 @@ class DecompressionTest {
     for (int length = 4; length < whole.length; length++) {
       readTruncated(whole, length);
     }
-  }
-
-  /**
-   * The test file has several blocks, because xz writes such files when it uses several threads.
-   */
-  @Test
-  void recoversPartOfTheLastBlockOfATruncatedXzFile() throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (XZOutputStream xz = new XZOutputStream(bytes, new LZMA2Options(0))) {
-      for (int block = 0; block < 8; block++) {
-        xz.write(TEXT, block * 10_000, 10_000);
-        xz.endBlock();
-      }
-    }
-
-    assertThat(readTruncated(bytes.toByteArray(), bytes.size() - 300)).isGreaterThan(75_000);
   }
 
   @Test

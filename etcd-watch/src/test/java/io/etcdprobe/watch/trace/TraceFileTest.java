@@ -141,13 +141,16 @@ class TraceFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"gz", "xz"})
-  void readsTruncatedCompressedTraceAsFarAsPossible(String type) throws IOException {
+  @CsvSource({
+    "gz, .* is truncated .* Only the [12][0-9] evaluations before it .*",
+    "xz, .* it is truncated. Copy it again",
+    "zst, .* it is truncated. Copy it again"
+  })
+  void reportsTruncatedCompressedTrace(String type, String message) throws IOException {
     byte[] whole = TestData.compress(type, Files.readAllBytes(write("trace", readings())));
     Path file = Files.write(directory.resolve("cut"), Arrays.copyOf(whole, whole.length * 9 / 10));
 
-    assertThatThrownBy(() -> read(file))
-        .hasMessageMatching(".* is truncated .* Only the [12][0-9] evaluations before it .*");
+    assertThatThrownBy(() -> read(file)).hasMessageMatching(message);
   }
 
   @ParameterizedTest

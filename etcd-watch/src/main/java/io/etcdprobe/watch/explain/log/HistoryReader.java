@@ -30,6 +30,7 @@ import io.etcdprobe.watch.explain.log.MetricsSources.Scraped;
 import io.etcdprobe.watch.explain.log.ParallelLogs.InputFile;
 import io.etcdprobe.watch.explain.metrics.PrometheusServer;
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -421,7 +422,8 @@ public final class HistoryReader {
       content = FileType.of(in);
     } catch (IOException broken) {
       truncated = true;
-      return SourceFacts.unread(name, Decompression.reason(broken));
+      return SourceFacts.unread(
+          name, (broken instanceof EOFException ? TRUNCATED : "") + Decompression.reason(broken));
     }
     return switch (content) {
       case METRICS -> metrics.pages(in, name, path);

@@ -7,6 +7,7 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.watch.compress.TestData;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -374,6 +375,25 @@ class BundlesTest {
 
     Files.write(file, Arrays.copyOf(compressed.toByteArray(), compressed.size() * 3 / 4));
     assertThat(Answer.of(List.of(file))).isEqualTo("UNKNOWN");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"log.xz", "log.zst", "tar.xz", "tar.zst"})
+  void reportsUnknownWhenAFileNextToAQuietLogIsTruncated(String type, @TempDir Path directory)
+      throws IOException {
+    byte[] log =
+        zap("30:00", "mvcc/kvstore_compaction", "\"finished scheduled compaction\"")
+            .repeat(5_000)
+            .getBytes(StandardCharsets.UTF_8);
+    Path quiet = Files.write(directory.resolve("m1.log"), log);
+    assertThat(Answer.of(List.of(quiet))).isEqualTo("QUIET");
+
+    byte[] whole =
+        TestData.compress(
+            type, type.startsWith("tar") ? StoreFormatsTest.entry("m2.log", log) : log);
+    Path cut = Files.write(directory.resolve("m2." + type), Arrays.copyOf(whole, whole.length / 2));
+
+    assertThat(Answer.of(List.of(quiet, cut))).isEqualTo("UNKNOWN");
   }
 
   @Test

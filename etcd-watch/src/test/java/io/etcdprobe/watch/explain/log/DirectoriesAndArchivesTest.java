@@ -2,7 +2,6 @@ package io.etcdprobe.watch.explain.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.airlift.compress.zstd.ZstdOutputStream;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
@@ -74,7 +73,7 @@ class DirectoriesAndArchivesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"tar", "tar.gz", "tar.zst", "tar.xz"})
+  @ValueSource(strings = {"tar", "tar.gz", "tar.xz"})
   void reportsArchiveThatIsTruncatedInsideAFileThatIsSkipped(String type) throws IOException {
     byte[] picture = new byte[600_000];
     new Random(5).nextBytes(picture);
@@ -83,7 +82,6 @@ class DirectoriesAndArchivesTest {
     try (OutputStream out =
         switch (type) {
           case "tar.gz" -> new GZIPOutputStream(archive);
-          case "tar.zst" -> new ZstdOutputStream(archive);
           case "tar.xz" -> new XZOutputStream(archive, new LZMA2Options(0));
           default -> archive;
         }) {
@@ -209,8 +207,7 @@ class DirectoriesAndArchivesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"tar", "tar.gz", "tar.xz", "tar.zst", "zip", "gz", "xz", "zst", "utf16.gz"})
+  @ValueSource(strings = {"tar", "tar.gz", "zip", "gz", "utf16.gz"})
   void usesTheStartOfALogThatIsTruncatedInTheMiddle(String type) throws IOException {
     String text = STALL + new String(TestData.lines(30_000), StandardCharsets.UTF_8);
     byte[] log =
