@@ -4,7 +4,6 @@ import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.core.common.latency.Phase;
-import io.etcdprobe.core.common.latency.SampleDependence;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -260,11 +259,6 @@ public final class Reports {
         .with("stallCount", stalls.size())
         .with("backToBack", writes)
         .with("timeline", timeline(fsync, commit, stalls, measured))
-        .with(
-            "samplesPerIndependent",
-            new DiskReport.Dependence(
-                fsync.isEmpty() ? SampleDependence.UNKNOWN : new SampleDependence(1.5, 2.25),
-                SampleDependence.UNKNOWN))
         .build();
   }
 

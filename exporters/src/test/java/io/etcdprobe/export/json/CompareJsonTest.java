@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.JsonSchema;
 import io.etcdprobe.core.disk.DiskReport;
-import io.etcdprobe.core.disk.compare.ComparedQuantity;
 import io.etcdprobe.core.disk.compare.Comparison;
 import io.etcdprobe.core.disk.compare.DiskComparison;
 import io.etcdprobe.core.disk.compare.IncomparableException;
@@ -15,7 +14,6 @@ import io.etcdprobe.export.Mutations;
 import io.etcdprobe.export.Reports;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,28 +27,11 @@ class CompareJsonTest {
   }
 
   @Test
-  void schemaListsEveryMetricThatIsCompared() {
-    JsonNode schema = Schemas.of("compare-v1").getSchemaNode();
-
-    assertThat(
-            schema.at(
-                "/properties/pairs/items/properties/differences/items/properties/metric/enum"))
-        .extracting(JsonNode::asText)
-        .containsExactlyElementsOf(
-            Arrays.stream(ComparedQuantity.values()).map(ComparedQuantity::key).toList());
-  }
-
-  @Test
-  void writesTheReasonForTheOutcomeAndTheLatencyRatio() throws IOException {
+  void writesRunsBestFirstWithTheirIntervals() throws IOException {
     JsonNode comparison = json(Comparisons.stalling());
-    JsonNode pair = comparison.at("/pairs/0");
 
-    assertThat(comparison.at("/not_worse").asText()).isEqualTo("critical");
     assertThat(comparison.at("/runs/1/name").asText()).isEqualTo("after.json");
-    assertThat(pair.at("/outcome").asText()).isEqualTo("worse");
-    assertThat(pair.at("/decided_by").asText()).isEqualTo("unsafe");
-    assertThat(pair.at("/differences/3/metric").asText()).isEqualTo("wal_fsync_p99");
-    assertThat(pair.at("/differences/3/ratio/estimate").asDouble()).isBetween(159.0, 161.0);
+    assertThat(comparison.at("/runs/0/reasons").findValues("ci95")).isNotEmpty();
   }
 
   /**

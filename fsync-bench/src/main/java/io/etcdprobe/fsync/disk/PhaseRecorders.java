@@ -1,10 +1,8 @@
 package io.etcdprobe.fsync.disk;
 
-import io.etcdprobe.core.common.latency.DependenceEstimator;
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.core.common.latency.Phase;
-import io.etcdprobe.core.common.latency.SampleDependence;
 import io.etcdprobe.core.disk.EarlyEnd;
 import java.util.EnumMap;
 import java.util.Map;
@@ -21,8 +19,6 @@ final class PhaseRecorders {
   final LatencyRecorder response = new LatencyRecorder();
   final LatencyRecorder segmentCut = new LatencyRecorder();
   final LatencyRecorder backendCommit = new LatencyRecorder();
-  private final DependenceEstimator fsyncBlocks = new DependenceEstimator();
-  private final DependenceEstimator commitBlocks = new DependenceEstimator();
 
   LatencyRecorder of(Phase phase) {
     return switch (phase) {
@@ -39,23 +35,7 @@ final class PhaseRecorders {
    * overwrites the returned histogram.
    */
   Histogram takeInterval(Phase phase) {
-    Histogram taken = of(phase).takeInterval();
-    if (phase == Phase.WAL_FSYNC) {
-      fsyncBlocks.add(taken);
-    } else if (phase == Phase.BACKEND_COMMIT) {
-      commitBlocks.add(taken);
-    }
-    return taken;
-  }
-
-  /** Returns how similar each fdatasync latency is to the latencies just before it. */
-  SampleDependence fsyncAlike() {
-    return fsyncBlocks.dependence(walFsync.total());
-  }
-
-  /** Returns how similar each commit latency is to the latencies just before it. */
-  SampleDependence commitAlike() {
-    return commitBlocks.dependence(backendCommit.total());
+    return of(phase).takeInterval();
   }
 
   /**

@@ -148,8 +148,7 @@ final class ReportBuilder {
         stalls.stream().filter(stall -> stall.nanos() > options.timing().heartbeatNanos()).toList(),
         ended.stalls.count(),
         writes,
-        ended.timeline(),
-        new DiskReport.Dependence(ended.recorders.fsyncAlike(), ended.recorders.commitAlike()));
+        ended.timeline());
   }
 
   /**

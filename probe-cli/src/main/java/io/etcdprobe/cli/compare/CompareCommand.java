@@ -17,10 +17,8 @@ import io.etcdprobe.export.text.disk.CompareText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -28,12 +26,10 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "compare",
-    description = {"Compare saved disk results and tell which disk is better."},
+    description = {"Rank saved disk results in one table."},
     exitCodeList = {
-      "0:OK: the results were compared, and with --fail-if no disk is worse than the first",
-      "2:CRITICAL: with --fail-if, a disk is worse than the first",
-      "3:UNKNOWN: the results cannot be compared, or a usage error. With --fail-if, also when the"
-          + " runs were too short or the CPUs too busy to decide"
+      "0:OK: the results were compared, whatever their verdicts are",
+      "3:UNKNOWN: the results cannot be compared, or a usage error"
     })
 @CommandHelp(
     task = CommandHelp.Task.TEST,
@@ -42,28 +38,13 @@ import picocli.CommandLine.Parameters;
       "sudo etcd-probe disk --output new.json /mnt/new",
       "etcd-probe compare old.json new.json"
     },
-    options = {"--fail-if", "--format"})
+    options = {"--format"})
 public final class CompareCommand extends ProbeCommand {
 
   private static final int MAX_FILES = 20;
 
-  /** The {@code --fail-if} conditions, which make the command exit with status 2. */
-  // The constant is lowercase because users type it as an option value.
-  enum Failure {
-    worse
-  }
-
-  @Parameters(
-      paramLabel = "FILE",
-      arity = "1..*",
-      description = "2 to 20 results of disk; the first is the baseline")
+  @Parameters(paramLabel = "FILE", arity = "1..*", description = "2 to 20 results of disk")
   private List<Path> files;
-
-  @Option(
-      names = "--fail-if",
-      paramLabel = "worse",
-      description = "exit with 2 if a disk is clearly worse than the first")
-  private @Nullable Failure failure;
 
   @Mixin private final FormatOption format = FormatOption.textOrJson();
 
@@ -75,7 +56,7 @@ public final class CompareCommand extends ProbeCommand {
     format.print(
         out -> CompareText.render(comparison, display.style(), out),
         out -> DocumentType.COMPARE.write(comparison, out));
-    return failure == null ? ExitStatus.OK : ExitStatus.of(comparison.notWorse());
+    return ExitStatus.OK;
   }
 
   private Comparison comparison() throws UsageException {

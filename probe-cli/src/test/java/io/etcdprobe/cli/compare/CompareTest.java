@@ -49,27 +49,23 @@ class CompareTest {
   }
 
   @Test
-  void ratesTmpfsWorseThanRealDiskAndExitsWithStatus2IfAskedToFail() throws Exception {
-    Result worse = compare("--fail-if=worse", disk.toString(), memory.toString());
+  void ranksTmpfsBelowRealDisk() throws Exception {
+    Result worse = compare(memory.toString(), disk.toString());
     assertThat(worse.text())
-        .contains("disk.json is better than memory.json: memory.json can lose data")
+        .contains("disk.json ranks first: memory.json can lose data")
         .contains("tmpfs");
-    assertThat(worse.status()).isEqualTo(2);
-
-    assertThat(compare("--fail-if=worse", memory.toString(), disk.toString()).status()).isZero();
-    assertThat(compare(disk.toString(), memory.toString()).status()).isZero();
+    assertThat(worse.status()).isZero();
   }
 
   @Test
-  void reportsUnknownWhenRunsAreTooShortToCompare() throws Exception {
+  void saysWhenIntervalsOverlap() throws Exception {
     Path again = changed("again.json", "/", "start", "\"2026-01-02T03:04:05Z\"");
 
-    Result result = compare("--fail-if=worse", disk.toString(), again.toString());
+    Result result = compare(disk.toString(), again.toString());
 
     assertThat(result.text())
-        .startsWith("can't tell which disk is better")
-        .contains("etcd-probe disk --full");
-    assertThat(result.status()).isEqualTo(3);
+        .contains("interval overlaps that of again.json");
+ assertThat(result.status()).isZero();
   }
 
   @Test
@@ -77,7 +73,7 @@ class CompareTest {
     JsonNode comparison =
         MAPPER.readTree(compare("--format=json", disk.toString(), memory.toString()).out());
 
-    assertThat(comparison.at("/pairs/0/decided_by").asText()).isEqualTo("unsafe");
+    assertThat(comparison.at("/runs/1/unsafe").asBoolean()).isTrue();
     assertThat(comparison.at("/runs/1/file_system").asText()).isEqualTo("tmpfs");
   }
 
@@ -123,7 +119,8 @@ class CompareTest {
       delimiter = '|',
       value = {
         "/workload|interrupted|true|other.json was interrupted after",
-        "/workload/timing|heartbeat_ns|200000000|so their stalls are not compared",
+        "/workload/timing|heartbeat_ns|200000000|different limits for stalls",
+        "/host|steal_ratio|0.5|other.json, which added to the latencies",
         "/workload|rate_per_second|190|disk.json was measured with a --rate of 150, other.json with"
             + " 190, so part of the difference may come from the load",
         "/target|file_system|\"xfs2\"|other.json with xfs2, so part of the difference may come"

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.util.StdConverter;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.Phase;
-import io.etcdprobe.core.common.latency.SampleDependence;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.disk.forecast.Forecast;
@@ -40,9 +39,6 @@ import org.jspecify.annotations.Nullable;
  *     completes; null if it was not measured
  * @param timeline the measurements over time, as an object with one column per metric. Each point
  *     covers about one second, or several seconds in a long run
- * @param samplesPerIndependent how many consecutive samples carry as much information as one
- *     independent sample. The number is high when consecutive latencies are similar. The compare
- *     command needs it to tell a real difference between runs from noise
  */
 public record DiskReport(
     Tool tool,
@@ -57,17 +53,7 @@ public record DiskReport(
     List<Stall> stalls,
     long stallCount,
     @Nullable SequentialIops backToBack,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) RunTimeline timeline,
-    Dependence samplesPerIndependent) {
-
-  /**
-   * How similar consecutive latencies are in a run. Similar latencies carry less information than
-   * independent ones.
-   *
-   * @param walFsync the result for WAL fdatasync latencies
-   * @param backendCommit the result for bbolt commit latencies
-   */
-  public record Dependence(SampleDependence walFsync, SampleDependence backendCommit) {}
+    @JsonSetter(nulls = Nulls.AS_EMPTY) RunTimeline timeline) {
 
   /** The maximum number of stalls that a report lists individually. */
   public static final int MAX_STALLS = 1000;

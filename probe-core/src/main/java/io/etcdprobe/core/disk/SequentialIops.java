@@ -50,29 +50,6 @@ public record SequentialIops(
   }
 
   /**
-   * Returns a copy whose confidence interval has the confidence level {@code 1 - error}.
-   *
-   * @param error the probability that the true rate is outside the interval. It must be above 0 and
-   *     below 1
-   */
-  public SequentialIops missing(double error) {
-    if (!ci95.bounded() || parts < 2) {
-      return this;
-    }
-    double stretch = SettledMean.stretch(error, parts);
-    return new SequentialIops(
-        perSecond,
-        new Interval(
-            Math.max(0, perSecond - (perSecond - ci95.low()) * stretch),
-            perSecond + (ci95.high() - perSecond) * stretch),
-        parts,
-        writes,
-        nanos,
-        longestNanos,
-        faster);
-  }
-
-  /**
    * Returns the confidence, 0.5 to 1, that the measured rate and the true rate are both above the
    * given limit or both below it.
    */

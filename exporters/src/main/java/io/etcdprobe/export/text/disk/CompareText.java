@@ -1,26 +1,34 @@
 package io.etcdprobe.export.text.disk;
 
 import io.etcdprobe.core.common.latency.LatencyText;
-import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.disk.compare.ComparedQuantity;
+import io.etcdprobe.core.disk.Bound;
+import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.compare.ComparedRun;
 import io.etcdprobe.core.disk.compare.Comparison;
-import io.etcdprobe.core.disk.compare.Pair;
-import io.etcdprobe.export.text.CommandText;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.function.Function;
 
-/** Prints the result of {@code compare}: which disk is better, the ranking, and the differences. */
+/** Prints the result of {@code compare}: a ranked table of values and their intervals. */
 public final class CompareText {
 
-  private static final int RANK_COLUMNS = 6;
-  private static final int STATUS_COLUMNS = 10;
-  private static final int LONGEST_NAME = 24;
+  private record Column(String heading, Bound bound, int width) {}
+
+  /** The most important column comes first, because a narrow terminal loses the last ones. */
+  private static final List<Column> COLUMNS =
+      List.of(
+          new Column("fsync p99", Bound.WAL_FSYNC_P99, 15),
+          new Column("writes/s", Bound.SEQUENTIAL_IOPS, 14),
+          new Column("commit p99", Bound.BACKEND_COMMIT_P99, 15),
+          new Column("stall", Bound.STALL, 8));
+
+  private static final int RANK_COLUMNS = 3;
+  private static final int NOTE_COLUMNS = 6;
+  private static final int STATUS_COLUMNS = 8;
+  private static final int LONGEST_NAME = 15;
   private static final String SEPARATORS = "/.-_ ";
 
   private final Comparison comparison;
@@ -43,47 +51,26 @@ public final class CompareText {
   private void render() {
     page.text(comparison.summary());
     page.blank();
-    ranks();
-    List<ComparedRun> runs = comparison.runs();
-    List<String> names = names(RunPairTable.NAME_COLUMNS);
-    boolean tables = page.style().verbose() || runs.size() == 2;
-    for (Pair pair : tables ? comparison.withFirst() : List.<Pair>of()) {
+    table();
+    page.blank();
+    page.text("Below each value is its 95% confidence interval. The stall is the longest one.");
+    if (page.style().verbose()) {
       page.blank();
-      RunPairTable.render(
-          runs.get(pair.firstPlace()),
-          runs.get(pair.secondPlace()),
-          List.of(names.get(pair.firstPlace()), names.get(pair.secondPlace())),
-          pair.differences(),
-          page);
+      comparison.runs().forEach(run -> page.text(run.name() + " tested " + measured(run)));
     }
     if (!comparison.notes().isEmpty()) {
       page.blank();
     }
     for (String note : comparison.notes()) {
-      page.labelled(page.style().faint("note"), "note".length(), note, RANK_COLUMNS);
+      page.labelled(page.style().faint("note"), "note".length(), note, NOTE_COLUMNS);
     }
-    next();
-  }
-
-  private void next() {
-    if (comparison.notWorse() != Status.UNKNOWN) {
-      return;
-    }
-    ComparedRun first = comparison.runs().getFirst();
-    CommandText command = new CommandText("disk");
-    command.add("--full");
-    command.add("duration", first.measuredNanos() < ForecastText.MIN_NANOS / 2 ? "5m" : "30m");
-    command.add("output", "longer.json");
-    command.add(first.path());
-    page.blank();
-    page.footer("Next", "Measure each disk for longer, on an idle node: " + command.inBackticks());
   }
 
   /**
-   * Returns a unique name for each run. Every name fits the given width.
+   * Returns a unique name for each run. Names are shortened to the given width.
    *
    * <p>If any name is too wide, the suffix that all names share is removed first. If two shortened
-   * names are equal, they are replaced by their positions on the command line, such as "file 2".
+   * names are equal, the whole names are returned instead.
    */
   private List<String> names(int columns) {
     List<String> whole =
@@ -98,12 +85,7 @@ public final class CompareText {
         whole.stream()
             .map(name -> TextWidth.shortened(name.substring(0, name.length() - ending), columns))
             .toList();
-    return IntStream.range(0, names.size())
-        .mapToObj(run ->
-            Collections.frequency(names, names.get(run)) == 1
-                ? names.get(run)
-                : "file " + (run + 1))
-        .toList();
+    return Set.copyOf(names).size() == names.size() ? names : whole;
   }
 
   /**
@@ -123,43 +105,60 @@ public final class CompareText {
     return 0;
   }
 
-  private void ranks() {
-    int longest =
-        comparison.runs().stream().mapToInt(run -> TextWidth.of(run.name())).max().orElse(0);
-    int names = Math.clamp(longest, 3, Math.min(LONGEST_NAME, page.style().width() / 4)) + 2;
-    page.heading("rank  run" + " ".repeat(names - 3) + "verdict   measured");
-    List<String> shown = names(names - 2);
-    List<ComparedRun> runs = comparison.runs();
-    List<Integer> ranked =
-        IntStream.range(0, runs.size())
-            .boxed()
-            .sorted(Comparator.comparingInt(place -> runs.get(place).rank()))
-            .toList();
-    for (int place : ranked) {
-      ComparedRun run = runs.get(place);
-      String name = shown.get(place);
-      Status status = run.status();
-      page.beside(
-          String.format("%4d  ", run.rank())
-              + name
-              + " ".repeat(names - TextWidth.of(name))
-              + page.style().status(status, status.name())
-              + " ".repeat(STATUS_COLUMNS - status.name().length()),
-          RANK_COLUMNS + names + STATUS_COLUMNS,
-          0,
-          measured(run));
+  private void table() {
+    List<String> names = names(Math.min(LONGEST_NAME, page.style().width() / 4));
+    int nameColumns = names.stream().mapToInt(TextWidth::of).reduce(3, Math::max) + 2;
+    int left = RANK_COLUMNS + nameColumns + STATUS_COLUMNS;
+    page.heading(
+        TextWidth.padded("#", RANK_COLUMNS)
+            + TextWidth.padded("run", nameColumns)
+            + TextWidth.padded("verdict", STATUS_COLUMNS)
+            + cells(left, Column::heading));
+    for (int place = 0; place < names.size(); place++) {
+      ComparedRun run = comparison.runs().get(place);
+      page.raw(
+          TextWidth.padded(Integer.toString(place + 1), RANK_COLUMNS)
+              + TextWidth.padded(names.get(place), nameColumns)
+              + page.style()
+                  .status(run.status(), TextWidth.padded(run.status().name(), STATUS_COLUMNS))
+              + cells(left, column -> value(run, column.bound())));
+      page.raw(
+          " ".repeat(left)
+              + page.style().faint(cells(left, column -> interval(run, column.bound()))));
     }
   }
 
-  private String measured(ComparedRun run) {
-    if (!page.style().verbose()) {
-      Double p99 = run.metrics().get(ComparedQuantity.WAL_FSYNC_P99);
-      return run.path()
-          + " ("
-          + run.fileSystem()
-          + ")"
-          + (p99 == null ? "" : ", fsync p99 " + LatencyText.of(p99));
+  private String cells(int left, Function<Column, String> text) {
+    StringBuilder row = new StringBuilder();
+    int end = left;
+    for (Column column : COLUMNS) {
+      end += column.width();
+      if (end <= page.style().width()) {
+        row.append(' ')
+            .append(TextWidth.aligned(page.style().plain(text.apply(column)), column.width() - 1));
+      }
     }
+    return row.toString().stripTrailing();
+  }
+
+  private static String value(ComparedRun run, Bound bound) {
+    return run.measurement(bound).map(found -> number(bound, found.measured())).orElse("-");
+  }
+
+  private static String interval(ComparedRun run, Bound bound) {
+    Reason.Decision found = run.measurement(bound).orElse(null);
+    if (found == null || bound == Bound.STALL) {
+      return "";
+    }
+    String low = number(bound, found.low());
+    return found.ci95().bounded() ? low + "-" + number(bound, found.high()) : low + " or more";
+  }
+
+  private static String number(Bound bound, double value) {
+    return bound == Bound.SEQUENTIAL_IOPS ? LatencyText.significant(value) : LatencyText.of(value);
+  }
+
+  private static String measured(ComparedRun run) {
     return run.path()
         + ": "
         + run.fileSystem()

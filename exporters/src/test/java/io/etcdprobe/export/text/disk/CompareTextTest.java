@@ -33,8 +33,7 @@ class CompareTextTest {
 
   @Test
   void ranksAVerySlowDiskDespiteItsFewSamples() {
-    assertThat(Comparisons.hopeless().summary())
-        .isEqualTo("fast.json is better than slow.json: fsync p99 500µs vs. 1.5s");
+    assertThat(Comparisons.hopeless().summary()).startsWith("fast.json ranks first");
   }
 
   @ParameterizedTest
@@ -42,7 +41,7 @@ class CompareTextTest {
   void fitsPageWidthAndRemovesControlCharacters(int width) {
     String text = text(Comparisons.three(), new Style(false, true, width));
 
-    assertThat(text).doesNotContainPattern("[\\p{Cntrl}&&[^\\n]]|\u202e").contains("best");
+    assertThat(text).doesNotContainPattern("[\\p{Cntrl}&&[^\\n]]|\u202e").contains("ranks");
     assertThat(text.lines()).allMatch(line -> TextWidth.of(line) <= width);
     assertThat(text(Comparisons.three(), new Style(false, true, width, true)).lines())
         .allMatch(line -> TextWidth.of(line) <= width);
@@ -54,16 +53,15 @@ class CompareTextTest {
   @CsvSource({
     "nvme-before-change.json, nvme-behind-change.json, nvme-before nvme-behind",
     "a/result-of-a-disk.json, b/result-of-a-disk.json, a b",
-    "run1.json, a-long-name-of-run11.json, run1 a-lon…run11",
-    "20260102T030405Z0001.json, 20260102T030406Z0001.json, file 1 file 2",
+    "run1.json, a-long-name-of-run11.json, run1 a-long-…f-run11",
+    "cluster-1-etcd-disk1, cluster-2-etcd-disk1, cluster-1 cluster-2",
+    "20260102T03Z0000001, 20260102T04Z0000001, 20260102T03Z0000001 20260102T04Z0000001",
   })
-  void givesEachComparedFileAUniqueColumnHeading(String first, String second, String headings) {
+  void givesEachComparedFileAUniqueName(String first, String second, String names) {
     assertThat(text(Comparisons.named(first, second), new Style(false, true, 80)).lines())
-        .filteredOn(line -> line.contains("ratio"))
-        .singleElement()
-        .asString()
-        .satisfies(
-            line -> assertThat(line.replaceAll(" +", " ")).startsWith(" " + headings + " ratio"));
+        .filteredOn(line -> line.matches("[12]  .*"))
+        .map(line -> line.split(" +", -1)[1])
+        .containsExactly(names.split(" ", -1));
   }
 
   private static String text(Comparison comparison, Style style) {

@@ -93,17 +93,6 @@ public record SettledMean(
   }
 
   /**
-   * Returns how many times wider the confidence interval must be to have the given error
-   * probability instead of the default.
-   *
-   * @param error the probability that the interval misses the true mean, above 0 and below 1
-   * @param values the number of values that the interval is based on, {@value #MIN_VALUES} or more
-   */
-  public static double stretch(double error, int values) {
-    return distance(error, values) / distance(ERROR, values);
-  }
-
-  /**
    * Returns how confident we can be that the true mean is on the same side of a limit as the
    * estimated mean. The result is a probability from 0.5 to 1.
    *

@@ -27,9 +27,7 @@ final class Comparability {
    */
   private static final double MAX_LOAD_RATIO = 2;
 
-  /**
-   * Loads that differ by less than this ratio count as equal.
-   */
+  /** Loads that differ by less than this ratio count as equal. */
   private static final double SAME_LOAD_RATIO = 1.1;
 
   /**
@@ -143,7 +141,7 @@ final class Comparability {
           names.get(run)
               + " used a different heartbeat interval or election timeout than "
               + names.getFirst()
-              + ", so their stalls are not compared");
+              + ", so their verdicts use different limits for stalls");
     }
   }
 
@@ -235,7 +233,7 @@ final class Comparability {
   /**
    * Returns whether busy CPUs added to the latencies of a run, or the host paused several times.
    */
-  static boolean isBusy(DiskReport run) {
+  private static boolean isBusy(DiskReport run) {
     Double steal = run.host().stealRatio();
     return (steal != null && steal >= STEAL)
         || run.warnings().stream().anyMatch(warning -> CPU_WARNINGS.contains(warning.code()))

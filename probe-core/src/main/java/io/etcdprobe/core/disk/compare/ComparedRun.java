@@ -1,14 +1,14 @@
 package io.etcdprobe.core.disk.compare;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.TargetFacts;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.EnumMap;
-import java.util.Map;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,58 +16,62 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the path of the result file, without the leading directories that all compared files
  *     share
- * @param rank the position in the ranking, 1 or more. It is the number of significantly better runs
- *     plus one. Runs without a significant difference may share a rank
  * @param start when the measurement started, in UTC
  * @param measuredNanos the duration of the measurement, in nanoseconds
  * @param status the verdict of the run itself
- * @param hostBusy whether busy CPUs added to the latencies
+ * @param unsafe whether the disk returned an error, or loses confirmed writes when the power fails
  * @param path the measured directory
  * @param fileSystem the file system type
  * @param device the kernel name of the block device; null if there is none
  * @param model the device model; null if unknown
- * @param metrics the value of each metric; null for a metric that the run did not measure
+ * @param reasons the run's own result for each criterion, with its 95% confidence interval
  */
 public record ComparedRun(
     String name,
-    int rank,
     Instant start,
     long measuredNanos,
     Status status,
-    boolean hostBusy,
+    boolean unsafe,
     String path,
     String fileSystem,
     @Nullable String device,
     @Nullable String model,
-    @JsonSetter(contentNulls = Nulls.SET) Map<ComparedQuantity, @Nullable Double> metrics) {
+    List<Reason> reasons) {
 
-  /** Copies the map, and adds null for each quantity that was not measured. */
+  private static final Set<String> NOT_DURABLE_WARNINGS =
+      Set.of("tmpfs", "memory-device", "nobarrier");
+
+  /** Copies the list. */
   public ComparedRun {
-    Map<ComparedQuantity, @Nullable Double> all = new EnumMap<>(ComparedQuantity.class);
-    for (ComparedQuantity quantity : ComparedQuantity.values()) {
-      all.put(quantity, metrics.get(quantity));
-    }
-    metrics = Collections.unmodifiableMap(all);
+    reasons = List.copyOf(reasons);
   }
 
-  static ComparedRun of(
-      String name,
-      int rank,
-      boolean hostBusy,
-      Map<ComparedQuantity, @Nullable Double> metrics,
-      DiskReport report) {
+  /** Returns the value and interval for a criterion, or empty if the run did not measure it. */
+  public Optional<Reason.Decision> measurement(Bound bound) {
+    return reasons.stream()
+        .filter(reason -> reason.bound() == bound)
+        .flatMap(reason -> Optional.ofNullable(reason.decision()).stream())
+        .filter(decision -> decision.samples() > 0)
+        .findFirst();
+  }
+
+  static ComparedRun of(String name, DiskReport report) {
+    List<Reason> reasons = report.verdict().reasons();
+    boolean unsafe =
+        report.warnings().stream()
+                .anyMatch(warning -> NOT_DURABLE_WARNINGS.contains(warning.code()))
+            || reasons.stream().anyMatch(reason -> reason.bound() == Bound.IO_ERROR);
     TargetFacts.BlockDevice device = report.target().device();
     return new ComparedRun(
         name,
-        rank,
         report.start(),
         report.workload().measuredNanos(),
         report.verdict().status(),
-        hostBusy,
+        unsafe,
         report.target().path(),
         report.target().fileSystem(),
         device == null ? null : device.name(),
         device == null ? null : device.model(),
-        metrics);
+        reasons);
   }
 }
