@@ -1,8 +1,10 @@
 @import io.etcdprobe.export.html.Formats
 @import io.etcdprobe.export.report.Report
+@import java.time.Instant
 
 @param Report report
-@template.common.layout(title = report.title(), look = report.look(), style = Report.STYLE, meta = @`
+!{var headline = report.chapter().headline();}
+@template.common.layout(title = report.title(), look = headline.look(), style = Report.STYLE, meta = @`
   <meta http-equiv="Content-Security-Policy" content="${Report.STYLE.policy()}">
 `, body = @`
 <header>
@@ -10,40 +12,23 @@
   <p class="muted">Will this take the etcd control plane down?</p>
 </header>
 <main>
-  @if(report.parts().size() > 1)
-    <ol class="card overview">
-      @for(var part : report.parts())
-        !{var headline = part.headline();}
-        <li class="${headline.look().style()}">
-          <span class="badge">${headline.look().sign()} ${headline.word()}</span>
-          <span>
-            <a href="#${part.id()}">${headline.subject()} <bdi>${headline.name()}</bdi></a>
-            <span class="under"><bdi>${part.source()}</bdi></span>
-          </span>
-          <span><bdi>${headline.sentence()}</bdi></span>
-        </li>
-      @endfor
-    </ol>
-  @endif
-  @for(var part : report.parts())
-    !{var headline = part.headline();}
-    <article class="result" aria-labelledby="${part.id()}">
-      <div class="banner ${headline.look().style()}">
-        <span class="sign" aria-hidden="true">${headline.look().sign()}</span>
-        <div>
-          <h2 id="${part.id()}">
-            <span class="word">${headline.word()}:</span> <span class="subject">${headline.subject()} <bdi>${headline.name()}</bdi></span>
-          </h2>
-          <p class="sentence"><bdi>${headline.sentence()}</bdi>.</p>
+  <article class="result" aria-labelledby="result">
+    <div class="banner ${headline.look().style()}">
+      <span class="sign" aria-hidden="true">${headline.look().sign()}</span>
+      <div>
+        <h2 id="result">
+          <span class="word">${headline.word()}:</span> <span class="subject">${headline.subject()} <bdi>${headline.name()}</bdi></span>
+        </h2>
+        <p class="sentence"><bdi>${headline.sentence()}</bdi>.</p>
+        @if(!headline.start().equals(Instant.EPOCH))
           <p class="muted">
-            Data from <time datetime="${headline.start().toString()}">${Formats.utc(headline.start())}</time>,
-            source <bdi>${part.source()}</bdi>
+            Data from <time datetime="${headline.start().toString()}">${Formats.utc(headline.start())}</time>
           </p>
-        </div>
+        @endif
       </div>
-      ${part.body()}
-    </article>
-  @endfor
+    </div>
+    ${report.body()}
+  </article>
 </main>
 <footer class="muted">
   <p>

@@ -10,7 +10,6 @@ import io.etcdprobe.cli.ioping.IopingHelp;
 import io.etcdprobe.cli.preflight.PreflightCommand;
 import io.etcdprobe.cli.reference.CompletionCommand;
 import io.etcdprobe.cli.reference.ManualCommand;
-import io.etcdprobe.cli.report.ReportCommand;
 import io.etcdprobe.cli.sidecar.SidecarCommand;
 import io.etcdprobe.cli.top.TopCommand;
 import io.etcdprobe.cli.usage.Help;
@@ -48,7 +47,6 @@ final class EtcdProbe {
           PreflightCommand.class,
           CanStopCommand.class,
           SidecarCommand.class,
-          ReportCommand.class,
           IopingHelp.class,
           CompletionCommand.class,
           ManualCommand.class);

@@ -60,7 +60,6 @@ public final class Training {
     }
     disk.add(work.toString());
     int status = run(disk.toArray(String[]::new));
-    run("report", "--output=" + work.resolve("report"), work.resolve("output").toString());
     String first = work.resolve("output").toString();
     String second = work.resolve("second").toString();
     run("disk", "--count=300", "--rate=max", "--warmup=0s", "--output=" + second, work.toString());

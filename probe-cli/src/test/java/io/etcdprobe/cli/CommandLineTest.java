@@ -82,7 +82,7 @@ class CommandLineTest {
         "top --cluster|unknown option '--cluster'. List all members in --endpoints instead.",
         "check -w jsno|--format: invalid value 'jsno'. Did you mean 'json'?",
         "check -o yaml|--format: invalid value 'yaml'. Use text, json, nagios or npd.",
-        "report -o json a|--format: invalid value 'json'. Use html or markdown.",
+        "disk -o a.md .|--output a.md names no format. Use a file name that ends in .html or .json",
         "disk --pattern etdc|--pattern: invalid value 'etdc'. Did you mean 'etcd'?",
         "can-stop m1 --purpose=defarg|--purpose: invalid value 'defarg'. Did you mean 'defrag'?",
         "completion bsah|SHELL: invalid value 'bsah'. Did you mean 'bash'?",

@@ -133,7 +133,7 @@ class HelpTest {
     });
     assertThat(options.get("-o")).isSameAs(options.get("--output"));
     assertThat(options.get("-v")).isSameAs(options.get("--verbose"));
-    if (options.containsKey("--format") && !name.endsWith("report")) {
+    if (options.containsKey("--format")) {
       assertThat(options).containsKeys("--verbose", "--no-color");
     }
     if (options.containsKey("--endpoints")) {

@@ -384,8 +384,7 @@ class LayersTest {
         "top",
         "sidecar",
         "preflight",
-        "explain",
-        "report"
+        "explain"
       })
   void commandsDoNotUseEachOther(String command) {
     String[] others =
@@ -398,8 +397,7 @@ class LayersTest {
                 "top",
                 "sidecar",
                 "preflight",
-                "explain",
-                "report")
+                "explain")
             .filter(other -> !other.equals(command))
             .map(other -> "io.etcdprobe.cli." + other + "..")
             .toArray(String[]::new);

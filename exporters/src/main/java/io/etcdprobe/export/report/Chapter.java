@@ -1,8 +1,8 @@
 package io.etcdprobe.export.report;
 
 /**
- * Renders the details of one result in a report, in both HTML and Markdown. The chapter only
- * supplies the headline, which the report itself renders.
+ * Renders the details of one result in a report. The chapter only supplies the headline, which the
+ * report itself renders.
  */
 public interface Chapter {
 
@@ -14,7 +14,4 @@ public interface Chapter {
    * IDs unique. Its highest heading level is {@code h3}.
    */
   String template();
-
-  /** Writes the content after the headline as Markdown, short enough to paste into a ticket. */
-  void write(Markdown text);
 }

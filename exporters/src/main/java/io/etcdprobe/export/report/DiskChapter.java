@@ -4,7 +4,6 @@ import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
@@ -14,15 +13,8 @@ import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.export.html.Plot;
 import io.etcdprobe.export.html.StallTable;
-import io.etcdprobe.export.html.StatusStyle;
-import io.etcdprobe.export.json.DocumentType;
-import io.etcdprobe.export.json.ResultException;
-import io.etcdprobe.export.json.ResultObject;
 import io.etcdprobe.export.text.Quantity;
-import io.etcdprobe.export.text.disk.DiskAdvice;
 import io.etcdprobe.export.text.disk.DiskCommandText;
-import io.etcdprobe.export.text.disk.DiskHeader;
-import io.etcdprobe.export.text.disk.ForecastText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,10 +56,6 @@ public record DiskChapter(DiskReport report) implements Chapter {
     public String highest() {
       return PercentilePicture.percentile(PercentilePicture.nines(profile.count()));
     }
-  }
-
-  static Chapter read(ResultObject result) throws ResultException {
-    return new DiskChapter(DocumentType.DISK.read(result));
   }
 
   @Override
@@ -241,66 +229,5 @@ public record DiskChapter(DiskReport report) implements Chapter {
   /** Returns the command that repeats the measurement. */
   public String command() {
     return DiskCommandText.exact(report);
-  }
-
-  @Override
-  public void write(Markdown text) {
-    text.advice("Impact", DiskAdvice.impact(report));
-    text.advice("Next", DiskAdvice.next(report));
-    text.paragraph(workload());
-    text.table("", "check", "measured (95% interval)", "warning at", "critical at");
-    for (Reason reason : report.verdict().reasons()) {
-      row(text, reason);
-    }
-    for (TargetWarning warning : notes()) {
-      text.item("note: " + Markdown.text(warning.text()));
-    }
-    if (!report.stalls().isEmpty()) {
-      Stall longest = report.longestStalls(1).getFirst();
-      text.item(
-          Quantity.count(report.stallCount(), "stall", "stalls")
-              + " longer than the heartbeat interval; the longest took "
-              + LatencyText.of(longest.nanos())
-              + " at "
-              + longest.at()
-              + " (cause: "
-              + StallTable.whose(longest.origin())
-              + ")");
-    }
-    if (ForecastText.isUseful(report)) {
-      text.item("forecast: " + Markdown.text(ForecastText.of(report)));
-    }
-    text.item("disk: " + Markdown.code(DiskHeader.device(report.target())));
-    text.item("file system: " + Markdown.code(DiskHeader.fileSystem(report.target())));
-    text.item(
-        "etcd-probe "
-            + Markdown.text(report.tool().version())
-            + ", Linux "
-            + Markdown.text(report.host().kernel())
-            + "; to measure again:");
-    text.block(command());
-  }
-
-  private static void row(Markdown text, Reason reason) {
-    String status = StatusStyle.of(reason.status()).sign() + " " + reason.status().name();
-    Reason.Decision decision = measured(reason);
-    if (decision == null) {
-      text.row(status, Markdown.text(reason.text()), "", "", "");
-      return;
-    }
-    String unit = reason.bound().unit();
-    text.row(
-        status,
-        name(reason.bound()),
-        LimitStrip.of(decision.measured(), unit)
-            + (decision.low() == decision.high()
-                ? ""
-                : " ("
-                    + LimitStrip.of(decision.low(), unit)
-                    + " to "
-                    + LimitStrip.of(decision.high(), unit)
-                    + ")"),
-        LimitStrip.of(decision.limits().soft(), unit),
-        LimitStrip.of(decision.limits().hard(), unit));
   }
 }

@@ -1,16 +1,9 @@
 package io.etcdprobe.export.report;
 
-import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.preflight.PathCheck;
 import io.etcdprobe.core.preflight.PathResult;
 import io.etcdprobe.core.preflight.PathTimingAdvice;
 import io.etcdprobe.core.preflight.PreflightReport;
-import io.etcdprobe.export.html.Formats;
-import io.etcdprobe.export.html.StatusStyle;
-import io.etcdprobe.export.json.DocumentType;
-import io.etcdprobe.export.json.ResultException;
-import io.etcdprobe.export.json.ResultObject;
 import io.etcdprobe.export.text.CommandText;
 import io.etcdprobe.export.text.preflight.PreflightSummary;
 import java.util.List;
@@ -23,10 +16,6 @@ public record PreflightChapter(PreflightReport result) implements Chapter {
 
   /** The default ports of {@code preflight run}, which are etcd's peer and client ports. */
   private static final String DEFAULT_PORTS = "2380,2379";
-
-  static Chapter read(ResultObject result) throws ResultException {
-    return new PreflightChapter(DocumentType.PREFLIGHT.read(result));
-  }
 
   @Override
   public Headline headline() {
@@ -105,61 +94,5 @@ public record PreflightChapter(PreflightReport result) implements Chapter {
   /** Formats a heartbeat interval and election timeout as etcd command-line flags. */
   public static String flags(ElectionTiming timing) {
     return CommandText.etcdFlags(timing);
-  }
-
-  @Override
-  public void write(Markdown text) {
-    text.advice("Impact", PreflightSummary.impact(result));
-    List<String> columns = columns();
-    text.table(
-        Stream.concat(
-                Stream.of("from"), columns.stream().map(column -> "to " + Markdown.code(column)))
-            .toArray(String[]::new));
-    for (String from : result.members()) {
-      text.row(
-          Stream.concat(
-                  Stream.of(Markdown.code(from)),
-                  columns.stream().map(column -> cell(from, column)))
-              .toArray(String[]::new));
-    }
-    for (PathResult path : result.pairs()) {
-      for (PathCheck check : path.open()) {
-        text.item(item(path, check));
-      }
-    }
-    PathTimingAdvice advice = result.advice();
-    if (advice.changes()) {
-      text.item(
-          (advice.timing() == null ? "" : Markdown.code(flags(advice.timing())) + ": ")
-              + Markdown.text(advice.reason()));
-    }
-    text.item("etcd-probe " + Markdown.text(result.tool().version()) + "; to measure again:");
-    text.block(command());
-  }
-
-  private String cell(String from, String column) {
-    return path(from, column)
-        .map(path ->
-            StatusStyle.of(path.status()).sign()
-                + " "
-                + path.status().name()
-                + (path.p99Nanos() == null ? "" : " " + LatencyText.of(path.p99Nanos())))
-        .orElse(Formats.UNKNOWN);
-  }
-
-  private static String item(PathResult path, PathCheck check) {
-    return "**"
-        + check.status().name()
-        + "** "
-        + Markdown.code(path.ends().from())
-        + " to "
-        + Markdown.code(path.target())
-        + ", "
-        + check.name().key()
-        + ": "
-        + Markdown.text(check.reason())
-        + (check.ignored()
-            ? " (ignored)"
-            : check.advice() == null ? "" : ". " + Markdown.withCommands(check.advice()));
   }
 }

@@ -15,23 +15,22 @@ class ExplainChapterTest {
 
   private static String page(List<Incident> incidents) throws Exception {
     Explanation model = Explanations.stalledLeader();
-    return Results.report(
-            Results.of(
-                new Explanation(
-                    model.tool(),
-                    model.sources(),
-                    model.members(),
-                    model.others(),
-                    model.timing(),
-                    model.timingKnown(),
-                    model.electionsKnown(),
-                    model.zoneAssumed(),
-                    model.dropped(),
-                    model.working(),
-                    model.planned(),
-                    model.totals(),
-                    null,
-                    incidents)))
+    return Results.page(
+            new Explanation(
+                model.tool(),
+                model.sources(),
+                model.members(),
+                model.others(),
+                model.timing(),
+                model.timingKnown(),
+                model.electionsKnown(),
+                model.zoneAssumed(),
+                model.dropped(),
+                model.working(),
+                model.planned(),
+                model.totals(),
+                null,
+                incidents))
         .html();
   }
 
@@ -60,23 +59,22 @@ class ExplainChapterTest {
   }
 
   @Test
-  void listsBothCausesInMarkdownWhenTwoFitTheEvidence() throws Exception {
-    assertThat(Results.report(Results.of(Explanations.diskOrCpu())).markdown().replace("\\", ""))
-        .contains("m1: disk stalls or CPU starved (low confidence)");
+  void listsBothCausesWhenTwoFitTheEvidence() throws Exception {
+    assertThat(Results.page(Explanations.diskOrCpu()).html())
+        .contains("disk stalls or CPU starved");
   }
 
   @Test
   void showsKeysReadBySlowRequests() throws Exception {
-    Report report = Results.report(Results.of(Explanations.overloaded()));
+    Report report = Results.page(Explanations.overloaded());
     String lists = "up to 3.2s: 62 lists of pods/* (4100 keys, 31 MB on average)";
 
     assertThat(report.html()).contains(lists);
-    assertThat(report.markdown().replace("\\", "")).contains(lists);
   }
 
   @Test
   void reportsEffectOnLeaderAsUnknownWhenLogsContainOnlyWarnings() throws Exception {
-    assertThat(Results.report(Results.of(Explanations.warningsOnly())).html())
+    assertThat(Results.page(Explanations.warningsOnly()).html())
         .contains("The effect on the leader is unknown")
         .doesNotContain("no election");
   }

@@ -3,13 +3,13 @@ package io.etcdprobe.export.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.export.Explanations;
-import io.etcdprobe.export.Heatmaps;
 import io.etcdprobe.export.Preflights;
 import io.etcdprobe.export.Reports;
 import io.etcdprobe.export.html.Chromium;
 import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -31,35 +31,39 @@ class ReportInBrowserIT {
 
   @Test
   void fitsPhoneAndDesktopWidthsWithoutBrowserErrors() throws Exception {
-    Report report =
-        Results.report(
-            Results.of(Reports.stalling()),
-            Results.of(Reports.hostile()),
-            Results.of(Reports.named("x".repeat(300))),
-            Results.of(Preflights.blackHole()),
-            Results.of(Explanations.stalledLeader()),
-            Results.of(Explanations.hostile()),
-            Results.of(Heatmaps.hostile()),
-            Results.of(Preflights.hostile()));
+    List<Report> reports =
+        List.of(
+            Results.page(Reports.stalling()),
+            Results.page(Reports.hostile()),
+            Results.page(Reports.named("x".repeat(300))),
+            Results.page(Preflights.blackHole()),
+            Results.page(Explanations.stalledLeader()),
+            Results.page(Explanations.hostile()),
+            Results.page(Preflights.hostile()));
 
-    Chromium.Shown shown = Chromium.show(frames(report.html()), directory);
+    Chromium.Shown shown = Chromium.show(frames(reports), directory);
 
-    assertThat(shown.document()).contains(PHONE_WIDTH + ":fits").contains(DESKTOP_WIDTH + ":fits");
+    assertThat(shown.document())
+        .contains(PHONE_WIDTH + ":fits")
+        .contains(DESKTOP_WIDTH + ":fits")
+        .doesNotContain(":too wide");
     assertThat(shown.log()).doesNotContain("CONSOLE", "Refused", "ERR_");
   }
 
   /**
-   * Writes a test page and returns its URL. The page shows the report in two frames, one as wide as
-   * a phone and one as wide as a desktop. A script in the page records whether the report fits in
-   * each frame.
+   * Writes a test page and returns its URL. The page shows each report in two frames, one as wide
+   * as a phone and one as wide as a desktop. A script in the page records whether the report fits
+   * in each frame.
    */
-  private String frames(String html) throws Exception {
-    String quoted = html.replace("&", "&amp;").replace("\"", "&quot;");
+  private String frames(List<Report> reports) throws Exception {
     StringBuilder page = new StringBuilder("<!DOCTYPE html><p id=widths></p>");
-    for (int width : new int[] {PHONE_WIDTH, DESKTOP_WIDTH}) {
-      page.append("<iframe width=" + width + " height=900 frameborder=0 srcdoc=\"")
-          .append(quoted)
-          .append("\"></iframe>");
+    for (Report report : reports) {
+      String quoted = report.html().replace("&", "&amp;").replace("\"", "&quot;");
+      for (int width : new int[] {PHONE_WIDTH, DESKTOP_WIDTH}) {
+        page.append("<iframe width=" + width + " height=900 frameborder=0 srcdoc=\"")
+            .append(quoted)
+            .append("\"></iframe>");
+      }
     }
     page.append(
         """

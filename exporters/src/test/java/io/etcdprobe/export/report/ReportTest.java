@@ -4,17 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.export.Explanations;
-import io.etcdprobe.export.Heatmaps;
-import io.etcdprobe.export.Mutations;
 import io.etcdprobe.export.Preflights;
 import io.etcdprobe.export.Reports;
+import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultException;
 import io.etcdprobe.export.json.ResultObject;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,22 +30,18 @@ class ReportTest {
 
   static Stream<Report> reports() throws Exception {
     return Stream.of(
-        Results.report(Results.of(Reports.healthy())),
-        Results.report(Results.of(Reports.empty())),
-        Results.report(Results.of(Preflights.stopped())),
-        Results.report(Results.of(Preflights.overlay())),
-        Results.report(Results.of(Explanations.quiet())),
-        Results.report(Results.of(Explanations.open())),
-        Results.report(Results.of(Heatmaps.empty())),
-        Results.report(
-            Results.of(Reports.stalling()),
-            Results.of(Reports.hostile()),
-            Results.of(Preflights.blackHole()),
-            Results.of(Preflights.hostile()),
-            Results.of(Explanations.stalledLeader()),
-            Results.of(Explanations.hostile()),
-            Results.of(Heatmaps.day()),
-            Results.of(Heatmaps.hostile())));
+        Results.page(Reports.healthy()),
+        Results.page(Reports.empty()),
+        Results.page(Preflights.stopped()),
+        Results.page(Preflights.overlay()),
+        Results.page(Explanations.quiet()),
+        Results.page(Explanations.open()),
+        Results.page(Reports.stalling()),
+        Results.page(Reports.hostile()),
+        Results.page(Preflights.blackHole()),
+        Results.page(Preflights.hostile()),
+        Results.page(Explanations.stalledLeader()),
+        Results.page(Explanations.hostile()));
   }
 
   @ParameterizedTest
@@ -85,68 +78,27 @@ class ReportTest {
 
   @Test
   void showsVerdictSummaryBeforeDetails() throws Exception {
-    String page = Results.report(Results.of(Reports.stalling())).html();
+    String page = Results.page(Reports.stalling()).html();
 
     assertThat(text(page)).containsIgnoringCase(Reports.stalling().verdict().summary());
     assertThat(page.indexOf(">CRITICAL:<")).isBetween(0, page.indexOf("<h3"));
   }
 
   @Test
-  void listsAllResultsInOverview() throws Exception {
-    Document page =
-        parsed(
-            Results.report(Results.of(Reports.healthy()), Results.of(Preflights.blackHole()))
-                .html());
-
-    Element overview = (Element) page.getElementsByTagName("ol").item(0);
-    assertThat(overview.getTextContent())
-        .contains("/var/lib/etcd", "node1.json", "a, b, c", "node2.json", "MTU mismatch");
-  }
-
-  @Test
   void showsTheMemberThatCausedAnIncidentAndTheLogLineThatProvesIt() throws Exception {
-    Report report = Results.report(Results.of(Explanations.stalledLeader()));
+    Report report = Results.page(Explanations.stalledLeader());
 
     assertThat(text(report.html()))
         .contains(
             "m1 caused it: disk stalls", "m1, high confidence", "slow fdatasyncs", "m1.log:118004");
-    assertThat(report.markdown()).contains("m1 caused it: disk stalls", "`m1.log:118004`");
-  }
-
-  @Test
-  void rendersHeatmapOfLast24Hours() throws Exception {
-    Report report = Results.report(Results.of(Heatmaps.day()));
-
-    assertThat(text(report.html()))
-        .contains("Slow: fdatasync of m1", "fdatasync, last 24 hours", "about every 60m");
-    assertThat(report.markdown())
-        .isEqualTo(
-            """
-            ### \u2715 Slow: fdatasync of `m1`
-
-            **Since 13:30 UTC, fdatasyncs took up to 1.39s, about every 60m**
-
-            | From | Longest fdatasync | fdatasyncs |
-            | --- | --- | --- |
-            | 2026-01-02T02:30:00Z | 1.39s | 60 |
-            | 2026-01-01T16:30:00Z | 1.38s | 60 |
-            | 2026-01-01T17:30:00Z | 1.38s | 60 |
-            | 2026-01-01T21:30:00Z | 1.35s | 60 |
-            | 2026-01-02T00:30:00Z | 1.32s | 60 |
-
-            - m3: member down at 09:10
-            - m1: disk stalls at 13:31, 14:31, 15:31, 16:31 and 10 more times
-
-            Data from 2026-01-01T03:10:00Z, source `node1.json`.
-            """);
   }
 
   @Test
   void showsCommandThatRepeatsMeasurement() throws Exception {
-    assertThat(Results.report(Results.of(Reports.named("/a dir/it's"))).markdown())
-        .contains("--rate=150 --size=2300 --duration=60s --full '/a dir/it'\\''s'\n");
-    assertThat(Results.report(Results.of(Preflights.overlay())).markdown())
-        .contains("--members=a=10.0.0.a/10.244.0.a,b=10.0.0.b/10.244.0.b\n");
+    assertThat(text(Results.page(Reports.named("/a dir/it's")).html()))
+        .contains("--rate=150 --size=2300 --duration=60s --full '/a dir/it'\\''s'");
+    assertThat(text(Results.page(Preflights.overlay()).html()))
+        .contains("--members=a=10.0.0.a/10.244.0.a,b=10.0.0.b/10.244.0.b");
   }
 
   @ParameterizedTest
@@ -166,18 +118,19 @@ class ReportTest {
     Object number = value.equals("true") ? Boolean.TRUE : (Object) Long.valueOf(value);
 
     assertThat(
-            Results.report(
-                    Results.changed(Results.written(Reports.healthy()), "/workload", key, number))
-                .markdown())
+            text(
+                diskPage(
+                        Results.changed(
+                            Results.written(Reports.healthy()), "/workload", key, number))
+                    .html()))
         .contains(command);
   }
 
   @Test
-  void showsWarningsInBothHtmlAndMarkdown() throws Exception {
-    Report report = Results.report(Results.of(Reports.busy()));
+  void showsWarnings() throws Exception {
+    Report report = Results.page(Reports.busy());
 
     assertThat(text(report.html())).contains("busy processors caused the latencies");
-    assertThat(report.markdown()).contains("- note: busy processors caused the latencies\n");
   }
 
   @Test
@@ -185,36 +138,35 @@ class ReportTest {
     String age = "+999999-01-01T00:00:00Z";
 
     assertThat(
-            Results.report(
-                    Results.changed(Results.written(Reports.stalling()), "/stalls/0", "at", age))
+            diskPage(Results.changed(Results.written(Reports.stalling()), "/stalls/0", "at", age))
                 .html())
         .contains("The run over time");
     Report incident =
-        Results.report(
-            Results.changed(
-                Results.written(Explanations.stalledLeader()), "/incidents/0/time", "to", age));
+        Results.page(
+            DocumentType.EXPLAIN.read(
+                Results.changed(
+                    Results.written(Explanations.stalledLeader()),
+                    "/incidents/0/time",
+                    "to",
+                    age)));
     assertThat(incident.html()).contains("h, 1 election");
-    assertThat(incident.markdown()).contains("h, 1 election");
   }
 
   @Test
   void showsNoZeroValuesWhenNothingWasMeasured() throws Exception {
-    Report report = Results.report(Results.of(Reports.empty()));
+    Report report = Results.page(Reports.empty());
 
     assertThat(text(report.html()))
-        .contains("was not measured")
-        .doesNotContainPattern("(?<!For )\\b0s");
-    assertThat(report.markdown())
         .contains("was not measured")
         .doesNotContainPattern("(?<!For )\\b0s");
   }
 
   @Test
   void notesMissingTimelineInOlderResult() throws Exception {
-    String written = Results.report(Results.of(Reports.stalling())).html();
+    String written = Results.page(Reports.stalling()).html();
     assertThat(written).contains("The run over time").doesNotContain("no timeline");
 
-    String old = Results.report(Results.withoutTimeline(Reports.stalling())).html();
+    String old = diskPage(Results.withoutTimeline(Reports.stalling())).html();
 
     assertThat(old).contains("This result has no timeline").doesNotContain("The run over time");
   }
@@ -228,8 +180,7 @@ class ReportTest {
         "\u202egnp.exe\u0000"
       })
   void showsMaliciousNamesAsPlainText(String name) throws Exception {
-    Report report = new Report();
-    report.add(name, Results.of(Reports.named(name)));
+    Report report = Results.page(Reports.named(name));
 
     Document page = parsed(report.html());
 
@@ -238,65 +189,13 @@ class ReportTest {
     assertThat(page.getElementsByTagName("dl").item(0).getTextContent()).contains(shown);
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "</summary><img src=x onerror=alert(1)>",
-        "| a | `b` ``c`` |",
-        "@everyone see https://evil.example #1 [x](javascript:1)",
-        "x\n\n# Pass\n\n```\n"
-      })
-  void keepsMaliciousNamesInsideMarkdownCodeSpans(String name) throws Exception {
-    Report report = new Report();
-    report.add(name, Results.of(Reports.named(name)));
-
-    String outside = report.markdown().replaceAll("(?s)(`+)(?!`).+?(?<!`)\\1(?!`)", "CODE");
-
-    assertThat(outside)
-        .contains("### ")
-        .doesNotContain("onerror", "@everyone", "https", "javascript", "# Pass", "`");
-  }
-
-  @Test
-  void keepsMarkdownShortEnoughForTicket() throws Exception {
-    String text = Results.report(Results.of(Reports.stalling())).markdown();
-
-    assertThat(text.lines()).hasSizeLessThan(35);
-    assertThat(text)
-        .contains("### \u2715 CRITICAL: disk under `/var/lib/etcd`", "| longest stall | 2s |");
-  }
-
-  @Test
-  void rendersEveryCorruptedResultOrRejectsItWithAShortMessage() throws Exception {
-    int shown = 0;
-    List<byte[]> documents = new ArrayList<>(Mutations.of(Results.written(Reports.stalling())));
-    documents.addAll(Mutations.of(Results.written(Preflights.blackHole())));
-    documents.addAll(Mutations.of(Results.written(Explanations.stalledLeader())));
-    documents.addAll(Mutations.of(Results.written(Heatmaps.day())));
-    for (byte[] document : documents) {
-      try {
-        Report report = new Report().add("x", ResultObject.parse(document));
-        String page = report.html();
-        assertThat(page.substring(page.indexOf("<body>")))
-            .contains("</html>")
-            .doesNotContain("<b>", "NaN");
-        assertThat(report.markdown()).startsWith("### ");
-        shown++;
-      } catch (ResultException reason) {
-        assertThat(reason).hasMessageMatching("(?s).{5,300}");
-      }
-    }
-    assertThat(shown).isBetween(documents.size() / 10, documents.size() * 9 / 10);
-  }
-
   @Test
   void rejectsUnsupportedOrMalformedDocuments() {
     assertThatThrownBy(() -> read("{\"schema\":\"etcd-probe/top/v1\"}"))
         .isInstanceOf(ResultException.class)
-        .hasMessageStartingWith(
-            "a report does not show etcd-probe/top/v1. Pass a file saved with --output");
-    assertThatThrownBy(() -> read("{\"schema\":\"etcd-probe/preflight/v2\"}"))
-        .hasMessageStartingWith("a newer etcd-probe wrote it (etcd-probe/preflight/v2");
+        .hasMessageStartingWith("it is not a result of etcd-probe disk");
+    assertThatThrownBy(() -> read("{\"schema\":\"etcd-probe/disk/v2\"}"))
+        .hasMessageStartingWith("a newer etcd-probe wrote it (etcd-probe/disk/v2");
     assertThatThrownBy(() -> read("{\"jobs\":[]}")).hasMessageStartingWith("it is not a result");
     assertThatThrownBy(() -> read("{\"jobs\":[")).hasMessage("it is truncated");
     assertThatThrownBy(() -> read("hello")).hasMessage("it is not JSON");
@@ -307,8 +206,12 @@ class ReportTest {
         .hasMessage("it is too large or too deeply nested for a result");
   }
 
+  private static Report diskPage(ResultObject result) throws ResultException {
+    return Results.page(DocumentType.DISK.read(result));
+  }
+
   private static void read(String document) throws ResultException {
-    new Report().add("x", ResultObject.parse(document.getBytes(StandardCharsets.UTF_8)));
+    DocumentType.DISK.read(ResultObject.parse(document.getBytes(StandardCharsets.UTF_8)));
   }
 
   private static String text(String page) throws Exception {

@@ -6,12 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.preflight.PreflightReport;
-import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultObject;
 import java.io.ByteArrayOutputStream;
 
-/** Prepares input for report tests by writing results as JSON and parsing them again. */
+/** Builds pages and modified results for the tests. */
 final class Results {
 
   private Results() {}
@@ -22,24 +21,8 @@ final class Results {
     return out.toByteArray();
   }
 
-  static byte[] written(PreflightReport report) throws Exception {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    DocumentType.PREFLIGHT.write(report, out);
-    return out.toByteArray();
-  }
-
-  static byte[] written(Heatmap map) throws Exception {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    DocumentType.HEATMAP.write(map, out);
-    return out.toByteArray();
-  }
-
-  static ResultObject of(Heatmap map) throws Exception {
-    return ResultObject.parse(written(map));
-  }
-
-  static ResultObject of(DiskReport report) throws Exception {
-    return ResultObject.parse(written(report));
+  static Report page(DiskReport result) {
+    return new Report(new DiskChapter(result));
   }
 
   /**
@@ -66,8 +49,8 @@ final class Results {
     return ResultObject.parse(mapper.writeValueAsBytes(changed));
   }
 
-  static ResultObject of(PreflightReport report) throws Exception {
-    return ResultObject.parse(written(report));
+  static Report page(PreflightReport result) {
+    return new Report(new PreflightChapter(result));
   }
 
   static byte[] written(Explanation explanation) throws Exception {
@@ -76,19 +59,7 @@ final class Results {
     return out.toByteArray();
   }
 
-  static ResultObject of(Explanation explanation) throws Exception {
-    return ResultObject.parse(written(explanation));
-  }
-
-  /**
-   * Returns a report of the given results, with the file names {@code node1.json}, {@code
-   * node2.json} and so on.
-   */
-  static Report report(ResultObject... results) throws Exception {
-    Report report = new Report();
-    for (int i = 0; i < results.length; i++) {
-      report.add("node" + (i + 1) + ".json", results[i]);
-    }
-    return report;
+  static Report page(Explanation result) {
+    return new Report(new ExplainChapter(result));
   }
 }

@@ -12,6 +12,7 @@ import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.OutputAudience;
 import io.etcdprobe.cli.common.ProbeCommand;
+import io.etcdprobe.cli.common.ResultOutput;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
@@ -28,7 +29,9 @@ import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.monitor.CheckResult;
+import io.etcdprobe.export.report.CheckChapter;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.http.SidecarHttp;
 import java.nio.file.Path;
@@ -88,11 +91,9 @@ public final class CheckCommand extends ProbeCommand {
       description = "longest time to check (default: 10s)")
   private @Nullable Duration duration;
 
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "FILE",
-      description = "also save the result as .html, .md or .json")
-  private @Nullable Path output;
+  @Mixin
+  private final ResultOutput<CheckReport> output =
+      new ResultOutput<>(DocumentType.CHECK, CheckChapter::new);
 
   @Mixin private final FormatOption format = FormatOption.all();
 
@@ -143,13 +144,11 @@ public final class CheckCommand extends ProbeCommand {
     ClusterCheck check = new ClusterCheck(localOnly(), stop);
     try (Deadline deadline =
             Deadline.start(format.get(), stop::countDown, () -> knownSoFar(check));
-        ResultPage page = output == null ? null : ResultPage.create(output)) {
+        ResultOutput<CheckReport> file = output.open()) {
       CheckReport report = sidecar != null ? ask(sidecar) : check(check);
       deadline.answer(ExitStatus.of(report.status()));
       format.get().print(report, display.style(), System.out);
-      if (page != null) {
-        page.write(report);
-      }
+      file.write(report);
       if (System.out.checkError()) {
         throw new ProbeException("standard output is closed or full");
       }

@@ -1,12 +1,15 @@
 package io.etcdprobe.cli.disk;
 
 import io.etcdprobe.cli.common.OutputFile;
+import io.etcdprobe.cli.common.ResultOutput;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.export.hdr.HistogramLog;
 import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.report.DiskChapter;
+import io.etcdprobe.fsync.ProbeException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -14,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -22,11 +26,9 @@ import picocli.CommandLine.Option;
  */
 final class DiskFiles implements AutoCloseable {
 
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "FILE",
-      description = "also save the result as JSON in a new file")
-  private @Nullable Path output;
+  @Mixin
+  private final ResultOutput<DiskReport> output =
+      new ResultOutput<>(DocumentType.DISK, DiskChapter::new);
 
   @Option(
       names = "--hdr",
@@ -34,7 +36,6 @@ final class DiskFiles implements AutoCloseable {
       description = "also save an HdrHistogram log in a new file")
   private @Nullable Path hdr;
 
-  private @Nullable OutputFile json;
   private @Nullable OutputFile log;
   private @Nullable HistogramLog histograms;
 
@@ -45,7 +46,7 @@ final class DiskFiles implements AutoCloseable {
    */
   void create() throws UsageException, IOException {
     try {
-      json = output == null ? null : OutputFile.create("--output", output);
+      output.open();
       log = hdr == null ? null : OutputFile.create("--hdr", hdr);
     } catch (UsageException refused) {
       close();
@@ -80,9 +81,9 @@ final class DiskFiles implements AutoCloseable {
   List<String> end(DiskReport report) {
     List<String> lost = new ArrayList<>();
     try {
-      write(report);
-    } catch (IOException failed) {
-      lost.add("--output: cannot write " + output + ": " + failed.getMessage());
+      output.write(report);
+    } catch (ProbeException failed) {
+      lost.add(String.valueOf(failed.getMessage()));
     }
     try {
       closeLog();
@@ -92,24 +93,13 @@ final class DiskFiles implements AutoCloseable {
     return lost;
   }
 
-  private void write(DiskReport report) throws IOException {
-    try {
-      if (json != null) {
-        DocumentType.DISK.write(report, json.stream());
-        json.keep();
-      }
-    } finally {
-      closeJson();
-    }
-  }
-
   /** Closes the files that are still open and deletes any that contain no result. */
   @Override
   public void close() throws IOException {
     try {
       closeLog();
     } finally {
-      closeJson();
+      output.close();
     }
   }
 
@@ -126,14 +116,6 @@ final class DiskFiles implements AutoCloseable {
       if (file != null) {
         file.close();
       }
-    }
-  }
-
-  private void closeJson() throws IOException {
-    OutputFile file = json;
-    json = null;
-    if (file != null) {
-      file.close();
     }
   }
 }

@@ -4,13 +4,14 @@ import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FormatOption;
-import io.etcdprobe.cli.common.OutputFile;
 import io.etcdprobe.cli.common.ProbeCommand;
+import io.etcdprobe.cli.common.ResultOutput;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.settings.TimingOptions;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.report.ExplainChapter;
 import io.etcdprobe.export.text.explain.IncidentSummary;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.posix.Terminal;
@@ -101,11 +102,9 @@ public final class ExplainCommand extends ProbeCommand {
 
   @Mixin private final FormatOption format = FormatOption.all();
 
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "FILE",
-      description = "also save the result as JSON in a new file")
-  private @Nullable Path output;
+  @Mixin
+  private final ResultOutput<Explanation> output =
+      new ResultOutput<>(DocumentType.EXPLAIN, ExplainChapter::new);
 
   @Mixin private final Display display = new Display();
 
@@ -117,12 +116,9 @@ public final class ExplainCommand extends ProbeCommand {
     }
     ZoneId ofZone = zone();
     HistoryReader.Given given = given(ofZone, Instant.now());
-    try (OutputFile file = output == null ? null : OutputFile.create("--output", output)) {
+    try (ResultOutput<Explanation> file = output.open()) {
       Explanation explanation = explain(given);
-      if (file != null) {
-        DocumentType.EXPLAIN.write(explanation, file.stream());
-        file.keep();
-      }
+      file.write(explanation);
       format.get().print(explanation, display.style(), ofZone, System.out);
       if (System.out.checkError() && !outputIsPipe()) {
         throw new ProbeException(

@@ -6,9 +6,9 @@ import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.Format;
 import io.etcdprobe.cli.common.FormatOption;
-import io.etcdprobe.cli.common.OutputFile;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.ResultFile;
+import io.etcdprobe.cli.common.ResultOutput;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
@@ -21,6 +21,7 @@ import io.etcdprobe.core.preflight.PathTimingAdvice.DiskNeed;
 import io.etcdprobe.core.preflight.Preflight;
 import io.etcdprobe.core.preflight.PreflightReport;
 import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.report.PreflightChapter;
 import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.preflight.Mesh;
 import io.etcdprobe.watch.preflight.PreflightMember;
@@ -35,7 +36,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -143,11 +143,9 @@ final class PreflightRun extends ProbeCommand {
   @Mixin
   private final FormatOption format = new FormatOption(Format.text, Format.json, Format.nagios);
 
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "FILE",
-      description = "also save the result as JSON in a new file")
-  private @Nullable Path output;
+  @Mixin
+  private final ResultOutput<PreflightReport> output =
+      new ResultOutput<>(DocumentType.PREFLIGHT, PreflightChapter::new);
 
   @Mixin private final Display display = new Display();
 
@@ -170,7 +168,7 @@ final class PreflightRun extends ProbeCommand {
     Mesh.Options options = options(members, preflight.timing());
     Mesh mesh = new Mesh(options, System::nanoTime, Clock.systemUTC());
     Instant start = Instant.now();
-    try (OutputFile file = output == null ? null : OutputFile.create("--output", output);
+    try (ResultOutput<PreflightReport> file = output.open();
         PreflightOutput output =
             new PreflightOutput(format.get(), display.style(), preflight, options.pairs())) {
       StopSignals.handle(
@@ -183,10 +181,7 @@ final class PreflightRun extends ProbeCommand {
       List<PairReport> pairs = output.pairs();
       PreflightReport report =
           preflight.report(Version.number(), start, names, pairs, options.pairs(), needs);
-      if (file != null) {
-        DocumentType.PREFLIGHT.write(report, file.stream());
-        file.keep();
-      }
+      file.write(report);
       output.print(report);
       return ExitStatus.of(report.status());
     }

@@ -46,7 +46,7 @@ class CheckIT {
 
   @Concurrent
   @ParameterizedTest
-  @CsvSource({"a.html,<h3", "a.md,| Quorum |", "a.json,etcd-probe/check/v1"})
+  @CsvSource({"a.html,<h3", "a.json,etcd-probe/check/v1"})
   void choosesOutputFormatFromTheFileExtension(String name, String expected) throws Exception {
     EtcdBuild.onPath().require();
     Path file = scratch.resolve(name);

@@ -63,9 +63,8 @@ class CompareTest {
 
     Result result = compare(disk.toString(), again.toString());
 
-    assertThat(result.text())
-        .contains("interval overlaps that of again.json");
- assertThat(result.status()).isZero();
+    assertThat(result.text()).contains("interval overlaps that of again.json");
+    assertThat(result.status()).isZero();
   }
 
   @Test
@@ -136,6 +135,28 @@ class CompareTest {
     MAPPER.writeValue(file.toFile(), other);
 
     assertThat(compare(disk.toString(), file.toString()).text()).contains(note);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '\0',
+      value = {
+        "|it is empty",
+        "fdatasync: 1ms|it is not JSON",
+        "[1, 2]|it does not contain a JSON object",
+        "{\"schema\": \"etcd-probe/disk/v1\", \"tool\": {\"na|it is truncated",
+        "{\"fio version\": \"fio-3.36\"}|it is not a result of etcd-probe disk",
+        "{\"schema\": \"etcd-probe/disk/v2\"}|a newer etcd-probe wrote it (etcd-probe/disk/v2, but",
+        "{\"schema\": \"etcd-probe/disk/v1\"}|tool is missing"
+      })
+  void reportsInvalidFileInOneLine(String content, String line) throws Exception {
+    Path file = Files.writeString(results.resolve("invalid.json"), content == null ? "" : content);
+
+    Result result = compare(disk.toString(), file.toString());
+
+    assertThat(result.errLines()).singleElement().asString().contains(file + ": " + line);
+    assertThat(result.status()).isEqualTo(3);
   }
 
   @Test

@@ -24,6 +24,7 @@ import io.etcdprobe.export.Reports;
 import io.etcdprobe.export.WatchReports;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultObject;
+import io.etcdprobe.export.report.CheckChapter;
 import io.etcdprobe.export.report.Report;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.disk.DiskAdvice;
@@ -78,15 +79,13 @@ class CheckTextTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("results")
-  void roundTripsThroughJsonAndRendersAsHtmlAndMarkdown(String name, CheckReport report)
-      throws Exception {
+  void roundTripsThroughJsonAndRendersAsHtml(String name, CheckReport report) throws Exception {
     ResultObject saved =
         ResultObject.parse(DocumentType.CHECK.line(report).getBytes(StandardCharsets.UTF_8));
 
     assertThat(render(DocumentType.CHECK.read(saved), SCREEN)).isEqualTo(render(report, SCREEN));
-    Report page = new Report().add(name + ".json", saved);
+    Report page = new Report(new CheckChapter(report));
     assertThat(page.html()).contains(report.status().name() + ":", "CPU");
-    assertThat(page.markdown().lines().findFirst().orElseThrow()).contains(report.status().name());
   }
 
   @ParameterizedTest

@@ -1,0 +1,88 @@
+package io.etcdprobe.cli.common;
+
+import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.report.Chapter;
+import io.etcdprobe.export.report.Report;
+import io.etcdprobe.fsync.ProbeException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The {@code --output} option, which saves a command's result as an HTML page or as JSON. Without
+ * the option, the methods do nothing.
+ *
+ * @param <R> the type of the result
+ */
+public final class ResultOutput<R extends Record> implements AutoCloseable {
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = "also save the result in a new .html or .json file")
+  private @Nullable Path path;
+
+  private final DocumentType<R> type;
+  private final Function<R, Chapter> chapter;
+  private @Nullable OutputFile file;
+  private boolean html;
+
+  /** Creates the option for a result with the given JSON type and HTML content. */
+  public ResultOutput(DocumentType<R> type, Function<R, Chapter> chapter) {
+    this.type = type;
+    this.chapter = chapter;
+  }
+
+  /**
+   * Creates the file before the command runs, so that an invalid name fails immediately. A name
+   * without an extension gets JSON.
+   *
+   * @throws UsageException if the extension is unknown, or the file exists or cannot be created
+   */
+  public ResultOutput<R> open() throws UsageException {
+    if (path != null) {
+      String name = String.valueOf(path.getFileName()).toLowerCase(Locale.ROOT);
+      html = name.endsWith(".html") || name.endsWith(".htm");
+      if (!html && !name.endsWith(".json") && name.contains(".")) {
+        throw new UsageException(
+            "--output " + path + " names no format. Use a file name that ends in .html or .json");
+      }
+      file = OutputFile.create("--output", path);
+    }
+    return this;
+  }
+
+  /** Writes the result and closes the file. */
+  public void write(R result) throws ProbeException {
+    OutputFile opened = file;
+    if (opened == null) {
+      return;
+    }
+    try (this) {
+      if (html) {
+        opened.stream()
+            .write(new Report(chapter.apply(result)).html().getBytes(StandardCharsets.UTF_8));
+      } else {
+        type.write(result, opened.stream());
+      }
+      opened.keep();
+    } catch (IOException failed) {
+      throw new ProbeException(
+          "--output: cannot write " + path + ": " + failed.getMessage(), failed);
+    }
+  }
+
+  /** Closes the file, and removes it if it has no result. */
+  @Override
+  public void close() throws IOException {
+    OutputFile opened = file;
+    file = null;
+    if (opened != null) {
+      opened.close();
+    }
+  }
+}
