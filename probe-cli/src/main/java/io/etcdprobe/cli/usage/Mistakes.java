@@ -51,6 +51,8 @@ public final class Mistakes {
           "To save a result, run: etcd-probe check --output FILE",
           "watch -o",
           "To save a result, run: etcd-probe check --output FILE",
+          "disk --endpoints",
+          "disk tests a directory. For a running cluster, run: etcd-probe check",
           "top --cluster",
           "List all members in --endpoints instead.",
           "sidecar --insecure-skip-tls-verify",
