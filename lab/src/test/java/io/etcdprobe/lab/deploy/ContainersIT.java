@@ -71,7 +71,7 @@ class ContainersIT {
         "--isolation=chroot",
         "--pull=never",
         "--layers",
-        "--file=docker/Dockerfile",
+        "--file=../examples/docker/Dockerfile",
         "--target=" + stage,
         "--tag=" + image,
         "..");

@@ -38,7 +38,7 @@ class DefaultScrapeIT {
       etcd --name=m1 --data-dir="$directory/m1" >"$directory/etcd.log" 2>&1 &
       "$probe" sidecar &
       for prometheus; do
-        "$prometheus" --config.file=prometheus/prometheus.yml --log.level=warn \\
+        "$prometheus" --config.file=../examples/prometheus/prometheus.yml --log.level=warn \\
           --storage.tsdb.path="$directory/$port" --web.listen-address="127.0.0.1:$port" &
         port=$((port + 1))
       done
