@@ -58,7 +58,8 @@ class MetricsRoundTripTest {
     return Arbitraries.maps(
             Arbitraries.strings()
                 .all()
-                .excludeChars('\ud800')
+                // The page replaces backticks on purpose.
+                .excludeChars('\ud800', '`')
                 .ofMaxLength(20)
                 .filter(this::encodes),
             values())
