@@ -1,5 +1,5 @@
 @import io.etcdprobe.core.common.latency.LatencyText
-@import io.etcdprobe.core.finding.WatchStatus
+@import io.etcdprobe.core.common.limit.Status
 @import io.etcdprobe.export.html.StatusStyle
 @import io.etcdprobe.export.html.Verdict
 
@@ -15,7 +15,7 @@
   </h2>
   @if(lead != null)
     @template.watch.steps(lead)
-  @elseif(verdict.report().status() == WatchStatus.UNKNOWN)
+  @elseif(verdict.report().status() == Status.UNKNOWN)
     <p><bdi>${verdict.firstError()}</bdi></p>
     <dl class="steps">
       <dt>Next</dt>

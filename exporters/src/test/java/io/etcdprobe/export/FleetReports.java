@@ -1,5 +1,6 @@
 package io.etcdprobe.export;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
@@ -7,7 +8,6 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import java.time.Instant;
@@ -78,7 +78,7 @@ public final class FleetReports {
     }
     return new WatchReport(
         NOW,
-        stalls ? WatchStatus.CRITICAL : WatchStatus.OK,
+        stalls ? Status.CRITICAL : Status.OK,
         new WatchReport.Cluster("id" + cluster, 2, "m1", 3, 0, 2, 0),
         members,
         List.of(),

@@ -3,6 +3,7 @@ package io.etcdprobe.export;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability;
 import io.etcdprobe.core.canstop.ServingState;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
@@ -15,7 +16,6 @@ import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -165,7 +165,7 @@ public final class WatchReports {
     }
     return new WatchReport(
             NOW,
-            WatchStatus.CRITICAL,
+            Status.CRITICAL,
             new WatchReport.Cluster(
                 "\u001b]0;",
                 Long.MAX_VALUE,
@@ -358,7 +358,7 @@ public final class WatchReports {
       List<Finding> findings) {
     return new WatchReport(
         time,
-        WatchStatus.of(findings),
+        Finding.worst(findings),
         new WatchReport.Cluster("cdf818194e3a8c32", 7, leader, 3, 0, 2, leaderChanges),
         members,
         List.of(),

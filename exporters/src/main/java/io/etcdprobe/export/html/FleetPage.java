@@ -1,8 +1,8 @@
 package io.etcdprobe.export.html;
 
 import io.etcdprobe.core.attribution.host.UsageText;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.core.watch.history.ClusterHistory;
@@ -30,8 +30,8 @@ public record FleetPage(
   public static final String CONTENT_SECURITY_POLICY = STYLE.livePolicy();
 
   /** The statuses, in the order in which the page shows their counts. */
-  public static final List<WatchStatus> STATUSES =
-      List.of(WatchStatus.CRITICAL, WatchStatus.WARNING, WatchStatus.UNKNOWN, WatchStatus.OK);
+  public static final List<Status> STATUSES =
+      List.of(Status.CRITICAL, Status.WARNING, Status.UNKNOWN, Status.OK);
 
   public FleetPage {
     search = search.strip();
@@ -62,7 +62,7 @@ public record FleetPage(
       return "No clusters are configured";
     }
     ClusterState first = report.clusters().getFirst();
-    return report.status() == WatchStatus.OK && count > 1
+    return report.status() == Status.OK && count > 1
         ? (count == 2 ? "Both" : "All " + count) + " clusters are healthy"
         : first.name() + ", " + new ClusterRow(first).headline();
   }

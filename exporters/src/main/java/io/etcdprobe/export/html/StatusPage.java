@@ -1,7 +1,7 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Headline;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
@@ -55,7 +55,7 @@ public record StatusPage(
 
   /** Returns the style of the cluster's status. */
   public StatusStyle look() {
-    return StatusStyle.of(report == null ? WatchStatus.UNKNOWN : report.watch().status());
+    return StatusStyle.of(report == null ? Status.UNKNOWN : report.watch().status());
   }
 
   /** Returns the local member's name, or an empty string if it is unknown. */

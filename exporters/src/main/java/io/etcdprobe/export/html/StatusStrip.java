@@ -1,6 +1,6 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.common.limit.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param minutes the worst status of each minute, oldest first. An entry is empty if there was no
  *     report in that minute.
  */
-public record StatusStrip(List<Optional<WatchStatus>> minutes) {
+public record StatusStrip(List<Optional<Status>> minutes) {
 
   /** A sequence of consecutive minutes with the same status. */
   public record Run(StatusStyle look, int from, int length) {}
@@ -25,7 +25,7 @@ public record StatusStrip(List<Optional<WatchStatus>> minutes) {
     List<Run> runs = new ArrayList<>();
     int from = 0;
     for (int i = 1; i <= minutes.size(); i++) {
-      Optional<WatchStatus> status = minutes.get(from);
+      Optional<Status> status = minutes.get(from);
       if (i == minutes.size() || !minutes.get(i).equals(status)) {
         if (status.isPresent()) {
           runs.add(new Run(StatusStyle.of(status.get()), from, i - from));

@@ -2,7 +2,6 @@ package io.etcdprobe.export.html;
 
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.finding.WatchStatus;
 
 /**
  * Defines the color, symbol and word for each status. A status is never indicated by color alone.
@@ -24,16 +23,6 @@ public enum StatusStyle {
     this.sign = sign;
     this.word = word;
     this.color = color;
-  }
-
-  /** Returns the style of a cluster's status. */
-  public static StatusStyle of(WatchStatus status) {
-    return switch (status) {
-      case OK -> GOOD;
-      case WARNING -> WARNING;
-      case CRITICAL -> CRITICAL;
-      case UNKNOWN -> UNKNOWN;
-    };
   }
 
   /** Returns the style that corresponds to the given status. */

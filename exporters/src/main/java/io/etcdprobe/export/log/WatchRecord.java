@@ -1,9 +1,9 @@
 package io.etcdprobe.export.log;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.json.DocumentType;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -138,7 +138,7 @@ public final class WatchRecord implements AutoCloseable {
       return true;
     }
     Duration since = Duration.between(last.time(), report.time());
-    return since.compareTo(report.status() == WatchStatus.OK ? QUIET : TROUBLED) >= 0
+    return since.compareTo(report.status() == Status.OK ? QUIET : TROUBLED) >= 0
         || since.isNegative();
   }
 

@@ -1,10 +1,10 @@
 package io.etcdprobe.export.monitor;
 
 import io.etcdprobe.core.check.CheckReport;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.preflight.PreflightReport;
 import java.util.List;
 
@@ -17,8 +17,7 @@ import java.util.List;
  * @param text the full description, including the reasons and the recommended action
  * @param figures the performance data to graph, in a stable order
  */
-public record CheckResult(
-    WatchStatus status, String brief, String text, List<PerformanceData> figures) {
+public record CheckResult(Status status, String brief, String text, List<PerformanceData> figures) {
 
   /** Copies the performance data and omits entries with unknown values. */
   public CheckResult {
@@ -27,7 +26,7 @@ public record CheckResult(
 
   /** Returns an UNKNOWN result for use when no report is available. */
   public static CheckResult unknown(String reason) {
-    return new CheckResult(WatchStatus.UNKNOWN, reason, reason, List.of());
+    return new CheckResult(Status.UNKNOWN, reason, reason, List.of());
   }
 
   /** Converts a report of the {@code check} command. */

@@ -4,7 +4,6 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.Verdict;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.text.disk.DiskAdvice;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +20,7 @@ final class DiskCheck {
   static CheckResult of(DiskReport report) {
     Verdict verdict = report.verdict();
     return new CheckResult(
-        WatchStatus.of(verdict.status()),
+        verdict.status(),
         verdict.summary(),
         verdict.summary()
             + (verdict.status() == Status.OK ? "" : ". Next: " + DiskAdvice.next(report)),

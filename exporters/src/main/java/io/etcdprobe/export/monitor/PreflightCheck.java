@@ -1,6 +1,5 @@
 package io.etcdprobe.export.monitor;
 
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.preflight.DatagramResult;
 import io.etcdprobe.core.preflight.PathResult;
 import io.etcdprobe.core.preflight.PreflightReport;
@@ -28,7 +27,7 @@ final class PreflightCheck {
             .orElse("");
     String next = PreflightSummary.next(report);
     return new CheckResult(
-        WatchStatus.of(report.status()),
+        report.status(),
         brief,
         brief + detail + (next.isEmpty() ? "" : ". Next: " + next),
         List.of(

@@ -1,11 +1,11 @@
 package io.etcdprobe.export.monitor;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.text.Quantity;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +28,7 @@ record WatchCheck(WatchReport report) {
     Headline headline = Headline.of(report);
     Finding lead = headline.finding().orElse(null);
     if (lead == null) {
-      String text = report.status() == WatchStatus.UNKNOWN ? unknown() : healthy(headline);
+      String text = report.status() == Status.UNKNOWN ? unknown() : healthy(headline);
       return new CheckResult(report.status(), text, text, performanceData());
     }
     String brief = headline.title() + " - " + lead.text();

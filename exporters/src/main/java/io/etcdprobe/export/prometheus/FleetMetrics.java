@@ -1,7 +1,7 @@
 package io.etcdprobe.export.prometheus;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.core.watch.sidecar.SelfReading;
@@ -56,7 +56,7 @@ public final class FleetMetrics {
       new WatchSeries(families, report).putBriefly();
       return;
     }
-    for (WatchStatus status : WatchStatus.values()) {
+    for (Status status : Status.values()) {
       families.putFlag(MetricCatalog.STATUS, status == cluster.status(), status.key());
     }
   }

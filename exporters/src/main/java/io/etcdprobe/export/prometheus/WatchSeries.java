@@ -3,6 +3,7 @@ package io.etcdprobe.export.prometheus;
 import io.etcdprobe.core.canstop.StopJudge;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopVerdict;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Contributor;
@@ -14,7 +15,6 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchReport.Cluster;
-import io.etcdprobe.core.finding.WatchStatus;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -237,7 +237,7 @@ final class WatchSeries {
   private void cluster(int maxCount) {
     Cluster cluster = report.cluster();
     families.put(MetricCatalog.LAST_REPORT, report.time().toEpochMilli() / 1e3);
-    for (WatchStatus status : WatchStatus.values()) {
+    for (Status status : Status.values()) {
       families.putFlag(MetricCatalog.STATUS, status == report.status(), status.key());
     }
     families.put(MetricCatalog.CLUSTER_TERM, known(cluster.term()));

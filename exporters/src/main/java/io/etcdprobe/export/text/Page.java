@@ -1,6 +1,6 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.common.limit.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public record Page(Appendable out, Style style) {
   }
 
   /** Writes the first line of a result: the status word, then the subject and the reason. */
-  public void verdict(WatchStatus status, String reason) {
+  public void verdict(Status status, String reason) {
     String word = status.name();
     beside(style.status(status, word), word.length(), 2, reason);
   }

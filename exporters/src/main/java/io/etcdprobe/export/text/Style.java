@@ -2,7 +2,6 @@ package io.etcdprobe.export.text;
 
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.finding.WatchStatus;
 
 /**
  * The colors, character set and width of text output.
@@ -44,10 +43,6 @@ public record Style(boolean colour, boolean unicode, int width, boolean verbose)
   }
 
   public String status(Status status, String text) {
-    return status(WatchStatus.of(status), text);
-  }
-
-  public String status(WatchStatus status, String text) {
     return paint(
         switch (status) {
           case OK -> "32";

@@ -3,10 +3,10 @@ package io.etcdprobe.lab.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.SelfReading;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
@@ -200,7 +200,7 @@ class AlertsOnTracesIT {
         RecordBuilder.from(Objects.requireNonNull(reports.floorEntry(inTrace)).getValue())
             .with("time", Instant.ofEpochSecond(second));
     if (second >= FIXED_SECONDS) {
-      report = report.with("findings", List.of()).with("status", WatchStatus.OK);
+      report = report.with("findings", List.of()).with("status", Status.OK);
     }
     return report.build();
   }

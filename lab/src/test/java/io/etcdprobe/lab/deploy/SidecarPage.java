@@ -6,6 +6,7 @@ import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability;
 import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
@@ -19,7 +20,6 @@ import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.sidecar.HostReading;
@@ -107,7 +107,7 @@ final class SidecarPage implements AutoCloseable {
     WatchReport watch =
         new WatchReport(
             Instant.now(),
-            WatchStatus.CRITICAL,
+            Status.CRITICAL,
             new WatchReport.Cluster(
                 null,
                 Map.of(),

@@ -9,12 +9,12 @@ import io.etcdprobe.cli.watch.LiveCluster;
 import io.etcdprobe.cli.watch.LocalMachine;
 import io.etcdprobe.core.check.ClusterChecklist;
 import io.etcdprobe.core.check.MachineReading;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.HostReading;
@@ -143,7 +143,7 @@ final class ClusterCheck {
    * that as a problem only after a few seconds.
    */
   static void requireComplete(WatchReport report) throws ProbeException {
-    if (report.status() != WatchStatus.OK) {
+    if (report.status() != Status.OK) {
       return;
     }
     for (MemberReport member : report.members()) {
@@ -172,7 +172,7 @@ final class ClusterCheck {
    */
   static void requireWritten(WatchReport report, boolean written) throws ProbeException {
     if (written
-        && report.status() == WatchStatus.OK
+        && report.status() == Status.OK
         && report.members().stream()
             .noneMatch(member ->
                 member.latency().containsKey("put") || member.errors().containsKey("put"))) {

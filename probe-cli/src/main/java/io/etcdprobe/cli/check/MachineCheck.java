@@ -9,10 +9,10 @@ import io.etcdprobe.core.check.MachineChecklist;
 import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.export.text.disk.DiskAdvice;
 import io.etcdprobe.fsync.ProbeException;
@@ -81,7 +81,7 @@ final class MachineCheck {
     List<CheckReport.Item> items = new ArrayList<>();
     items.add(
         new CheckReport.Item(
-            Topic.QUORUM, WatchStatus.CRITICAL, "this node's member is down, and " + others));
+            Topic.QUORUM, Status.CRITICAL, "this node's member is down, and " + others));
     Path directory = etcd.usableWalDirectory();
     if (directory != null) {
       items.add(volume(directory));
@@ -89,7 +89,7 @@ final class MachineCheck {
     return new CheckReport(
         tool,
         now,
-        WatchStatus.CRITICAL,
+        Status.CRITICAL,
         "etcd is not running on this node",
         etcd.summary(),
         items,
@@ -108,17 +108,17 @@ final class MachineCheck {
       HostReading.Volume volume = new HostStateReader(directory).read().volume();
       Long usable = volume.usableBytes();
       if (usable == null) {
-        return new CheckReport.Item(Topic.FILESYSTEM, WatchStatus.UNKNOWN, "it reports no size");
+        return new CheckReport.Item(Topic.FILESYSTEM, Status.UNKNOWN, "it reports no size");
       }
       String text =
           volume.readOnly() ? "mounted read-only" : ValueText.bytes((double) usable) + " free";
       return new CheckReport.Item(
           Topic.FILESYSTEM,
-          usable < TargetInspector.MIN_VOLUME_BYTES ? WatchStatus.WARNING : WatchStatus.OK,
+          usable < TargetInspector.MIN_VOLUME_BYTES ? Status.WARNING : Status.OK,
           text);
     } catch (IOException unreadable) {
       return new CheckReport.Item(
-          Topic.FILESYSTEM, WatchStatus.UNKNOWN, "cannot be read: " + unreadable.getMessage());
+          Topic.FILESYSTEM, Status.UNKNOWN, "cannot be read: " + unreadable.getMessage());
     }
   }
 }

@@ -2,7 +2,6 @@ package io.etcdprobe.cli.common;
 
 import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.finding.WatchStatus;
 
 /** Exit statuses of the process. */
 public final class ExitStatus {
@@ -21,10 +20,6 @@ public final class ExitStatus {
   private ExitStatus() {}
 
   public static int of(Status status) {
-    return of(WatchStatus.of(status));
-  }
-
-  public static int of(WatchStatus status) {
     return switch (status) {
       case OK -> OK;
       case WARNING -> WARNING;

@@ -17,12 +17,12 @@ import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.settings.DefaultDirectory;
 import io.etcdprobe.cli.settings.TimingOptions;
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionLaw;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.Burst;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.fsync.disk.DiskOptions;
 import io.etcdprobe.fsync.disk.DiskRun;
@@ -220,7 +220,7 @@ public final class DiskCommand extends ProbeCommand {
         return Deadline.nothing("the disk is hung or the machine is busy");
       }
       String text = "a write has hung for " + LatencyText.of(hangs) + " in " + options.directory();
-      return new CheckResult(WatchStatus.CRITICAL, text, text, List.of());
+      return new CheckResult(Status.CRITICAL, text, text, List.of());
     }
 
     @Nullable String removeFiles() {

@@ -4,8 +4,8 @@ import io.etcdprobe.cli.settings.LocalEtcd;
 import io.etcdprobe.cli.settings.LocalMembers;
 import io.etcdprobe.cli.settings.LocalSettings;
 import io.etcdprobe.cli.settings.Settings;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import java.net.URI;
 import java.time.Duration;
@@ -73,7 +73,7 @@ final class FollowedMember {
    * member's cluster is kept, so that such a server cannot hide an outage either.
    */
   WatchReport credible(WatchReport report) {
-    return portTaken && !(found() && report.status() == WatchStatus.CRITICAL)
+    return portTaken && !(found() && report.status() == Status.CRITICAL)
         ? WatchReport.unknown(report.time())
         : report;
   }

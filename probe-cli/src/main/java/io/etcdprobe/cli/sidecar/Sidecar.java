@@ -12,10 +12,10 @@ import io.etcdprobe.cli.settings.Secrets;
 import io.etcdprobe.cli.settings.Setting;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.SidecarOptions;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
@@ -235,8 +235,8 @@ public final class Sidecar implements AutoCloseable {
     WatchReport watched =
         followed.credible(host.machine().complete(judged, cluster.localMember(judged)));
     if (!settled
-        && (watched.status() == WatchStatus.OK
-            || (watched.status() == WatchStatus.UNKNOWN && latest != null))) {
+        && (watched.status() == Status.OK
+            || (watched.status() == Status.UNKNOWN && latest != null))) {
       // Discard this report, because some members have not been polled yet. The report could
       // wrongly say that the cluster is healthy. After a reload, it could also wrongly say that a
       // known problem has ended.

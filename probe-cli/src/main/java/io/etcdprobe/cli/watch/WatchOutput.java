@@ -4,8 +4,8 @@ import io.etcdprobe.cli.common.Format;
 import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.screen.LiveScreen;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.export.log.WatchRecord;
 import io.etcdprobe.export.text.Style;
@@ -80,7 +80,7 @@ final class WatchOutput implements AutoCloseable {
    */
   void showEarly(WatchReport report, @Nullable Evaluation evaluation)
       throws IOException, ProbeException {
-    if (format != Format.text || before != null || report.status() != WatchStatus.OK) {
+    if (format != Format.text || before != null || report.status() != Status.OK) {
       show(report, evaluation);
       return;
     }

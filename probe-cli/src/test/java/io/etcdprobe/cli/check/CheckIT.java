@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
@@ -80,7 +79,8 @@ class CheckIT {
     assertThat(result.text())
         .contains(
             "No etcd found", "/var/lib", " Disk ", " File system ", " CPU ", " Clock ", "Next");
-    assertThat(result.out()).startsWith(WatchStatus.values()[result.status()] + "  ");
+    assertThat(result.out())
+        .startsWith(List.of("OK", "WARNING", "CRITICAL", "UNKNOWN").get(result.status()) + "  ");
     assertThat(result.out().lines()).hasSizeLessThan(24);
     assertThat(result.err()).isEmpty();
     assertThat(varLib).isEmptyDirectory();

@@ -3,10 +3,10 @@ package io.etcdprobe.cli.check;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.UnwatchedMember.Kind;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class ClusterCheckTest {
   @Test
   void givesNoOkVerdictUntilANewVotingMemberHasStarted() {
     assertThatThrownBy(
-            () -> ClusterCheck.requireComplete(report(WatchStatus.OK, Kind.NEVER_STARTED, false)))
+            () -> ClusterCheck.requireComplete(report(Status.OK, Kind.NEVER_STARTED, false)))
         .hasMessage(
             "no verdict, because m4 was added and has not started yet. Use a longer --duration");
   }
@@ -27,21 +27,21 @@ class ClusterCheckTest {
   @ParameterizedTest
   @CsvSource({"OK, NEVER_STARTED, true", "OK, NOT_GIVEN, false", "WARNING, NEVER_STARTED, false"})
   void givesVerdictIfUnwatchedMemberIsALearnerOrNotRequestedOrStatusIsWarning(
-      WatchStatus status, Kind kind, boolean learner) {
+      Status status, Kind kind, boolean learner) {
     assertThatCode(() -> ClusterCheck.requireComplete(report(status, kind, learner)))
         .doesNotThrowAnyException();
   }
 
   @Test
   void refusesToReportOkBeforeATestWriteHasFinished() {
-    WatchReport unwritten = report(WatchStatus.OK, Kind.NOT_GIVEN, false);
+    WatchReport unwritten = report(Status.OK, Kind.NOT_GIVEN, false);
 
     assertThatThrownBy(() -> ClusterCheck.requireWritten(unwritten, true))
         .hasMessageContaining("no test write has finished yet");
     assertThatCode(() -> ClusterCheck.requireWritten(unwritten, false)).doesNotThrowAnyException();
   }
 
-  private static WatchReport report(WatchStatus status, Kind kind, boolean learner) {
+  private static WatchReport report(Status status, Kind kind, boolean learner) {
     return new WatchReport(
         Instant.EPOCH,
         status,

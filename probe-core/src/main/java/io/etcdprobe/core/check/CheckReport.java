@@ -2,9 +2,9 @@ package io.etcdprobe.core.check;
 
 import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record CheckReport(
     Tool tool,
     Instant time,
-    WatchStatus status,
+    Status status,
     String headline,
     String subject,
     List<Item> items,
@@ -49,5 +49,5 @@ public record CheckReport(
    *     not confirmed
    * @param text the measurements or the problems, worst first
    */
-  public record Item(Topic topic, WatchStatus status, String text) {}
+  public record Item(Topic topic, Status status, String text) {}
 }

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.check;
 
-import static io.etcdprobe.core.finding.WatchStatus.OK;
-import static io.etcdprobe.core.finding.WatchStatus.UNKNOWN;
+import static io.etcdprobe.core.common.limit.Status.OK;
+import static io.etcdprobe.core.common.limit.Status.UNKNOWN;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability;
@@ -9,6 +9,7 @@ import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -20,7 +21,6 @@ import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.member.ApiServer;
 import java.time.Duration;
@@ -198,7 +198,7 @@ public record ClusterChecklist(
     List<Finding> problems =
         all.stream().filter(found -> found.severity() != Severity.INFO).toList();
     if (!problems.isEmpty()) {
-      return new Item(topic, WatchStatus.of(problems), texts(problems));
+      return new Item(topic, Finding.worst(problems), texts(problems));
     }
     List<Finding> suspected = about(topic, unconfirmed);
     if (!suspected.isEmpty()) {
@@ -252,7 +252,7 @@ public record ClusterChecklist(
     return new Item(
         Topic.QUORUM,
         silent > 0 && watch.status() != OK
-            ? WatchStatus.WARNING
+            ? Status.WARNING
             : leader.isEmpty() || silent > 0 ? UNKNOWN : OK,
         text + unwatched + silentMembers());
   }

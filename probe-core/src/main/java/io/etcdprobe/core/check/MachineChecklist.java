@@ -1,9 +1,9 @@
 package io.etcdprobe.core.check;
 
-import static io.etcdprobe.core.finding.WatchStatus.CRITICAL;
-import static io.etcdprobe.core.finding.WatchStatus.OK;
-import static io.etcdprobe.core.finding.WatchStatus.UNKNOWN;
-import static io.etcdprobe.core.finding.WatchStatus.WARNING;
+import static io.etcdprobe.core.common.limit.Status.CRITICAL;
+import static io.etcdprobe.core.common.limit.Status.OK;
+import static io.etcdprobe.core.common.limit.Status.UNKNOWN;
+import static io.etcdprobe.core.common.limit.Status.WARNING;
 
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.common.latency.Phase;
@@ -14,7 +14,6 @@ import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetWarning;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.Thresholds;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +76,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
         disk);
   }
 
-  private static Optional<Row> first(List<Row> rows, WatchStatus status) {
+  private static Optional<Row> first(List<Row> rows, Status status) {
     return rows.stream().filter(row -> row.item().status() == status).findFirst();
   }
 
@@ -89,7 +88,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
             .filter(reason -> reason.status().compareTo(Status.WARNING) >= 0)
             .findFirst();
     if (problem.isPresent()) {
-      WatchStatus status = WatchStatus.of(problem.get().status());
+      Status status = problem.get().status();
       String headline =
           switch (problem.get().bound()) {
             case IO_ERROR -> "The disk returns errors";
@@ -163,7 +162,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
         cpus
             + (cpus == 1 ? " CPU, " : " CPUs, ")
             + (steal == null ? "steal is not visible" : ValueText.percent(steal) + " steal");
-    WatchStatus status = steal == null ? UNKNOWN : steal >= Thresholds.STEAL_RATIO ? WARNING : OK;
+    Status status = steal == null ? UNKNOWN : steal >= Thresholds.STEAL_RATIO ? WARNING : OK;
     return new Row(
         new Item(Topic.CPU, status, text),
         "The hypervisor takes CPU time from this machine",

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.etcdprobe.core.common.json.MaybeUnknown;
+import io.etcdprobe.core.common.limit.Status;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -107,5 +108,10 @@ public record Finding(
   public Finding withLatestStall(@Nullable StallPeriod stall) {
     return new Finding(
         member, cause, severity, since, text, impact, evidence, advice, stall, contributors);
+  }
+
+  /** Returns the status of the worst finding, or {@link Status#OK} if none needs action. */
+  public static Status worst(List<Finding> findings) {
+    return findings.stream().map(each -> each.severity.status()).reduce(Status.OK, Status::worse);
   }
 }

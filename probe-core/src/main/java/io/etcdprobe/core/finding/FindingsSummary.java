@@ -1,5 +1,6 @@
 package io.etcdprobe.core.finding;
 
+import io.etcdprobe.core.common.limit.Status;
 import java.time.Instant;
 import java.util.List;
 
@@ -10,7 +11,7 @@ import java.util.List;
  * @param status the worst severity
  * @param findings the findings, worst first
  */
-public record FindingsSummary(Instant time, WatchStatus status, List<Finding> findings) {
+public record FindingsSummary(Instant time, Status status, List<Finding> findings) {
 
   /** Creates the summary of a report. */
   public static FindingsSummary of(WatchReport report) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.finding;
 
+import io.etcdprobe.core.common.limit.Status;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public record Headline(String title, Optional<Finding> finding) {
       return new Headline(title(lead.get()), lead);
     }
     return new Headline(
-        report.status() == WatchStatus.UNKNOWN ? capitalized(report.whyUnknown()) : healthy(report),
+        report.status() == Status.UNKNOWN ? capitalized(report.whyUnknown()) : healthy(report),
         lead);
   }
 

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.limit.Status;
 
 /** The severity of a finding, from lowest to highest. */
 public enum Severity implements Keyed {
@@ -15,4 +16,13 @@ public enum Severity implements Keyed {
    * now.
    */
   CRITICAL;
+
+  /** Returns the status that a finding of this severity causes. */
+  public Status status() {
+    return switch (this) {
+      case INFO -> Status.OK;
+      case WARNING -> Status.WARNING;
+      case CRITICAL -> Status.CRITICAL;
+    };
+  }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.json.MaybeUnknown;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.watch.member.ApiServer;
 import java.time.Instant;
 import java.util.List;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record WatchReport(
     Instant time,
-    WatchStatus status,
+    Status status,
     Cluster cluster,
     List<MemberReport> members,
     List<UnwatchedMember> unwatched,
@@ -116,7 +117,7 @@ public record WatchReport(
   /** Creates a report that has no certificate expiry dates and no {@code --protect} state. */
   public WatchReport(
       Instant time,
-      WatchStatus status,
+      Status status,
       Cluster cluster,
       List<MemberReport> members,
       List<UnwatchedMember> unwatched,
@@ -130,7 +131,7 @@ public record WatchReport(
       List<MemberReport> itsMembers,
       List<UnwatchedMember> others,
       List<Finding> its,
-      WatchStatus itsStatus,
+      Status itsStatus,
       @Nullable PeersReport connections) {
     return new WatchReport(
         time,
@@ -192,7 +193,7 @@ public record WatchReport(
   public static WatchReport unknown(Instant time) {
     return new WatchReport(
         time,
-        WatchStatus.UNKNOWN,
+        Status.UNKNOWN,
         new Cluster("", 0, "", 0, 0, 0, 0),
         List.of(),
         List.of(),
@@ -234,8 +235,8 @@ public record WatchReport(
 
   /**
    * Returns a report for only one member. It contains that member's findings and the status that
-   * follows from them. The status is {@link WatchStatus#UNKNOWN} if the member does not respond and
-   * has no findings.
+   * follows from them. The status is {@link Status#UNKNOWN} if the member does not respond and has
+   * no findings.
    *
    * @param name the member's name, as in {@link MemberReport#name}
    */
@@ -243,16 +244,15 @@ public record WatchReport(
     List<MemberReport> itself =
         members.stream().filter(member -> member.name().equals(name)).toList();
     List<Finding> its = findings.stream().filter(finding -> finding.member().equals(name)).toList();
-    WatchStatus found = WatchStatus.of(its);
-    boolean unseen =
-        status == WatchStatus.UNKNOWN || itself.stream().noneMatch(MemberReport::reachable);
-    WatchStatus alone = found == WatchStatus.OK && unseen ? WatchStatus.UNKNOWN : found;
+    Status found = Finding.worst(its);
+    boolean unseen = status == Status.UNKNOWN || itself.stream().noneMatch(MemberReport::reachable);
+    Status alone = found == Status.OK && unseen ? Status.UNKNOWN : found;
     return with(itself, List.of(), its, alone, peers);
   }
 
   /**
    * Returns a phrase that explains why the cluster's status is unknown. Call it only if the status
-   * is {@link WatchStatus#UNKNOWN}.
+   * is {@link Status#UNKNOWN}.
    */
   public String whyUnknown() {
     for (MemberReport member : members) {

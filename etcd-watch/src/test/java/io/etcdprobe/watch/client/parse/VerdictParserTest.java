@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
@@ -13,7 +14,6 @@ import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +63,7 @@ public class VerdictParserTest {
                 "m1",
                 new WatchReport(
                     Instant.parse("2026-12-18T19:00:00.250Z"),
-                    WatchStatus.WARNING,
+                    Status.WARNING,
                     new WatchReport.Cluster("cdf8", 7, "m2", 3, 0, 2, 1),
                     List.of(
                         new MemberReport(

@@ -2,13 +2,13 @@ package io.etcdprobe.watch.live.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.watch.client.access.Access;
@@ -143,7 +143,7 @@ class FleetTest {
     int before = requestCount(0, 4);
     seconds(60);
 
-    assertThat(fleet.report().count(WatchStatus.OK)).isEqualTo(4);
+    assertThat(fleet.report().count(Status.OK)).isEqualTo(4);
     // In 60s, each of the 12 members is polled four times with two to eight requests. It also gets
     // one linearizable read per second.
     assertThat(requestCount(0, 4) - before).isBetween(12 * (60 + 4), 12 * (60 + 4 * 8));
@@ -161,8 +161,8 @@ class FleetTest {
     assertThat(first.name()).isEqualTo("c3");
     assertThat(first.status())
         .as("the member was the leader at the last poll")
-        .isEqualTo(WatchStatus.CRITICAL);
-    assertThat(fleet.report().count(WatchStatus.OK)).isEqualTo(4);
+        .isEqualTo(Status.CRITICAL);
+    assertThat(fleet.report().count(Status.OK)).isEqualTo(4);
 
     member("c3", "1").hangs = false;
     seconds(90);
@@ -315,7 +315,7 @@ class FleetTest {
     seconds(60);
 
     assertThat(requestCount(7, 14) - before).isBetween(usual * 9 / 10, usual * 11 / 10);
-    assertThat(fleet.report().count(WatchStatus.OK)).isEqualTo(7);
+    assertThat(fleet.report().count(Status.OK)).isEqualTo(7);
     assertThat(requestCount(0, 7) - hanging)
         .as("six clusters are polled at the full rate, and the seventh gets one request per round")
         .isLessThan(FULL_RATE * 60 * 3 * 4 + 3 * 10);
@@ -363,7 +363,7 @@ class FleetTest {
     fleet.follow(List.of(plan("defect"), plan("c1"), plan("c2")));
     seconds(40);
 
-    assertThat(fleet.report().count(WatchStatus.OK)).isEqualTo(2);
+    assertThat(fleet.report().count(Status.OK)).isEqualTo(2);
     assertThat(fleet.report().cluster("defect").orElseThrow().error()).contains("a defect");
   }
 
@@ -382,6 +382,6 @@ class FleetTest {
     seconds(30);
     assertThat(requestCount(0, 5)).as("removed clusters get no requests").isEqualTo(before);
     assertThat(member("c0", "1").closed).isTrue();
-    assertThat(fleet.report().count(WatchStatus.OK)).isEqualTo(3);
+    assertThat(fleet.report().count(Status.OK)).isEqualTo(3);
   }
 }

@@ -2,6 +2,7 @@ package io.etcdprobe.watch.live.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
@@ -9,7 +10,6 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.member.ReadError.Kind;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.parse.SourceException;
@@ -93,7 +93,7 @@ class SidecarsTest {
     WatchReport report =
         new WatchReport(
             clock.instant(),
-            WatchStatus.WARNING,
+            Status.WARNING,
             new WatchReport.Cluster("c", 2, "m1", 2, 0, 2, 0),
             List.of(member("m1"), member("m2")),
             List.of(),

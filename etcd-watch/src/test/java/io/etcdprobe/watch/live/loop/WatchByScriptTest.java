@@ -2,13 +2,13 @@ package io.etcdprobe.watch.live.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.watch.live.timer.ScriptedClock;
 import java.io.IOException;
@@ -98,7 +98,7 @@ class WatchByScriptTest {
         .as("requests during a quiet period")
         .isBetween(awake / 3, 2 * awake / 3);
     assertThat(found(70)).isEmpty();
-    assertThat(reports.getLast().status()).isEqualTo(WatchStatus.OK);
+    assertThat(reports.getLast().status()).isEqualTo(Status.OK);
   }
 
   @Test
@@ -311,7 +311,7 @@ class WatchByScriptTest {
     judge(watch, 40);
 
     WatchReport split = watch.judge();
-    assertThat(split.status()).isEqualTo(WatchStatus.CRITICAL);
+    assertThat(split.status()).isEqualTo(Status.CRITICAL);
     assertThat(split.members()).extracting(MemberReport::name).containsOnly("m1", "m3");
     assertThat(split.findings().getFirst().member()).isEqualTo("m2");
     assertThat(split.findings().getFirst().text()).contains(text);
@@ -433,7 +433,7 @@ class WatchByScriptTest {
     }
 
     assertThat(found(reports.size())).isEmpty();
-    assertThat(reports).extracting(WatchReport::status).containsOnly(WatchStatus.OK);
+    assertThat(reports).extracting(WatchReport::status).containsOnly(Status.OK);
   }
 
   /**
@@ -496,7 +496,7 @@ class WatchByScriptTest {
 
     seconds(60);
     assertThat(found(50)).containsExactly(led ? "m1 disk-stall" : "m2 disk-stall");
-    assertThat(reports.getLast().status()).isEqualTo(WatchStatus.CRITICAL);
+    assertThat(reports.getLast().status()).isEqualTo(Status.CRITICAL);
   }
 
   /**

@@ -3,8 +3,8 @@ package io.etcdprobe.export.text.canstop;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopReason;
 import io.etcdprobe.core.canstop.StopVerdict;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.OneLine;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
@@ -108,9 +108,9 @@ public final class StopText {
   private static String painted(StopAnswer answer, String word, Style style) {
     return style.status(
         switch (answer.verdict()) {
-          case YES -> WatchStatus.OK;
-          case NO -> WatchStatus.CRITICAL;
-          case UNKNOWN -> WatchStatus.UNKNOWN;
+          case YES -> Status.OK;
+          case NO -> Status.CRITICAL;
+          case UNKNOWN -> Status.UNKNOWN;
         },
         word);
   }

@@ -2,9 +2,9 @@ package io.etcdprobe.export.text.check;
 
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
@@ -86,7 +86,7 @@ public final class CheckText {
         report.items().stream().mapToInt(item -> item.topic().title().length()).max().orElse(0);
     List<String> merged = new ArrayList<>();
     for (Item item : report.items()) {
-      if (item.status() == WatchStatus.OK && !layout.listsOk()) {
+      if (item.status() == Status.OK && !layout.listsOk()) {
         merged.add(item.topic().title());
         continue;
       }
@@ -100,17 +100,14 @@ public final class CheckText {
     }
     if (!merged.isEmpty()) {
       page.beside(
-          status(WatchStatus.OK, statusColumns, page),
-          2 + statusColumns,
-          2,
-          String.join(", ", merged));
+          status(Status.OK, statusColumns, page), 2 + statusColumns, 2, String.join(", ", merged));
     }
     // Verbose output already shows the impact and advice of each finding in the details below.
     boolean repeated =
         page.style().verbose()
             && report.watch() != null
-            && report.status() != WatchStatus.OK
-            && report.status() != WatchStatus.UNKNOWN;
+            && report.status() != Status.OK
+            && report.status() != Status.UNKNOWN;
     if (repeated || (report.impact().isEmpty() && report.next().isEmpty())) {
       return;
     }
@@ -119,7 +116,7 @@ public final class CheckText {
     page.footer("Next", report.next());
   }
 
-  private static String status(WatchStatus status, int columns, Page page) {
+  private static String status(Status status, int columns, Page page) {
     return "  " + page.style().status(status, TextWidth.padded(status.name(), columns));
   }
 

@@ -14,7 +14,6 @@ import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.forecast.Forecast;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.text.LatencyChart;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
@@ -63,7 +62,7 @@ public final class DiskText {
   }
 
   private void render() {
-    page.verdict(WatchStatus.of(report.verdict().status()), report.verdict().summary());
+    page.verdict(report.verdict().status(), report.verdict().summary());
     page.blank();
     page.text(measured());
     page.blank();

@@ -1,6 +1,7 @@
 package io.etcdprobe.export.text.explain;
 
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
@@ -12,7 +13,6 @@ import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.text.Quantity;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,14 +33,14 @@ public final class IncidentSummary {
    * Returns the overall status. It is the first word of the output, and it determines the exit
    * code.
    */
-  public static WatchStatus status(Explanation explanation) {
+  public static Status status(Explanation explanation) {
     return switch (explanation.status()) {
-      case UNKNOWN, OPEN -> WatchStatus.UNKNOWN;
-      case QUIET -> WatchStatus.OK;
+      case UNKNOWN, OPEN -> Status.UNKNOWN;
+      case QUIET -> Status.OK;
       case EXPLAINED ->
           explanation.incidents().stream().anyMatch(Incident::critical)
-              ? WatchStatus.CRITICAL
-              : WatchStatus.WARNING;
+              ? Status.CRITICAL
+              : Status.WARNING;
     };
   }
 

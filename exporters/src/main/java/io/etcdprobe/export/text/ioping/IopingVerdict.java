@@ -4,7 +4,6 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.disk.ioping.Spike;
 import io.etcdprobe.core.disk.ioping.SpikeVerdict;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
 import java.time.ZoneId;
@@ -22,7 +21,7 @@ public final class IopingVerdict {
   /** Prints the verdict. */
   public static void render(SpikeVerdict verdict, ZoneId zone, Style style, Appendable out) {
     Page page = new Page(out, style);
-    page.verdict(WatchStatus.of(verdict.status()), verdict.text());
+    page.verdict(verdict.status(), verdict.text());
     for (Spike spike : verdict.spikes()) {
       page.raw(
           style.plain(

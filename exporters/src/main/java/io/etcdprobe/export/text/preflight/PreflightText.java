@@ -3,7 +3,6 @@ package io.etcdprobe.export.text.preflight;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.preflight.MeshGroups;
 import io.etcdprobe.core.preflight.PairedDifference;
 import io.etcdprobe.core.preflight.PathCheck;
@@ -53,7 +52,7 @@ public final class PreflightText {
   }
 
   private void render() {
-    page.verdict(WatchStatus.of(report.status()), PreflightSummary.reason(report));
+    page.verdict(report.status(), PreflightSummary.reason(report));
     boolean verbose = page.style().verbose();
     if (!report.pairs().isEmpty() && (verbose || report.members().size() <= MATRIX_MEMBERS)) {
       MeshGroups meshes = new MeshGroups(report.members());

@@ -7,7 +7,7 @@ import io.etcdprobe.core.attribution.keys.MemberLoad;
 import io.etcdprobe.core.attribution.keys.RaftTraffic;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.common.latency.LatencyText;
-import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.watch.member.ClientLoad;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
@@ -46,7 +46,7 @@ public record TopText(TopReport report) implements View {
       public Frame frame(Style style) {
         return Frame.of(
             style,
-            page -> page.verdict(WatchStatus.UNKNOWN, reason),
+            page -> page.verdict(Status.UNKNOWN, reason),
             page -> page.text("Trying again."),
             time);
       }
@@ -236,7 +236,7 @@ public record TopText(TopReport report) implements View {
         .min(Long::compare)
         .ifPresent(nanos ->
             page.verdict(
-                WatchStatus.WARNING,
+                Status.WARNING,
                 "At this rate the database reaches its quota in " + LatencyText.of(nanos) + "."));
     if (report.keys().droppedMessage()) {
       page.footer(

@@ -1,10 +1,10 @@
 package io.etcdprobe.export.text.watch;
 
 import io.etcdprobe.core.attribution.host.UsageText;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.export.text.Page;
@@ -51,7 +51,7 @@ public record FleetText(FleetReport report) implements View {
     int nameWidth = nameWidth(style);
     int rows = 0;
     for (ClusterState cluster : report.clusters()) {
-      boolean healthy = cluster.status() == WatchStatus.OK && cluster.error().isEmpty();
+      boolean healthy = cluster.status() == Status.OK && cluster.error().isEmpty();
       if (!healthy || rows < SUMMARY_ROWS || style.verbose()) {
         row(page, cluster, nameWidth);
         rows++;
@@ -89,7 +89,7 @@ public record FleetText(FleetReport report) implements View {
   }
 
   private String reason(ClusterState first) {
-    if (report.status() != WatchStatus.OK) {
+    if (report.status() != Status.OK) {
       return "Cluster " + first.name() + ", " + title(first);
     }
     int count = report.clusters().size();
@@ -101,7 +101,7 @@ public record FleetText(FleetReport report) implements View {
         + " with "
         + Quantity.count(report.members(), "member", "members")
         + ": "
-        + Stream.of(WatchStatus.CRITICAL, WatchStatus.WARNING, WatchStatus.UNKNOWN, WatchStatus.OK)
+        + Stream.of(Status.CRITICAL, Status.WARNING, Status.UNKNOWN, Status.OK)
             .filter(status -> report.count(status) > 0)
             .map(status -> report.count(status) + " " + status.name())
             .collect(Collectors.joining(", "));
@@ -145,7 +145,7 @@ public record FleetText(FleetReport report) implements View {
     if (!cluster.error().isEmpty()) {
       return cluster.error();
     }
-    return cluster.status() == WatchStatus.OK ? "" : title(cluster);
+    return cluster.status() == Status.OK ? "" : title(cluster);
   }
 
   private static String title(ClusterState cluster) {
@@ -153,7 +153,7 @@ public record FleetText(FleetReport report) implements View {
     if (latest == null) {
       return cluster.error().isEmpty() ? "not checked yet" : "can't be checked";
     }
-    return Headline.of(latest).finding().isEmpty() && latest.status() == WatchStatus.UNKNOWN
+    return Headline.of(latest).finding().isEmpty() && latest.status() == Status.UNKNOWN
         ? latest.whyUnknown()
         : Headline.of(latest).title();
   }

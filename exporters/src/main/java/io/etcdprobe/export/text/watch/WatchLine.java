@@ -1,6 +1,7 @@
 package io.etcdprobe.export.text.watch;
 
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.core.finding.Headline;
@@ -10,7 +11,6 @@ import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.Style;
@@ -47,8 +47,8 @@ public final class WatchLine {
     String paintedLabel(Style style) {
       return switch (label) {
         case INFO -> style.severity(Severity.INFO, label);
-        case "ENDED" -> style.status(WatchStatus.OK, label);
-        default -> style.status(WatchStatus.valueOf(label), label);
+        case "ENDED" -> style.status(Status.OK, label);
+        default -> style.status(Status.valueOf(label), label);
       };
     }
   }
@@ -99,9 +99,9 @@ public final class WatchLine {
     // Print the overall status when it becomes OK, becomes UNKNOWN, or is no longer UNKNOWN. For
     // other changes, the line of the finding already shows WARNING or CRITICAL.
     if (after.status() != before.status()
-        && (before.status() == WatchStatus.UNKNOWN
-            || after.status() == WatchStatus.UNKNOWN
-            || after.status() == WatchStatus.OK)) {
+        && (before.status() == Status.UNKNOWN
+            || after.status() == Status.UNKNOWN
+            || after.status() == Status.OK)) {
       changes.add(verdict(after));
     }
     return changes;
@@ -240,7 +240,7 @@ public final class WatchLine {
         event.event() == ProtectionEvent.Kind.FAILED
             || event.event() == ProtectionEvent.Kind.DID_NOT_HELP;
     return new Change(
-        bad ? WatchStatus.WARNING.name() : INFO,
+        bad ? Status.WARNING.name() : INFO,
         "Protection",
         " - %s [%s, %s]".formatted(event.text(), event.event().key(), event.reason().key()),
         false);

@@ -9,6 +9,7 @@ import io.etcdprobe.core.check.MachineChecklist;
 import io.etcdprobe.core.check.MachineReading;
 import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
@@ -18,7 +19,6 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.Reports;
 import io.etcdprobe.export.WatchReports;
@@ -105,7 +105,7 @@ class CheckTextTest {
 
     assertThat(render(report, SCREEN)).startsWith("CRITICAL  m1: " + cause.text());
     assertThat(report.items())
-        .filteredOn(item -> item.status() == WatchStatus.CRITICAL)
+        .filteredOn(item -> item.status() == Status.CRITICAL)
         .extracting(Item::text)
         .containsExactly("m1: the details");
   }
@@ -114,7 +114,7 @@ class CheckTextTest {
   void marksNoRowOkWhenNoMemberResponds() {
     assertThat(cluster(WatchReports.blind()).items())
         .extracting(Item::status)
-        .containsOnly(WatchStatus.UNKNOWN);
+        .containsOnly(Status.UNKNOWN);
   }
 
   @Test
@@ -126,9 +126,7 @@ class CheckTextTest {
     assertThat(report.items())
         .contains(
             new Item(
-                Topic.DISK,
-                WatchStatus.UNKNOWN,
-                "not confirmed: m2: " + WatchReports.stalls().text()));
+                Topic.DISK, Status.UNKNOWN, "not confirmed: m2: " + WatchReports.stalls().text()));
     assertThat(report.headline()).contains("Disk");
     assertThat(report.next()).contains("--duration 1m");
   }
@@ -142,8 +140,7 @@ class CheckTextTest {
 
     assertThat(cluster(WatchReports.report("m1", List.of(slow), List.of())).items())
         .contains(
-            new Item(
-                Topic.DISK, WatchStatus.UNKNOWN, "not confirmed: fsync p99 32ms (limit 10ms)"));
+            new Item(Topic.DISK, Status.UNKNOWN, "not confirmed: fsync p99 32ms (limit 10ms)"));
   }
 
   @Test
@@ -166,7 +163,7 @@ class CheckTextTest {
 
   @Test
   void reportsUnknownForAMachineWhoseDiskWasNotMeasured() {
-    assertThat(machine(Reports.empty(), true).status()).isEqualTo(WatchStatus.UNKNOWN);
+    assertThat(machine(Reports.empty(), true).status()).isEqualTo(Status.UNKNOWN);
   }
 
   @Test

@@ -11,7 +11,6 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
@@ -192,7 +191,7 @@ class Cgroup2Test {
   private static WatchReport report(long nanos, List<Finding> findings) {
     return new WatchReport(
         at(nanos),
-        WatchStatus.of(findings),
+        Finding.worst(findings),
         new WatchReport.Cluster("", 1, "m1", 1, 0, 1, 0),
         List.of(),
         List.of(),

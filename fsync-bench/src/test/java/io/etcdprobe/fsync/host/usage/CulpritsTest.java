@@ -8,13 +8,13 @@ import static io.etcdprobe.fsync.host.usage.RecordedMachine.POD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.attribution.host.Amounts;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -327,7 +327,7 @@ class CulpritsTest {
                     START.plusSeconds(cause == DISK_STALL ? FINDING + 2 : second)));
     return new WatchReport(
         START.plusSeconds(second),
-        WatchStatus.WARNING,
+        Status.WARNING,
         new WatchReport.Cluster("", 1, "m1", 1, 0, 1, 0),
         List.of(),
         List.of(),

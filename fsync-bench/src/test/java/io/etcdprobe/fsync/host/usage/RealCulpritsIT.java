@@ -4,6 +4,7 @@ import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Evidence;
@@ -11,7 +12,6 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.fsync.host.HostStateReader;
 import io.etcdprobe.fsync.real.LoopVolume;
 import io.etcdprobe.testing.MemoryDirectory;
@@ -256,7 +256,7 @@ class RealCulpritsIT {
   private static WatchReport report(Instant now, Finding finding) {
     return new WatchReport(
         now,
-        WatchStatus.WARNING,
+        Status.WARNING,
         new WatchReport.Cluster("", 1, "m1", 1, 0, 1, 0),
         List.of(),
         List.of(),

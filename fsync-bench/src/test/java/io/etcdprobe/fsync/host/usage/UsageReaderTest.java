@@ -9,7 +9,6 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -96,7 +95,7 @@ class UsageReaderTest {
       WatchReport report =
           new WatchReport(
               START.plusSeconds(second),
-              WatchStatus.of(findings),
+              Finding.worst(findings),
               new WatchReport.Cluster("", 1, "m1", 1, 0, 1, 0),
               List.of(),
               List.of(),

@@ -3,20 +3,20 @@ package io.etcdprobe.core.common.limit;
 import io.etcdprobe.core.common.json.Keyed;
 
 /**
- * The result of comparing a measurement with its limits, from best to worst. A known problem ranks
+ * The status of a measurement, a member or a cluster, from best to worst. A known problem ranks
  * worse than an unknown result.
  */
 public enum Status implements Keyed {
-  /** The value is within the soft limit, with the required confidence. */
+  /** Enough was measured, and nothing needs action. */
   OK,
 
-  /** There are too few samples, or the value is too close to the limit. */
+  /** The measurements are missing or inconclusive. */
   UNKNOWN,
 
-  /** The value has crossed the soft limit. */
+  /** A problem should be investigated. */
   WARNING,
 
-  /** The value has crossed the hard limit. */
+  /** A problem needs action now. */
   CRITICAL;
 
   /** Returns the worse of the two statuses. A constant that is declared later is worse. */

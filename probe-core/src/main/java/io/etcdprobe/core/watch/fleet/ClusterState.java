@@ -1,9 +1,9 @@
 package io.etcdprobe.core.watch.fleet;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
@@ -28,12 +28,9 @@ public record ClusterState(
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
   }
 
-  /**
-   * Returns the status of the latest report, or {@link WatchStatus#UNKNOWN} before the first
-   * report.
-   */
-  public WatchStatus status() {
-    return report == null ? WatchStatus.UNKNOWN : report.status();
+  /** Returns the status of the latest report, or {@link Status#UNKNOWN} before the first report. */
+  public Status status() {
+    return report == null ? Status.UNKNOWN : report.status();
   }
 
   /** Returns the worst finding that needs action. */

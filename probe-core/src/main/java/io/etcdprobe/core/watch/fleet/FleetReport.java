@@ -1,7 +1,7 @@
 package io.etcdprobe.core.watch.fleet;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.finding.WatchStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -79,15 +79,15 @@ public record FleetReport(Instant time, List<ClusterState> clusters) {
   }
 
   /**
-   * Returns the status of the most urgent cluster, or {@link WatchStatus#UNKNOWN} if there are no
+   * Returns the status of the most urgent cluster, or {@link Status#UNKNOWN} if there are no
    * clusters.
    */
-  public WatchStatus status() {
-    return clusters.isEmpty() ? WatchStatus.UNKNOWN : clusters.getFirst().status();
+  public Status status() {
+    return clusters.isEmpty() ? Status.UNKNOWN : clusters.getFirst().status();
   }
 
   /** Returns the number of clusters with the given status. */
-  public int count(WatchStatus status) {
+  public int count(Status status) {
     return (int) clusters.stream().filter(cluster -> cluster.status() == status).count();
   }
 

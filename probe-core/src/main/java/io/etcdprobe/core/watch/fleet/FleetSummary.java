@@ -1,7 +1,7 @@
 package io.etcdprobe.core.watch.fleet;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import java.time.Instant;
 import java.util.List;
 
@@ -12,7 +12,7 @@ import java.util.List;
  * @param status the status of the first cluster, which is the most urgent
  * @param clusters the report of each cluster in the format of {@code watch}, worst first
  */
-public record FleetSummary(Instant time, WatchStatus status, List<WatchReport> clusters) {
+public record FleetSummary(Instant time, Status status, List<WatchReport> clusters) {
 
   /** Converts a fleet report to its JSON representation. */
   public static FleetSummary of(FleetReport report) {

@@ -1,6 +1,6 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.watch.history.LatencySeries.Point;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.ReadResult;
@@ -46,8 +46,8 @@ public final class ClusterHistory {
    */
   private static final float UNREAD = Float.MIN_VALUE;
 
-  private static final List<WatchStatus> BEST_FIRST =
-      List.of(WatchStatus.OK, WatchStatus.UNKNOWN, WatchStatus.WARNING, WatchStatus.CRITICAL);
+  private static final List<Status> BEST_FIRST =
+      List.of(Status.OK, Status.UNKNOWN, Status.WARNING, Status.CRITICAL);
 
   private final PeakRing statuses = new PeakRing(Duration.ofMinutes(1), Duration.ofHours(1));
 
@@ -61,7 +61,7 @@ public final class ClusterHistory {
    * Adds the measurements that have arrived since the last call. Also records the cluster's current
    * status.
    */
-  public synchronized void add(ClusterWindow window, WatchStatus status) {
+  public synchronized void add(ClusterWindow window, Status status) {
     nowNanos = window.nowNanos();
     statuses.add(nowNanos, BEST_FIRST.indexOf(status) + 1f);
     members.keySet().retainAll(window.members().stream().map(MemberWindow::endpoint).toList());
@@ -89,8 +89,8 @@ public final class ClusterHistory {
   }
 
   /** Returns the worst status in each of the last 60 minutes, oldest first, if it is known. */
-  public synchronized List<Optional<WatchStatus>> statuses() {
-    List<Optional<WatchStatus>> minutes = new ArrayList<>();
+  public synchronized List<Optional<Status>> statuses() {
+    List<Optional<Status>> minutes = new ArrayList<>();
     for (float rank : statuses.peaks(nowNanos)) {
       minutes.add(rank == 0 ? Optional.empty() : Optional.of(BEST_FIRST.get((int) rank - 1)));
     }

@@ -1,13 +1,13 @@
 package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.member.Certificate;
 import io.etcdprobe.core.watch.member.CertificateChain;
@@ -192,7 +192,7 @@ public final class ClusterReport {
    * @param tested whether test requests succeed. If they fail, the cluster may be unhealthy even
    *     though there are no findings
    */
-  private static WatchStatus status(List<Finding> findings, boolean answered, boolean tested) {
+  private static Status status(List<Finding> findings, boolean answered, boolean tested) {
     if (!answered) {
       // If no member responds, the findings may come from a failure of the probe's own network.
       // Only an expired certificate and a response from another cluster are certain.
@@ -201,9 +201,9 @@ public final class ClusterReport {
               .anyMatch(it ->
                   (it.cause() == Cause.CERTIFICATE_EXPIRY || it.cause() == Cause.OTHER_CLUSTER)
                       && it.severity() == Severity.CRITICAL);
-      return certain ? WatchStatus.CRITICAL : WatchStatus.UNKNOWN;
+      return certain ? Status.CRITICAL : Status.UNKNOWN;
     }
-    WatchStatus status = WatchStatus.of(findings);
-    return status == WatchStatus.OK && !tested ? WatchStatus.UNKNOWN : status;
+    Status status = Finding.worst(findings);
+    return status == Status.OK && !tested ? Status.UNKNOWN : status;
   }
 }

@@ -2,12 +2,12 @@ package io.etcdprobe.core.watch.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ class FleetReportTest {
 
   private static final Instant NOW = Instant.EPOCH;
 
-  private static ClusterState cluster(String name, String id, WatchStatus status) {
+  private static ClusterState cluster(String name, String id, Status status) {
     MemberReport member =
         new MemberReport(
             "m1",
@@ -51,7 +51,7 @@ class FleetReportTest {
   private static ClusterState unreachable(String name) {
     Finding down =
         new Finding("m1", Cause.MEMBER_DOWN, Severity.CRITICAL, NOW, "refused", List.of(), "");
-    ClusterState unknown = cluster(name, "6", WatchStatus.UNKNOWN);
+    ClusterState unknown = cluster(name, "6", Status.UNKNOWN);
     return new ClusterState(name, Map.of(), unknown.summary(NOW).withFindings(List.of(down)), "");
   }
 
@@ -61,19 +61,19 @@ class FleetReportTest {
         FleetReport.of(
             NOW,
             List.of(
-                cluster("quiet", "1", WatchStatus.OK),
+                cluster("quiet", "1", Status.OK),
                 new ClusterState("new", Map.of(), null, ""),
-                cluster("calm", "2", WatchStatus.OK),
-                cluster("warned", "3", WatchStatus.WARNING),
-                cluster("b", "4", WatchStatus.CRITICAL),
-                cluster("a", "5", WatchStatus.CRITICAL),
+                cluster("calm", "2", Status.OK),
+                cluster("warned", "3", Status.WARNING),
+                cluster("b", "4", Status.CRITICAL),
+                cluster("a", "5", Status.CRITICAL),
                 unreachable("a-lab")));
 
     assertThat(report.clusters())
         .extracting(ClusterState::name)
         .containsExactly("a", "b", "warned", "a-lab", "new", "calm", "quiet");
-    assertThat(report.status()).isEqualTo(WatchStatus.CRITICAL);
-    assertThat(report.count(WatchStatus.UNKNOWN)).isEqualTo(2);
+    assertThat(report.status()).isEqualTo(Status.CRITICAL);
+    assertThat(report.count(Status.UNKNOWN)).isEqualTo(2);
     assertThat(report.members()).isEqualTo(6);
   }
 
@@ -83,9 +83,9 @@ class FleetReportTest {
         FleetReport.of(
             NOW,
             List.of(
-                cluster("a", "1", WatchStatus.OK),
-                cluster("b", "2", WatchStatus.OK),
-                cluster("c", "1", WatchStatus.OK)));
+                cluster("a", "1", Status.OK),
+                cluster("b", "2", Status.OK),
+                cluster("c", "1", Status.OK)));
 
     assertThat(report.cluster("a").orElseThrow().error()).contains("same cluster ID as c");
     assertThat(report.cluster("c").orElseThrow().error()).contains("same cluster ID as a");
@@ -95,6 +95,6 @@ class FleetReportTest {
 
   @Test
   void reportsUnknownForAnEmptyFleet() {
-    assertThat(FleetReport.of(NOW, List.of()).status()).isEqualTo(WatchStatus.UNKNOWN);
+    assertThat(FleetReport.of(NOW, List.of()).status()).isEqualTo(Status.UNKNOWN);
   }
 }

@@ -2,7 +2,7 @@ package io.etcdprobe.core.watch.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.watch.history.LatencySeries.Point;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.member.ReadError;
@@ -17,7 +17,7 @@ class ClusterHistoryTest {
 
   @Test
   void hasLatencyDataAfterOnlyThreeSecondsOfReadings() {
-    history.add(Samples.cluster(Samples.leader().healthy(3)), WatchStatus.OK);
+    history.add(Samples.cluster(Samples.leader().healthy(3)), Status.OK);
 
     assertThat(history.testsWrites()).isTrue();
     assertThat(history.requests().getFirst().points()).isNotEmpty().noneMatch(Point::failed);
@@ -27,8 +27,8 @@ class ClusterHistoryTest {
   @Test
   void keepsAStallForTenMinutes() {
     Samples member = Samples.leader().healthy(20);
-    history.add(Samples.cluster(member), WatchStatus.OK);
-    history.add(Samples.cluster(member.fsync(1.5).healthy(60)), WatchStatus.OK);
+    history.add(Samples.cluster(member), Status.OK);
+    history.add(Samples.cluster(member.fsync(1.5).healthy(60)), Status.OK);
 
     assertThat(stalls())
         .singleElement()
@@ -37,9 +37,9 @@ class ClusterHistoryTest {
           assertThat(stall.age()).isBetween(Duration.ofSeconds(56), Duration.ofSeconds(62));
         });
 
-    history.add(Samples.cluster(member.healthy(530)), WatchStatus.OK);
+    history.add(Samples.cluster(member.healthy(530)), Status.OK);
     assertThat(stalls()).hasSize(1);
-    history.add(Samples.cluster(member.healthy(20)), WatchStatus.OK);
+    history.add(Samples.cluster(member.healthy(20)), Status.OK);
     assertThat(stalls()).isEmpty();
   }
 
@@ -53,7 +53,7 @@ class ClusterHistoryTest {
   void recordsNoLatencyForARefusedConnection() {
     history.add(
         Samples.cluster(Samples.leader().healthy(10).silent(ReadError.Kind.REFUSED, 6)),
-        WatchStatus.UNKNOWN);
+        Status.UNKNOWN);
 
     assertThat(history.requests().getFirst().points().getLast().failed()).isTrue();
     assertThat(history.fsyncs().getFirst().points().getLast().failed()).isTrue();
@@ -62,9 +62,8 @@ class ClusterHistoryTest {
   @Test
   void forgetsAMemberThatLeft() {
     history.add(
-        Samples.cluster(Samples.leader().healthy(3), Samples.follower("m2").healthy(3)),
-        WatchStatus.OK);
-    history.add(Samples.cluster(Samples.leader().healthy(4)), WatchStatus.OK);
+        Samples.cluster(Samples.leader().healthy(3), Samples.follower("m2").healthy(3)), Status.OK);
+    history.add(Samples.cluster(Samples.leader().healthy(4)), Status.OK);
 
     assertThat(history.requests()).extracting(LatencySeries::member).containsExactly("m1");
   }
@@ -72,16 +71,16 @@ class ClusterHistoryTest {
   @Test
   void keepsTheWorstStatusOfEachMinuteAndNoStatusForUnwatchedMinutes() {
     Samples member = Samples.leader().healthy(3);
-    history.add(Samples.cluster(member), WatchStatus.CRITICAL);
-    history.add(Samples.cluster(member), WatchStatus.UNKNOWN);
-    history.add(Samples.cluster(member.healthy(120)), WatchStatus.OK);
+    history.add(Samples.cluster(member), Status.CRITICAL);
+    history.add(Samples.cluster(member), Status.UNKNOWN);
+    history.add(Samples.cluster(member.healthy(120)), Status.OK);
 
     assertThat(history.statuses())
         .hasSize(60)
         .endsWith(
             Optional.empty(),
-            Optional.of(WatchStatus.CRITICAL),
+            Optional.of(Status.CRITICAL),
             Optional.empty(),
-            Optional.of(WatchStatus.OK));
+            Optional.of(Status.OK));
   }
 }

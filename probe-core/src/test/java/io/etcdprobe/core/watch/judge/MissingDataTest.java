@@ -4,6 +4,7 @@ import static io.etcdprobe.core.watch.judge.Samples.MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
@@ -11,7 +12,6 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -199,7 +199,7 @@ class MissingDataTest {
   void statusIsUnknownWhenTestRequestsTimeOutAndNoCauseIsFound() {
     WatchReport report = report(Samples.cluster(Samples.leader().hanging(3)));
 
-    assertThat(report.status()).isEqualTo(WatchStatus.UNKNOWN);
+    assertThat(report.status()).isEqualTo(Status.UNKNOWN);
     assertThat(report.whyUnknown()).isEqualTo("test writes through m1 fail (no answer in time)");
   }
 
@@ -218,12 +218,12 @@ class MissingDataTest {
             notice,
             AvailabilityFacts.of(Facts.of(cluster), null, notice, Inspection.NONE));
 
-    assertThat(report.status()).isEqualTo(WatchStatus.UNKNOWN);
+    assertThat(report.status()).isEqualTo(Status.UNKNOWN);
   }
 
   @Test
   void statusStaysOkAfterASingleTimeout() {
     assertThat(report(Samples.cluster(Samples.leader().healthy(5).hanging(1))).status())
-        .isEqualTo(WatchStatus.OK);
+        .isEqualTo(Status.OK);
   }
 }

@@ -2,12 +2,12 @@ package io.etcdprobe.core.watch.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import java.time.Instant;
 import java.util.List;
@@ -21,38 +21,38 @@ class WatchReportTest {
   void doesNotBlameMemberForProblemsOfOtherMembersOrOfTheCluster() {
     WatchReport report =
         report(
-            WatchStatus.CRITICAL,
+            Status.CRITICAL,
             finding("m2", Severity.CRITICAL),
             finding(Finding.CLUSTER, Severity.WARNING));
 
-    assertThat(report.of("m1").status()).isEqualTo(WatchStatus.OK);
+    assertThat(report.of("m1").status()).isEqualTo(Status.OK);
     assertThat(report.of("m1").findings()).isEmpty();
-    assertThat(report.of("m2").status()).isEqualTo(WatchStatus.CRITICAL);
+    assertThat(report.of("m2").status()).isEqualTo(Status.CRITICAL);
     assertThat(report.of("m2").members()).extracting(MemberReport::name).containsExactly("m2");
   }
 
   @Test
   void doesNotReportUnobservedMemberAsHealthy() {
-    assertThat(report(WatchStatus.OK).of("m3").status()).isEqualTo(WatchStatus.UNKNOWN);
-    assertThat(report(WatchStatus.OK).of("").status()).isEqualTo(WatchStatus.UNKNOWN);
-    assertThat(report(WatchStatus.UNKNOWN).of("m1").status()).isEqualTo(WatchStatus.UNKNOWN);
-    assertThat(report(WatchStatus.WARNING, finding("m3", Severity.WARNING)).of("m3").status())
-        .isEqualTo(WatchStatus.WARNING);
+    assertThat(report(Status.OK).of("m3").status()).isEqualTo(Status.UNKNOWN);
+    assertThat(report(Status.OK).of("").status()).isEqualTo(Status.UNKNOWN);
+    assertThat(report(Status.UNKNOWN).of("m1").status()).isEqualTo(Status.UNKNOWN);
+    assertThat(report(Status.WARNING, finding("m3", Severity.WARNING)).of("m3").status())
+        .isEqualTo(Status.WARNING);
   }
 
   @Test
   void usesTheOnlyWatchedMemberAsLocalMemberWhenNoNameIsKnown() {
-    WatchReport three = report(WatchStatus.OK);
+    WatchReport three = report(Status.OK);
 
     assertThat(new SidecarVerdict("m2", three).local()).isEqualTo(three.of("m2"));
-    assertThat(new SidecarVerdict("", three).local().status()).isEqualTo(WatchStatus.UNKNOWN);
+    assertThat(new SidecarVerdict("", three).local().status()).isEqualTo(Status.UNKNOWN);
     assertThat(new SidecarVerdict("", three.of("m2")).local().members())
         .extracting(MemberReport::name)
         .containsExactly("m2");
   }
 
   /** Returns a report on three members, of which m3 is unreachable. */
-  private static WatchReport report(WatchStatus status, Finding... findings) {
+  private static WatchReport report(Status status, Finding... findings) {
     return new WatchReport(
         Instant.EPOCH,
         status,

@@ -4,8 +4,8 @@ import static io.etcdprobe.core.watch.judge.Samples.cluster;
 import static io.etcdprobe.core.watch.judge.Samples.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
@@ -88,7 +88,7 @@ class CertificateRuleTest {
     WatchReport report = ClusterReport.of(readings, evaluation, evaluation.findings(), null);
 
     assertThat(report.respondingCount()).isZero();
-    assertThat(report.status()).isEqualTo(WatchStatus.CRITICAL);
+    assertThat(report.status()).isEqualTo(Status.CRITICAL);
   }
 
   @Test
