@@ -26,6 +26,15 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.etcdprobe</groupId>
+      <artifactId>fsync-bench</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-grpc</artifactId>
       <exclusions>

@@ -86,6 +86,7 @@ class LayersTest {
         "fsync",
         "watch.client",
         "watch.compress",
+        "watch.discovery",
         "export",
         "cli");
 
@@ -199,6 +200,7 @@ class LayersTest {
                     "org.HdrHistogram..",
                     "org.apache.commons.numbers..",
                     "org.apache.commons.statistics..",
+                    "org.yaml..",
                     "org.jspecify..")
                 // IOException is allowed because Jackson's serializers declare it.
                 .and(not(equivalentTo(IOException.class))))

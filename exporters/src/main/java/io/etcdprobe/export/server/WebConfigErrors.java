@@ -1,7 +1,7 @@
 package io.etcdprobe.export.server;
 
 import io.etcdprobe.core.common.text.OneLine;
-import io.etcdprobe.export.yaml.YamlFaults;
+import io.etcdprobe.core.common.yaml.YamlFaults;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

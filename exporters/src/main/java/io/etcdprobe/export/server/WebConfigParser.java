@@ -1,13 +1,13 @@
 package io.etcdprobe.export.server;
 
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.yaml.YamlNode;
+import io.etcdprobe.core.common.yaml.YamlNode.Entry;
+import io.etcdprobe.core.common.yaml.YamlNode.Scalar;
+import io.etcdprobe.core.common.yaml.YamlReader;
 import io.etcdprobe.export.server.WebConfig.ClientAuth;
 import io.etcdprobe.export.server.WebConfig.NamedFile;
 import io.etcdprobe.export.text.SpellingSuggestion;
-import io.etcdprobe.export.yaml.YamlNode;
-import io.etcdprobe.export.yaml.YamlNode.Entry;
-import io.etcdprobe.export.yaml.YamlNode.Scalar;
-import io.etcdprobe.export.yaml.YamlReader;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

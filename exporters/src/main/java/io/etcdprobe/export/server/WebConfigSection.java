@@ -1,10 +1,10 @@
 package io.etcdprobe.export.server;
 
+import io.etcdprobe.core.common.yaml.YamlNode;
+import io.etcdprobe.core.common.yaml.YamlNode.Entry;
+import io.etcdprobe.core.common.yaml.YamlNode.Mapping;
+import io.etcdprobe.core.common.yaml.YamlNode.Scalar;
 import io.etcdprobe.export.text.SpellingSuggestion;
-import io.etcdprobe.export.yaml.YamlNode;
-import io.etcdprobe.export.yaml.YamlNode.Entry;
-import io.etcdprobe.export.yaml.YamlNode.Mapping;
-import io.etcdprobe.export.yaml.YamlNode.Scalar;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

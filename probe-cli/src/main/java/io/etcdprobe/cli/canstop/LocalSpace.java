@@ -1,10 +1,10 @@
 package io.etcdprobe.cli.canstop;
 
-import io.etcdprobe.cli.settings.LocalVolumes;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
+import io.etcdprobe.watch.discovery.LocalVolumes;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,7 +2,6 @@ package io.etcdprobe.cli.check;
 
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
-import io.etcdprobe.cli.settings.LocalEndpoint;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.cli.watch.LiveCluster;
@@ -19,6 +18,7 @@ import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.discovery.LocalEndpoint;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.core.common.yaml.YamlNode;
+import io.etcdprobe.core.common.yaml.YamlNode.Entry;
+import io.etcdprobe.core.common.yaml.YamlNode.Mapping;
+import io.etcdprobe.core.common.yaml.YamlNode.Scalar;
+import io.etcdprobe.core.common.yaml.YamlNode.Sequence;
 import io.etcdprobe.export.text.SpellingSuggestion;
-import io.etcdprobe.export.yaml.YamlNode;
-import io.etcdprobe.export.yaml.YamlNode.Entry;
-import io.etcdprobe.export.yaml.YamlNode.Mapping;
-import io.etcdprobe.export.yaml.YamlNode.Scalar;
-import io.etcdprobe.export.yaml.YamlNode.Sequence;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

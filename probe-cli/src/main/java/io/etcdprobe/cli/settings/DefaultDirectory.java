@@ -3,6 +3,8 @@ package io.etcdprobe.cli.settings;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.discovery.EtcdFinder;
+import io.etcdprobe.watch.discovery.LocalEtcd;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

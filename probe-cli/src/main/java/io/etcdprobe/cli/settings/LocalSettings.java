@@ -1,14 +1,15 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.cli.settings.EtcdFinder.Found;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.discovery.EtcdFinder;
+import io.etcdprobe.watch.discovery.EtcdFinder.Found;
+import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,14 +80,6 @@ public final class LocalSettings {
     return settings;
   }
 
-  /**
-   * Returns an error message if another user listens where the node's member is expected, or else
-   * null. Any user can take etcd's port while etcd is stopped.
-   */
-  public static @Nullable String portTaken(URI endpoint) {
-    return EtcdFinder.SYSTEM.processes().portTaken(ClientUrl.of(endpoint));
-  }
-
   static void complete(Settings settings, EtcdFinder finder) throws ProbeException {
     if (settings.endpointsGiven()) {
       completeGiven(settings, finder);
@@ -97,8 +90,7 @@ public final class LocalSettings {
       return;
     }
     LocalEtcd etcd = found.etcd();
-    String taken =
-        etcd.ofNode() ? finder.processes().portTaken(ClientUrl.of(etcd.endpoint())) : null;
+    String taken = etcd.ofNode() ? finder.portTaken(etcd.endpoint()) : null;
     if (taken != null) {
       throw new ProbeException(taken);
     }

@@ -3,6 +3,8 @@ package io.etcdprobe.cli.settings;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.start.StoredMembers;
+import io.etcdprobe.watch.discovery.LocalEndpoint;
+import io.etcdprobe.watch.discovery.LocalEtcd;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

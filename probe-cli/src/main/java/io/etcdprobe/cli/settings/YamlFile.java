@@ -1,8 +1,8 @@
 package io.etcdprobe.cli.settings;
 
-import io.etcdprobe.export.yaml.YamlFaults;
-import io.etcdprobe.export.yaml.YamlNode;
-import io.etcdprobe.export.yaml.YamlReader;
+import io.etcdprobe.core.common.yaml.YamlFaults;
+import io.etcdprobe.core.common.yaml.YamlNode;
+import io.etcdprobe.core.common.yaml.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

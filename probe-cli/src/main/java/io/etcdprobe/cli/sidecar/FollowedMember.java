@@ -1,12 +1,13 @@
 package io.etcdprobe.cli.sidecar;
 
-import io.etcdprobe.cli.settings.LocalEtcd;
-import io.etcdprobe.cli.settings.LocalMembers;
 import io.etcdprobe.cli.settings.LocalSettings;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.fsync.host.EtcdProcess;
+import io.etcdprobe.watch.discovery.EtcdFinder;
+import io.etcdprobe.watch.discovery.LocalEtcd;
+import io.etcdprobe.watch.discovery.LocalMembers;
 import java.net.URI;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,7 @@ final class FollowedMember {
   /** Checks who serves the local endpoint. An endpoint that the user gave is never questioned. */
   void verify(URI endpoint, boolean given, NoticeLog log) {
     process = LocalMembers.serving(endpoint);
-    String taken = given ? null : LocalSettings.portTaken(endpoint);
+    String taken = given ? null : EtcdFinder.SYSTEM.portTaken(endpoint);
     if (taken != null && !portTaken) {
       log.write("port", taken);
     }

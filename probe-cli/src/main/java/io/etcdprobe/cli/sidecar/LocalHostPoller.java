@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.sidecar;
 
-import io.etcdprobe.cli.settings.LocalVolumes;
 import io.etcdprobe.cli.settings.ProbeOptions;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.WatchReport;
@@ -16,6 +15,7 @@ import io.etcdprobe.fsync.host.noise.PauseWatch;
 import io.etcdprobe.fsync.host.usage.MemberUsers;
 import io.etcdprobe.fsync.probe.DiskProbe;
 import io.etcdprobe.fsync.probe.DiskProbeOptions;
+import io.etcdprobe.watch.discovery.LocalVolumes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

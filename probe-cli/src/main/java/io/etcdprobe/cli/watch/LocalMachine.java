@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.watch;
 
-import io.etcdprobe.cli.settings.LocalVolumes;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
@@ -12,6 +11,7 @@ import io.etcdprobe.fsync.host.EtcdProcess.Directories;
 import io.etcdprobe.fsync.host.HostStateReader;
 import io.etcdprobe.fsync.host.noise.PauseWatch;
 import io.etcdprobe.fsync.host.usage.MemberUsers;
+import io.etcdprobe.watch.discovery.LocalVolumes;
 import io.etcdprobe.watch.live.loop.LocalSource;
 import java.io.IOException;
 import java.net.URI;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.discovery.EtcdFinder;
+import io.etcdprobe.watch.discovery.LocalEtcd;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
@@ -25,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests how etcd is found on a machine, using a fake root directory with a fake /proc. The tests
- * imitate the file layouts of distributions such as kubeadm. {@link Layout} lists where each layout
+ * imitate the file layouts of distributions such as kubeadm. {@code Layout} lists where each layout
  * is defined.
  */
 class EtcdFinderIT {

@@ -8,6 +8,7 @@ import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.watch.client.start.StartSettings;
+import io.etcdprobe.watch.discovery.LocalMembers;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package io.etcdprobe.export.yaml;
+package io.etcdprobe.core.common.yaml;
 
 /** Collects the errors found in a YAML text. */
 public interface YamlFaults {

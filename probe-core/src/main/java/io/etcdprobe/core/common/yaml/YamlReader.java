@@ -1,9 +1,9 @@
-package io.etcdprobe.export.yaml;
+package io.etcdprobe.core.common.yaml;
 
-import io.etcdprobe.export.yaml.YamlNode.Entry;
-import io.etcdprobe.export.yaml.YamlNode.Mapping;
-import io.etcdprobe.export.yaml.YamlNode.Scalar;
-import io.etcdprobe.export.yaml.YamlNode.Sequence;
+import io.etcdprobe.core.common.yaml.YamlNode.Entry;
+import io.etcdprobe.core.common.yaml.YamlNode.Mapping;
+import io.etcdprobe.core.common.yaml.YamlNode.Scalar;
+import io.etcdprobe.core.common.yaml.YamlNode.Sequence;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

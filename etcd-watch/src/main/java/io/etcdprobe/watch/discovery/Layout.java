@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.settings;
+package io.etcdprobe.watch.discovery;
 
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.etcdprobe.export.yaml;
+package io.etcdprobe.core.common.yaml;
 
 import java.util.List;
 import java.util.Set;

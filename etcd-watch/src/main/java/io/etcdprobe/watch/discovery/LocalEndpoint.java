@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.settings;
+package io.etcdprobe.watch.discovery;
 
 import io.etcdprobe.watch.client.access.ClientUrl;
 import java.io.IOException;
@@ -58,7 +58,7 @@ public final class LocalEndpoint {
   }
 
   /** Returns whether a TCP connection to an endpoint succeeds within a second. */
-  static boolean accepts(ClientUrl endpoint) {
+  public static boolean accepts(ClientUrl endpoint) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), 1000);
       return true;

@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.settings;
+package io.etcdprobe.watch.discovery;
 
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.start.StartSettings;

@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.settings;
+package io.etcdprobe.watch.discovery;
 
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.fsync.ProbeException;
@@ -41,9 +41,9 @@ import org.jspecify.annotations.Nullable;
  * Finds the etcd member on this machine. It looks for a running etcd process first. Otherwise it
  * looks for the files of a known distribution, such as kubeadm (see {@link Layout}).
  */
-final class EtcdFinder {
+public final class EtcdFinder {
 
-  static final EtcdFinder SYSTEM = new EtcdFinder(Path.of("/"));
+  public static final EtcdFinder SYSTEM = new EtcdFinder(Path.of("/"));
 
   private static final ClientUrl DEFAULT_URL = new ClientUrl(false, "127.0.0.1", 2379);
   private static final int MAX_FILE_BYTES = 256 << 10;
@@ -62,7 +62,7 @@ final class EtcdFinder {
    * @param obstacle a message that explains why the user must pass more options to connect. It is
    *     null if no more options are needed
    */
-  record Found(LocalEtcd etcd, @Nullable String obstacle) {}
+  public record Found(LocalEtcd etcd, @Nullable String obstacle) {}
 
   /**
    * Opens the files that are named in the options of an etcd process. It opens them with the
@@ -88,11 +88,18 @@ final class EtcdFinder {
    *
    * @param root the root directory, with the proc file system in {@code proc}
    */
-  EtcdFinder(Path root) {
+  public EtcdFinder(Path root) {
     this.root = root;
   }
 
-  /** Returns the etcd processes on this machine. */
+  /**
+   * Returns an error message if another server listens where the node's member is expected, or else
+   * null. Any user can take etcd's port while etcd is stopped.
+   */
+  public @Nullable String portTaken(URI endpoint) {
+    return processes().portTaken(ClientUrl.of(endpoint));
+  }
+
   LocalProcesses processes() {
     return new LocalProcesses(root.resolve("proc"), nodeUsers());
   }
@@ -125,7 +132,7 @@ final class EtcdFinder {
    *
    * @throws ProbeException if there are several to choose from
    */
-  @Nullable Found only() throws ProbeException {
+  public @Nullable Found only() throws ProbeException {
     LocalProcesses processes = processes();
     Found member = ofNode(processes);
     if (member != null) {
@@ -148,7 +155,7 @@ final class EtcdFinder {
   }
 
   /** Returns the node's member, or null if it has none or several. */
-  @Nullable Found ofNode() {
+  public @Nullable Found ofNode() {
     try {
       return ofNode(processes());
     } catch (ProbeException several) {
@@ -163,7 +170,7 @@ final class EtcdFinder {
   }
 
   /** Returns the current state of a member, or its earlier state if it is not running. */
-  Found again(LocalEtcd earlier) {
+  public Found again(LocalEtcd earlier) {
     return processes().ofNode().stream()
         .flatMap(each -> Stream.ofNullable(read(each, null)))
         .filter(found -> found.etcd.continues(earlier) && found.obstacle == null)
@@ -213,7 +220,7 @@ final class EtcdFinder {
   }
 
   /** Returns the member that listens at an endpoint, or null if none or several do. */
-  @Nullable Found at(ClientUrl endpoint) {
+  public @Nullable Found at(ClientUrl endpoint) {
     LocalProcesses processes = processes();
     List<Found> found = processes.at(endpoint, each -> read(each, endpoint));
     if (found.isEmpty() && LocalEndpoint.isLocal(endpoint)) {
@@ -228,7 +235,7 @@ final class EtcdFinder {
   /**
    * Returns "peer" or "metrics" if the URL is a local member's peer or metrics URL, or else null.
    */
-  @Nullable String otherPort(ClientUrl endpoint) {
+  public @Nullable String otherPort(ClientUrl endpoint) {
     for (EtcdProcess process : processes().ofNode()) {
       StartSettings settings = LocalMembers.settings(process);
       for (String use : List.of("peer", "metrics")) {
@@ -243,7 +250,7 @@ final class EtcdFinder {
   }
 
   /** Returns the directory described in {@link LocalEtcd#futureDataDirectory()}. */
-  Path futureDataDirectory() {
+  public Path futureDataDirectory() {
     Layout layout = Layout.ALL.stream().filter(this::isInstalled).findFirst().orElse(Layout.OTHER);
     return dataDirectory(settings(layout));
   }
@@ -471,7 +478,7 @@ final class EtcdFinder {
   }
 
   /** Returns whether two URLs have the same address and port. */
-  static boolean same(ClientUrl one, ClientUrl other) {
+  public static boolean same(ClientUrl one, ClientUrl other) {
     return one.authority()
         .replaceFirst("^localhost:", "127.0.0.1:")
         .equals(other.authority().replaceFirst("^localhost:", "127.0.0.1:"));

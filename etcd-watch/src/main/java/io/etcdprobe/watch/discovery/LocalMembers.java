@@ -1,8 +1,8 @@
-package io.etcdprobe.cli.settings;
+package io.etcdprobe.watch.discovery;
 
-import io.etcdprobe.export.yaml.YamlFaults;
-import io.etcdprobe.export.yaml.YamlNode;
-import io.etcdprobe.export.yaml.YamlReader;
+import io.etcdprobe.core.common.yaml.YamlFaults;
+import io.etcdprobe.core.common.yaml.YamlNode;
+import io.etcdprobe.core.common.yaml.YamlReader;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.start.StartSettings;
@@ -46,13 +46,11 @@ public final class LocalMembers {
    */
   private final Map<URI, Member> known = new ConcurrentHashMap<>();
 
-  LocalMembers() {}
-
   /**
    * Returns the startup options of the member at an endpoint. Returns null if the member is not on
    * this machine, or if we have no permission to read its options.
    */
-  @Nullable StartSettings at(URI endpoint) {
+  public @Nullable StartSettings at(URI endpoint) {
     Member member = known.remove(endpoint);
     if (member == null || !member.process().isRunning()) {
       member = member(ClientUrl.of(endpoint));

@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.settings;
+package io.etcdprobe.watch.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.settings;
+package io.etcdprobe.watch.discovery;
 
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;

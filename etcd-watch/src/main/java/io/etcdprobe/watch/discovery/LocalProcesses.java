@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.settings;
+package io.etcdprobe.watch.discovery;
 
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.EtcdProcess;

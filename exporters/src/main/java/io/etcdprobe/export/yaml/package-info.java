@@ -1,9 +1,0 @@
-/**
- * Reads small, simple, untrusted YAML files that are written by hand. {@link
- * io.etcdprobe.export.yaml.YamlReader} returns nodes with line numbers, so that callers can report
- * where an error is.
- */
-@NullMarked
-package io.etcdprobe.export.yaml;
-
-import org.jspecify.annotations.NullMarked;
