@@ -70,9 +70,9 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <!-- Discards the logs of jetcd's libraries, because the result of each request already reports its error. -->
+      <!-- Writes the debug log. See simplelogger.properties. -->
       <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
+      <artifactId>slf4j-simple</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>

@@ -21,8 +21,9 @@ groups:
               and etcd_probe_finding_severity{cause="disk-slow"} offset 15m > 0
             )
           )
+      # A sidecar still counts while it takes a few seconds to confirm a problem.
       - record: cluster:etcd_probe_sidecars:count
-        expr: count by (job, namespace, cluster) (etcd_probe_status{status="unknown"} == 0)
+        expr: count by (job, namespace, cluster) (min_over_time(etcd_probe_status{status="unknown"}[1m]) == 0 and etcd_probe_status)
       # A finding counts if it comes from the member's own sidecar, or if most sidecars rate the member as badly, for
       # any cause. So a sidecar that is cut off cannot report the other members as down.
       - record: member_cause:etcd_probe_finding_severity:agreed

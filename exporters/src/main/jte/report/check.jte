@@ -1,4 +1,5 @@
 @import io.etcdprobe.export.html.StatusStyle
+@import io.etcdprobe.export.text.check.CheckText
 @import io.etcdprobe.export.report.CheckChapter
 
 @param CheckChapter chapter
@@ -10,9 +11,9 @@
   <h3 id="${id}-checks">Checks</h3>
   <ul class="card overview checklist">
     @for(var item : result.items())
-      !{var look = StatusStyle.of(item.status());}
+      !{var look = item.status() == null ? StatusStyle.UNKNOWN : StatusStyle.of(item.status());}
       <li class="${look.style()}">
-        <span class="badge">${look.sign()} ${item.status().name()}</span>
+        <span class="badge">${look.sign()} ${CheckText.label(item.status())}</span>
         <strong>${item.topic().title()}</strong>
         <span><bdi>${item.text()}</bdi></span>
       </li>

@@ -15,7 +15,7 @@
   </h2>
   @if(lead != null)
     @template.watch.steps(lead)
-  @elseif(verdict.report().status() == Status.UNKNOWN)
+  @elseif(verdict.report().status() == Status.UNKNOWN && !verdict.report().provisional())
     <p><bdi>${verdict.firstError()}</bdi></p>
     <dl class="steps">
       <dt>Next</dt>

@@ -38,6 +38,9 @@ public final class Main {
       StopSignals.handleStart();
     }
     leaveNoMemoryInCoreDumps();
+    if (System.getenv("ETCD_PROBE_DEBUG") != null) {
+      System.setProperty("org.slf4j.simpleLogger.log.io.etcdprobe", "debug");
+    }
     Deadline.mayEndProcess();
     // Uses the raw stream because a PrintStream hides the cause of a write error.
     OutputStream raw = new FileOutputStream(FileDescriptor.out);

@@ -122,6 +122,7 @@ class LayersTest {
               List.of(
                   "core.watch",
                   "watch.live.loop",
+                  "watch.engine",
                   "export.text.watch",
                   "cli.watch",
                   "cli.fleet",
@@ -132,7 +133,12 @@ class LayersTest {
               "check runs a short watch or a short disk test, and summarizes the result"),
           new Allowed(
               Feature.CANSTOP,
-              List.of("watch.live.loop", "core.watch.sidecar", "core.watch.fleet", "cli.fleet"),
+              List.of(
+                  "watch.live.loop",
+                  "watch.engine",
+                  "core.watch.sidecar",
+                  "core.watch.fleet",
+                  "cli.fleet"),
               "can-stop runs a short watch, or asks the sidecars for their reports"),
           new Allowed(
               Feature.WATCH,
@@ -146,7 +152,10 @@ class LayersTest {
               Feature.WATCH,
               List.of("core.disk.TargetWarning"),
               "the sidecar reports unsafe mounts"),
-          new Allowed(Feature.ATTRIBUTION, List.of("watch.live"), "top reads a running member"),
+          new Allowed(
+              Feature.ATTRIBUTION,
+              List.of("watch.live", "watch.engine.CarrierWatchdog"),
+              "top reads a running member"),
           new Allowed(
               Feature.ATTRIBUTION,
               List.of(

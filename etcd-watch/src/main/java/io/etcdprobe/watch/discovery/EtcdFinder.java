@@ -36,6 +36,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the etcd member on this machine. It looks for a running etcd process first. Otherwise it
@@ -44,6 +46,8 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdFinder {
 
   public static final EtcdFinder SYSTEM = new EtcdFinder(Path.of("/"));
+
+  private static final Logger LOG = LoggerFactory.getLogger(EtcdFinder.class);
 
   private static final ClientUrl DEFAULT_URL = new ClientUrl(false, "127.0.0.1", 2379);
   private static final int MAX_FILE_BYTES = 256 << 10;
@@ -166,14 +170,43 @@ public final class EtcdFinder {
   private @Nullable Found ofNode(LocalProcesses processes) throws ProbeException {
     List<Found> found =
         processes.ofNode().stream().flatMap(each -> Stream.ofNullable(read(each, null))).toList();
-    return found.isEmpty() ? installed(processes) : one(found);
+    Found installed = installed(processes);
+    LOG.debug("Running on this node: {}. Installed: {}", found, installed);
+    if (found.isEmpty()) {
+      return installed;
+    }
+    Found running = one(found);
+    if (installed != null
+        && installed.obstacle == null
+        && isAnother(installed.etcd, running.etcd)) {
+      throw new ProbeException(
+          "%s is stopped, and another etcd runs here. Choose one with --endpoints: %s (stopped), %s"
+              .formatted(
+                  installed.etcd.name(), installed.etcd.endpoint(), running.etcd.endpoint()));
+    }
+    return running;
+  }
+
+  /** Returns whether a process has neither the data nor the port of the installed member. */
+  private static boolean isAnother(LocalEtcd installed, LocalEtcd running) {
+    return running.dataDirectory() != null
+        && !running.dataDirectory().equals(installed.dataDirectory())
+        && running.distribution().isEmpty()
+        && (running.endpoint().getPort() != installed.endpoint().getPort()
+            || (ClientUrl.of(installed.endpoint()).secure()
+                && !ClientUrl.of(running.endpoint()).secure()));
   }
 
   /** Returns the current state of a member, or its earlier state if it is not running. */
   public Found again(LocalEtcd earlier) {
     return processes().ofNode().stream()
         .flatMap(each -> Stream.ofNullable(read(each, null)))
-        .filter(found -> found.etcd.continues(earlier) && found.obstacle == null)
+        .filter(found -> found.etcd.continues(earlier))
+        // A missing client certificate is no obstacle if the user has always supplied it.
+        .filter(found ->
+            found.obstacle == null
+                || (ClientUrl.of(found.etcd.endpoint()).secure()
+                    && earlier.access().certificate() == null))
         // A process that is still starting has no WAL open yet.
         .filter(found ->
             found.etcd.usableWalDirectory() != null || earlier.usableWalDirectory() == null)

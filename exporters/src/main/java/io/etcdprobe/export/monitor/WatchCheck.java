@@ -28,7 +28,7 @@ record WatchCheck(WatchReport report) {
     Headline headline = Headline.of(report);
     Finding lead = headline.finding().orElse(null);
     if (lead == null) {
-      String text = report.status() == Status.UNKNOWN ? unknown() : healthy(headline);
+      String text = report.status() == Status.UNKNOWN ? unknown(headline) : healthy(headline);
       return new CheckResult(report.status(), text, text, performanceData());
     }
     String brief = headline.title() + " - " + lead.text();
@@ -61,9 +61,10 @@ record WatchCheck(WatchReport report) {
    * Returns the reason why the status is unknown. If no member responds, the reason is the first
    * member's error.
    */
-  private String unknown() {
-    if (report.members().stream().anyMatch(member -> member.latency().containsKey("status"))) {
-      return report.whyUnknown();
+  private String unknown(Headline headline) {
+    if (report.provisional()
+        || report.members().stream().anyMatch(member -> member.latency().containsKey("status"))) {
+      return headline.title();
     }
     for (MemberReport member : report.members()) {
       Map<String, String> errors = member.errors();
@@ -75,7 +76,7 @@ record WatchCheck(WatchReport report) {
             + errors.getOrDefault("status", errors.values().iterator().next());
       }
     }
-    return "no member has responded yet";
+    return headline.title();
   }
 
   private String others(Finding lead) {

@@ -125,6 +125,7 @@ final class SidecarPage implements AutoCloseable {
             List.of(member("m1", "leader"), member("m2", "follower"), member("m3", "")),
             List.of(),
             List.of(finding),
+            List.of(),
             null,
             availability(),
             List.of(

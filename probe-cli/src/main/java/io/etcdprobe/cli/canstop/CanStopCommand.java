@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.canstop;
 
-import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.Choices;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
@@ -24,9 +23,10 @@ import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
+import io.etcdprobe.watch.engine.CarrierWatchdog;
+import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.live.loop.Canary;
 import io.etcdprobe.watch.live.loop.MemberSources;
-import io.etcdprobe.watch.live.loop.Watch;
 import io.etcdprobe.watch.live.loop.WatchOptions;
 import java.io.IOException;
 import java.net.URI;
@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
     name = "can-stop",
     description = {
       "Check whether a member can be stopped without losing quorum.",
-      "Takes 5 to 15 seconds. Only --hold stores anything in etcd."
+      "Takes 5 to 20 seconds. Only --hold stores anything in etcd."
     },
     exitCodeList = {
       "0:OK: the member can be stopped",
@@ -185,25 +185,32 @@ public final class CanStopCommand extends ProbeCommand {
     settings.requireNodeMember();
     boolean stopped = !holding.release() && askOthersIfStopped(settings);
     List<URI> endpoints = LocalEndpoint.first(AccessOptions.uris(settings));
+    if (holding.release()) {
+      return release(settings, endpoints);
+    }
+    // A remote address may be a load balancer that routes to any member, so the user must name the
+    // member.
+    if (member == null && !settings.isLocal(endpoints.getFirst())) {
+      throw new UsageException(
+          "no endpoint is on this node, so name the member: etcd-probe can-stop MEMBER");
+    }
+    // With --wait, members may still be restarting, and connection errors appear in the progress
+    // lines. A stopped member's list is not checked either, because it may be out of date.
+    return print(live(settings, endpoints, wait.isZero() && !stopped));
+  }
+
+  private int release(Settings settings, List<URI> endpoints) throws Exception {
     try (MemberSources sources = access.sources(settings);
         Holds holds = new Holds(sources, endpoints, holding.holder(), InstantSource.system())) {
-      URI first = endpoints.getFirst();
-      // A remote address may be a load balancer that routes to any member, so the user must name
-      // the member.
-      if (member == null && !holding.release() && !settings.isLocal(first)) {
-        throw new UsageException(
-            "no endpoint is on this node, so name the member: etcd-probe can-stop MEMBER");
-      }
-      // Skips the connection check if --wait was given, because members may still be restarting.
-      // Connection errors then appear in the progress lines. A stopped member's list is not checked
-      // either, because it may be out of date.
-      if (wait.isZero() && !stopped) {
+      if (wait.isZero()) {
         AccessOptions.checkConnection(settings, sources);
       }
       AccessOptions.announce(settings);
-      return holding.release()
-          ? holds.release(member, System.out)
-          : print(live(sources, endpoints, holds));
+      return holds.release(member, System.out);
+    } catch (ProbeException failed) {
+      throw StoppedMember.nothingRuns(settings)
+          ? new ProbeException("no hold was released: " + failed.getMessage(), failed)
+          : failed;
     } catch (IllegalArgumentException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));
     }
@@ -264,9 +271,8 @@ public final class CanStopCommand extends ProbeCommand {
     }
   }
 
-  private StopAnswer live(MemberSources sources, List<URI> endpoints, Holds holds)
+  private StopAnswer live(Settings settings, List<URI> endpoints, boolean checksConnection)
       throws UsageException, ProbeException, InterruptedException {
-    URI first = endpoints.getFirst();
     WatchOptions options =
         new WatchOptions(
             endpoints,
@@ -276,9 +282,15 @@ public final class CanStopCommand extends ProbeCommand {
                 !cluster.isOn(ClusterOptions.NO_WRITES)),
             true,
             null);
-    try (Watch watch = Watch.start(options, sources::source, null)) {
+    MemberSources sources = access.sources(settings);
+    try (ClusterProbe probe = AccessOptions.probe(settings, options, sources).start();
+        Holds holds = new Holds(sources, endpoints, holding.holder(), InstantSource.system())) {
+      if (checksConnection) {
+        AccessOptions.checkConnection(settings, sources);
+      }
+      AccessOptions.announce(settings);
       StopGate gate =
-          gate(new Reports.OfWatch(watch, first), moveLeader ? Handover.through(sources) : null);
+          gate(new Reports.OfProbe(probe), moveLeader ? Handover.through(sources) : null);
       Duration hold = holding.time();
       return hold == null ? gate.await(wait) : gate.awaitHolding(wait, holds, hold);
     }

@@ -26,12 +26,6 @@ final class FleetAnswers {
 
   private static final Duration ROUND = Duration.ofSeconds(5);
 
-  /**
-   * How long to watch the clusters. This is long enough for two polls, including the responses to
-   * the second poll.
-   */
-  private static final Duration WATCH_DURATION = Duration.ofSeconds(13);
-
   private FleetAnswers() {}
 
   /**
@@ -46,8 +40,7 @@ final class FleetAnswers {
       throws UsageException, InterruptedException {
     FleetReport report;
     try {
-      report =
-          new FleetWatch(place, ROUND, false, true, Screen.style(true)).look(WATCH_DURATION, stop);
+      report = new FleetWatch(place, ROUND, false, true, Screen.style(true)).look(null, stop);
     } catch (FaultsException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));
     }

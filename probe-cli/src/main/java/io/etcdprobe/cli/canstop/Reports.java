@@ -6,8 +6,7 @@ import io.etcdprobe.cli.settings.SidecarAddress;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.watch.live.loop.Watch;
-import java.net.URI;
+import io.etcdprobe.watch.engine.ClusterProbe;
 import java.time.Duration;
 
 /**
@@ -38,55 +37,26 @@ interface Reports {
   /** Returns whether the cluster has been observed long enough to notice any problem. */
   boolean mature();
 
-  /**
-   * Provides reports from a {@link Watch} that runs in this process. The watch has only just
-   * started to monitor the cluster.
-   */
-  final class OfWatch implements Reports {
-
-    /**
-     * The minimum time to observe the cluster if anything looks unusual. No stop is allowed during
-     * this time.
-     */
-    private static final Duration OBSERVATION_TIME = Duration.ofSeconds(10);
-
-    private final Watch watch;
-    private final URI endpoint;
-    private final LocalSpace space = new LocalSpace();
-    private final long startNanos = System.nanoTime();
-
-    /**
-     * Provides the reports of a {@link Watch}, which monitors the cluster from this process.
-     *
-     * @param endpoint the endpoint of the default member. That member is checked if the user did
-     *     not name one
-     */
-    OfWatch(Watch watch, URI endpoint) {
-      this.watch = watch;
-      this.endpoint = endpoint;
-    }
-
+  /** Provides reports from the engine in this process. */
+  record OfProbe(ClusterProbe probe) implements Reports {
     @Override
     public WatchReport next() {
-      watch.inspect();
-      watch.compareHashes();
-      return space.complete(watch.judge());
+      return probe.evaluateForStop();
     }
 
     @Override
     public String defaultMember() {
-      return endpoint.toString();
+      return probe.endpoint().toString();
     }
 
     @Override
     public boolean ready() {
-      return watch.ready();
+      return probe.watch().ready();
     }
 
     @Override
     public boolean mature() {
-      return System.nanoTime() - startNanos >= OBSERVATION_TIME.toNanos()
-          || watch.settled(OBSERVATION_TIME);
+      return probe.conclusive();
     }
   }
 

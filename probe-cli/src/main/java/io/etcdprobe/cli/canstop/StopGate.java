@@ -252,7 +252,11 @@ final class StopGate {
     ClusterAvailability cluster = report.availability();
     boolean unreachable = cluster != null && cluster.listError() != null;
     return switch (answer.verdict()) {
-      case YES -> steady && now - startNanos >= MIN_OBSERVATION_NANOS && reports.mature();
+      case YES ->
+          steady
+              && now - startNanos >= MIN_OBSERVATION_NANOS
+              && reports.mature()
+              && report.unconfirmed().isEmpty();
       case NO -> overdue || (steady && reports.ready());
       case UNKNOWN -> overdue || (steady && reports.ready() && unreachable);
     };

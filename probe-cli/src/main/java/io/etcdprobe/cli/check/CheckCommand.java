@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.check;
 
-import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.Display;
@@ -24,6 +23,7 @@ import io.etcdprobe.cli.settings.StoppedMember;
 import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.ClusterChecklist;
+import io.etcdprobe.core.check.MachineReading;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.WatchReport;
@@ -33,12 +33,19 @@ import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.export.report.CheckChapter;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.http.SidecarHttp;
+import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
+import io.etcdprobe.watch.engine.ClusterProbe;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +77,11 @@ import picocli.CommandLine.Spec;
     options = {"--endpoints", "--cacert", "--cert", "--key", "--output", "--format", "--verbose"})
 public final class CheckCommand extends ProbeCommand {
 
-  private static final Duration DEFAULT_DURATION = Duration.ofSeconds(10);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  /** How many more times a sidecar is asked while it is confirming a problem. */
+  private static final int SIDECAR_REPEATS = 6;
+
   private static final Duration FLEET_ROUND = Duration.ofSeconds(5);
 
   private static final Set<String> WITH_FLEET =
@@ -88,7 +99,7 @@ public final class CheckCommand extends ProbeCommand {
       names = "--duration",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description = "longest time to check (default: 10s)")
+      description = "longest time to check (default: 10s, or 20s if in doubt)")
   private @Nullable Duration duration;
 
   @Mixin
@@ -123,11 +134,12 @@ public final class CheckCommand extends ProbeCommand {
   @Spec private CommandSpec command;
 
   private final CountDownLatch stop = new CountDownLatch(1);
+  private volatile @Nullable ClusterProbe running;
 
   @Override
   public Integer call() throws Exception {
     LibraryLogs.silence();
-    CarrierWatchdog.start();
+
     if (fleet != null) {
       return check(fleet);
     }
@@ -141,11 +153,10 @@ public final class CheckCommand extends ProbeCommand {
       new OutputAudience(format.get())
           .checkTime(duration, "Use --duration 3s, or better --sidecar.");
     }
-    ClusterCheck check = new ClusterCheck(localOnly(), stop);
-    try (Deadline deadline =
-            Deadline.start(format.get(), stop::countDown, () -> knownSoFar(check));
+
+    try (Deadline deadline = Deadline.start(format.get(), stop::countDown, this::knownSoFar);
         ResultOutput<CheckReport> file = output.open()) {
-      CheckReport report = sidecar != null ? ask(sidecar) : check(check);
+      CheckReport report = sidecar != null ? ask(sidecar) : check();
       deadline.answer(ExitStatus.of(report.status()));
       format.get().print(report, display.style(), System.out);
       file.write(report);
@@ -156,39 +167,54 @@ public final class CheckCommand extends ProbeCommand {
     }
   }
 
-  private CheckReport check(ClusterCheck check) throws Exception {
+  private CheckReport check() throws Exception {
     Settings settings = cluster.settings();
     if (localOnly() || new OutputAudience(format.get()).monitors()) {
       settings.requireNodeMember();
     }
     LocalEtcd etcd = settings.local();
     if (!settings.endpointsGiven() && StoppedMember.nothingRuns(settings)) {
-      return etcd == null ? checkMachine() : checkWithout(etcd, check, settings);
+      return etcd == null ? checkMachine() : checkWithout(etcd, settings);
     }
-    return run(check, settings).report(tool(), place(settings));
+    return run(settings).report(tool(), place(settings));
   }
 
-  private ClusterChecklist run(ClusterCheck check, Settings settings)
+  private ClusterChecklist run(Settings settings)
       throws UsageException, ProbeException, InterruptedException {
     StopSignals.handle(stop::countDown, () -> {});
     Duration longest =
-        duration != null
-            ? duration
-            : format.get() == Format.npd ? OutputAudience.NPD_MAX_DURATION : DEFAULT_DURATION;
-    return check.run(cluster, settings, longest);
+        duration == null && format.get() == Format.npd ? OutputAudience.NPD_MAX_DURATION : duration;
+    List<URI> given = AccessOptions.uris(settings);
+    try (ClusterProbe probe =
+        cluster.start(
+            settings,
+            localOnly() ? given : LocalEndpoint.first(given),
+            INTERVAL,
+            false,
+            UnaryOperator.identity())) {
+      running = probe;
+      probe.awaitVerdict(longest, () -> stop.getCount() == 0);
+      return new ClusterChecklist(
+          report(probe),
+          MachineReading.of(Objects.requireNonNull(probe.watch().evaluation()).facts().window()));
+    }
+  }
+
+  private WatchReport report(ClusterProbe probe) {
+    return localOnly() ? probe.latest().of(probe.watch().localMember()) : probe.latest();
   }
 
   /**
    * Checks the cluster when the member on this node is stopped. It connects to the members that are
    * listed in the stopped member's database.
    */
-  private CheckReport checkWithout(LocalEtcd stopped, ClusterCheck check, Settings settings)
+  private CheckReport checkWithout(LocalEtcd stopped, Settings settings)
       throws UsageException, InterruptedException {
     if (localOnly() || !StoppedMember.connectToOthers(stopped, settings)) {
       return MachineCheck.stopped(stopped, "no other member was checked", tool(), Instant.now());
     }
     try {
-      return run(check, settings).report(tool(), " (stopped on this node)");
+      return run(settings).report(tool(), " (stopped on this node)");
     } catch (ProbeException unreachable) {
       return MachineCheck.stopped(
           stopped, "the others gave no result: " + unreachable.getMessage(), tool(), Instant.now());
@@ -216,10 +242,14 @@ public final class CheckCommand extends ProbeCommand {
   }
 
   private CheckReport ask(String address) throws Exception {
-    SidecarVerdict verdict =
-        SidecarAddress.ask(address, cluster.access(), SidecarHttp.MAX_REPORT_AGE, false);
-    return new ClusterChecklist(localOnly() ? verdict.local() : verdict.watch())
-        .report(tool(), " through the sidecar at " + address);
+    for (int repeat = 0; ; repeat++) {
+      SidecarVerdict verdict =
+          SidecarAddress.ask(address, cluster.access(), SidecarHttp.MAX_REPORT_AGE, false);
+      WatchReport report = localOnly() ? verdict.local() : verdict.watch();
+      if (!report.provisional() || repeat == SIDECAR_REPEATS || stop.await(1, TimeUnit.SECONDS)) {
+        return new ClusterChecklist(report).report(tool(), " through the sidecar at " + address);
+      }
+    }
   }
 
   private int check(Path clusters) throws Exception {
@@ -229,11 +259,11 @@ public final class CheckCommand extends ProbeCommand {
           "--format " + format.get() + " reports on one cluster. Remove --fleet.");
     }
     StopSignals.handle(stop::countDown, () -> {});
-    Duration length = duration != null ? duration : FLEET_ROUND.multipliedBy(2).plusSeconds(3);
+
     try {
       return ExitStatus.of(
           new FleetWatch(clusters, FLEET_ROUND, format.get() == Format.json, true, display.style())
-              .run(length, stop)
+              .run(duration, stop)
               .status());
     } catch (FaultsException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));
@@ -257,10 +287,10 @@ public final class CheckCommand extends ProbeCommand {
     return local || format.get() == Format.npd;
   }
 
-  private CheckResult knownSoFar(ClusterCheck check) {
-    WatchReport report = check.latest();
-    return report != null
-        ? CheckResult.of(report)
+  private CheckResult knownSoFar() {
+    ClusterProbe probe = running;
+    return probe != null
+        ? CheckResult.of(report(probe))
         : Deadline.nothing(
             sidecar != null ? "the sidecar is hung or the machine is busy" : "the machine is busy");
   }

@@ -108,7 +108,7 @@ final class MachineCheck {
       HostReading.Volume volume = new HostStateReader(directory).read().volume();
       Long usable = volume.usableBytes();
       if (usable == null) {
-        return new CheckReport.Item(Topic.FILESYSTEM, Status.UNKNOWN, "it reports no size");
+        return new CheckReport.Item(Topic.FILESYSTEM, null, "it reports no size");
       }
       String text =
           volume.readOnly() ? "mounted read-only" : ValueText.bytes((double) usable) + " free";
@@ -118,7 +118,7 @@ final class MachineCheck {
           text);
     } catch (IOException unreadable) {
       return new CheckReport.Item(
-          Topic.FILESYSTEM, Status.UNKNOWN, "cannot be read: " + unreadable.getMessage());
+          Topic.FILESYSTEM, null, "cannot be read: " + unreadable.getMessage());
     }
   }
 }

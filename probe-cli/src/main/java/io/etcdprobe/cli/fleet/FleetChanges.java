@@ -35,7 +35,7 @@ final class FleetChanges {
       err.println("etcd-probe: " + cluster.name() + ": " + error);
     }
     WatchReport report = cluster.report();
-    if (report != null) {
+    if (report != null && !report.provisional()) {
       reported.put(cluster.name(), cluster);
       WatchReport last = before == null ? null : before.report();
       WatchLine.changes(last, report)

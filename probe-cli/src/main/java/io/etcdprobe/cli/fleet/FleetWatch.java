@@ -64,7 +64,8 @@ public final class FleetWatch {
   /**
    * Watches the fleet until the duration has elapsed or {@code stop} is released.
    *
-   * @param length the duration, or null to watch indefinitely
+   * @param length the duration, or null to watch indefinitely or, for a single report, until all
+   *     verdicts are conclusive
    * @return the last report
    */
   public FleetReport run(@Nullable Duration length, CountDownLatch stop)
@@ -119,7 +120,9 @@ public final class FleetWatch {
       if (screen != null) {
         screen.show(new FleetText(plan.with(fleet.report())));
       }
-      if (stop.await(1, TimeUnit.SECONDS) || out.checkError()) {
+      if (stop.await(1, TimeUnit.SECONDS)
+          || out.checkError()
+          || (once && length == null && fleet.conclusive())) {
         break;
       }
       if (System.nanoTime() - lookedAt > RELOAD_INTERVAL_NANOS) {

@@ -5,8 +5,10 @@ import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.MetricsEndpoints;
+import io.etcdprobe.watch.live.loop.WatchOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -192,6 +194,18 @@ public final class AccessOptions {
   /** Creates the data sources for reading from members. */
   public MemberSources sources(Settings settings) throws ProbeException, UsageException {
     return new MemberSources(credentials(settings), timeout(), metricsAddresses(settings));
+  }
+
+  /** Prepares the engine with what the settings know about this machine. */
+  public static ClusterProbe.Builder probe(
+      Settings settings, WatchOptions options, MemberSources sources) throws UsageException {
+    try {
+      return ClusterProbe.of(options, sources)
+          .onNode(settings.isLocal(options.endpoints().getFirst()))
+          .etcdctl(settings.etcdctlCertificates());
+    } catch (IllegalArgumentException refused) {
+      throw new UsageException(String.valueOf(refused.getMessage()));
+    }
   }
 
   /**

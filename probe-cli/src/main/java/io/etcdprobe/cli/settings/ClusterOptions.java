@@ -85,7 +85,7 @@ public record ClusterOptions(
       Setting.of(
           "canary-key",
           ValueType.text("KEY"),
-          "etcd-probe/canary",
+          Canary.DEFAULT_KEY,
           "key for test reads and writes. It is never created or changed");
   public static final Setting<Boolean> NO_WRITES =
       Setting.of(

@@ -5,7 +5,9 @@ import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.fsync.host.EtcdProcess;
+import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.discovery.EtcdFinder;
+import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LocalMembers;
 import java.net.URI;
@@ -61,7 +63,9 @@ final class FollowedMember {
 
   /** Checks who serves the local endpoint. An endpoint that the user gave is never questioned. */
   void verify(URI endpoint, boolean given, NoticeLog log) {
-    process = LocalMembers.serving(endpoint);
+    // A host name is not resolved here, because a hanging resolver would stop all evaluations.
+    ClientUrl url = ClientUrl.of(endpoint);
+    process = url.numeric() || LocalEndpoint.isLocal(url) ? LocalMembers.serving(endpoint) : null;
     String taken = given ? null : EtcdFinder.SYSTEM.portTaken(endpoint);
     if (taken != null && !portTaken) {
       log.write("port", taken);

@@ -41,7 +41,9 @@ final class ProbeLog {
   private void update(@Nullable Path directory, List<TargetWarning> now) {
     for (TargetWarning warning : now) {
       if (!warnings.contains(warning)) {
-        log.write("volume " + warning.code(), "volume of " + directory + ": " + warning.text());
+        log.write(
+            "volume " + warning.code(),
+            "volume of " + (directory == null ? "etcd" : directory) + ": " + warning.text());
       }
     }
     warnings = now;

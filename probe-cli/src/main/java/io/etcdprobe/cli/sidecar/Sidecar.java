@@ -11,8 +11,8 @@ import io.etcdprobe.cli.settings.Secrets;
 import io.etcdprobe.cli.settings.Setting;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.SidecarOptions;
-import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.FindingEvent;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.member.ReadResult;
@@ -23,9 +23,11 @@ import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.log.LineSink;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import io.etcdprobe.fsync.host.SelfReader;
-import io.etcdprobe.fsync.host.noise.PauseWatch;
 import io.etcdprobe.watch.discovery.LocalEtcd;
+import io.etcdprobe.watch.engine.ClusterProbe;
+import io.etcdprobe.watch.engine.LocalHost;
 import java.io.FileDescriptor;
+import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -54,8 +56,8 @@ public final class Sidecar implements AutoCloseable {
   private final LineSink stderr = LineSink.to("log", FileDescriptor.err, ignored -> {});
   private final NoticeLog log = new NoticeLog(stderr::offer, Instant::now, System::nanoTime);
   private final ProbeLog probeLog = new ProbeLog(log);
-  private final PauseWatch pauses = PauseWatch.start();
-  private final SelfReader self = new SelfReader(pauses);
+  private final ReachabilityLog reachability = new ReachabilityLog();
+  private final SelfReader self;
   private final SidecarMetrics metrics;
   private final String version = Version.number();
   private final String revision = Version.revision();
@@ -64,6 +66,7 @@ public final class Sidecar implements AutoCloseable {
   private final SidecarComponents components;
   private volatile @Nullable SidecarReport latest;
   private Settings settings;
+  private List<String> credentialProblems = List.of();
 
   private Sidecar(
       Configuration source, FollowedMember followed, Settings settings, SidecarOptions options)
@@ -72,12 +75,8 @@ public final class Sidecar implements AutoCloseable {
     this.settings = settings;
     this.followed = followed;
     metrics = new SidecarMetrics(options.cluster().timing().timing());
-    try {
-      components = new SidecarComponents(options, log, metrics, pauses, loop.timer);
-    } catch (UsageException | RuntimeException refused) {
-      pauses.close();
-      throw refused;
-    }
+    components = new SidecarComponents(options, log, metrics, loop.timer);
+    self = new SelfReader(components.host().pauses());
   }
 
   /**
@@ -107,9 +106,7 @@ public final class Sidecar implements AutoCloseable {
   public void run() throws InterruptedException {
     // Installs the signal handlers first. Otherwise, a stop signal during startup could leave files
     // behind.
-    StopSignals.handleService(
-        this::requestStop, loop::requestReload, () -> components.host().machine().close());
-    components.start();
+    StopSignals.handleService(this::requestStop, loop::requestReload, components.host()::close);
     log.write("start", started());
     logDiscovery();
     logListener();
@@ -198,7 +195,7 @@ public final class Sidecar implements AutoCloseable {
       // A cluster that responded before the member was found does not count.
       components.cluster().watch().expectLocalCluster("");
     }
-    followed.verify(components.cluster().local(), settings.endpointsGiven(), log);
+    followed.verify(components.cluster().endpoint(), settings.endpointsGiven(), log);
   }
 
   private void logListener() {
@@ -225,31 +222,21 @@ public final class Sidecar implements AutoCloseable {
       followLocalEtcd();
     }
     components.watchWhenPossible();
-    WatchedCluster cluster = components.cluster();
+    ClusterProbe cluster = components.cluster();
     LocalHost host = components.host();
-    // Check whether all members have been polled, and do so before the report is created. A later
-    // check could count a response that arrived too late for the report.
-    boolean settled = cluster.settled();
-    WatchReport judged = cluster.watch().judge();
-    host.machine().pauseProbe(cluster.localStopped() || followed.portTaken());
-    WatchReport watched =
-        followed.credible(host.machine().complete(judged, cluster.localMember(judged)));
-    if (!settled
-        && (watched.status() == Status.OK
-            || (watched.status() == Status.UNKNOWN && latest != null))) {
-      // Discard this report, because some members have not been polled yet. The report could
-      // wrongly say that the cluster is healthy. After a reload, it could also wrongly say that a
-      // known problem has ended.
+    cluster.portTaken(followed.portTaken());
+    WatchReport watched = followed.credible(cluster.evaluate());
+    if (cluster.starting() && latest != null) {
+      // After a reload, this report would wrongly say that a known problem has ended.
       return;
     }
-    host.machine().follow(cluster.watch().timing().timing());
     DiskProbeReport probe = host.lastProbeReport();
     ReadResult<HostReading> reading = host.host();
     SidecarReport report =
         new SidecarReport(
             version,
             revision,
-            cluster.localMember(watched),
+            nameAt(cluster.endpoint(), watched),
             cluster.watch().timing(),
             watched,
             probe,
@@ -267,12 +254,31 @@ public final class Sidecar implements AutoCloseable {
     components.record().take(watched);
     components.keepHeatmap(report);
     logListener();
-    if (pauses.longestDelayNanos() < SECOND_NANOS) {
+    if (host.pauses().longestDelayNanos() < SECOND_NANOS && cluster.watch().ready()) {
       // Do not log reachability if this process was paused for 1s or more. After such a pause,
       // requests can appear to have timed out although the members are fine.
-      cluster.logChanges(watched, log);
+      reachability.logChanges(watched.members(), log);
     }
+    logCredentials(cluster.credentialProblems());
     probeLog.update(components.options().probe().directory(), probe, reading.answer());
+  }
+
+  /** Returns the etcd name of the member at an endpoint, or an empty string while it is unknown. */
+  private static String nameAt(URI endpoint, WatchReport report) {
+    return report.members().stream()
+        .filter(member -> member.endpoint().equals(endpoint.toString()) && !member.id().isEmpty())
+        .map(MemberReport::name)
+        .findFirst()
+        .orElse("");
+  }
+
+  private void logCredentials(List<String> problems) {
+    if (!problems.equals(credentialProblems)) {
+      credentialProblems = problems;
+      log.write(
+          "access",
+          problems.isEmpty() ? "the credentials are valid again" : String.join("; ", problems));
+    }
   }
 
   /** Applies the changed settings. Keeps the current configuration if the new one is invalid. */
@@ -289,7 +295,7 @@ public final class Sidecar implements AutoCloseable {
         components.cluster().watch().expectLocalCluster(cluster);
       }
       settings = read;
-      followed.verify(components.cluster().local(), read.endpointsGiven(), log);
+      followed.verify(components.cluster().endpoint(), read.endpointsGiven(), log);
       changed.stream()
           .filter(Setting::fixed)
           .forEach(fixed ->
@@ -311,7 +317,7 @@ public final class Sidecar implements AutoCloseable {
   @Override
   public void close() {
     components.close();
-    pauses.close();
+
     log.end();
     stderr.close();
     end.interrupt();

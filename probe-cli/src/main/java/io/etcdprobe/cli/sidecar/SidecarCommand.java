@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.sidecar;
 
-import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FaultsException;
@@ -85,7 +84,7 @@ public final class SidecarCommand extends ProbeCommand {
   @Override
   public Integer call() throws Exception {
     LibraryLogs.silence();
-    CarrierWatchdog.start();
+
     Map<Setting<?>, String> given = settings.given();
     Sidecar.Configuration source = () -> Settings.of(config, System.getenv(), given);
     if (checkConfig) {

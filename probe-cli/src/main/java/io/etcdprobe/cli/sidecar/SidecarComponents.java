@@ -2,6 +2,8 @@ package io.etcdprobe.cli.sidecar;
 
 import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.settings.ClusterOptions;
+import io.etcdprobe.cli.settings.EtcdctlVariables;
 import io.etcdprobe.cli.settings.ListenAddress;
 import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.cli.settings.ProbeOptions;
@@ -15,9 +17,15 @@ import io.etcdprobe.export.log.LineSink;
 import io.etcdprobe.export.log.WatchRecord;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import io.etcdprobe.export.server.HttpListener;
-import io.etcdprobe.fsync.host.noise.PauseWatch;
+import io.etcdprobe.fsync.probe.DiskProbeOptions;
+import io.etcdprobe.watch.client.access.AccessException;
+import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
+import io.etcdprobe.watch.engine.ClusterProbe;
+import io.etcdprobe.watch.engine.LocalHost;
+import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.Watch;
+import io.etcdprobe.watch.live.loop.WatchOptions;
 import io.etcdprobe.watch.trace.TraceWriter;
 import java.io.IOException;
 import java.net.URI;
@@ -30,9 +38,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the resources that a sidecar opens from its configuration: the cluster monitor ({@link
- * Watch}), the disk probe, the outputs and the HTTP listener. A reload replaces only the resources
- * whose options changed.
+ * Holds the resources that a sidecar opens from its configuration: the engine, the disk probe, the
+ * outputs and the HTTP listener. A reload replaces only the resources whose options changed.
  */
 final class SidecarComponents implements AutoCloseable {
 
@@ -44,7 +51,7 @@ final class SidecarComponents implements AutoCloseable {
 
   private final NoticeLog log;
   private final SidecarMetrics metrics;
-  private final PauseWatch pauses;
+
   private final EvaluationTimer timer;
   private final LocalHost host;
 
@@ -57,11 +64,11 @@ final class SidecarComponents implements AutoCloseable {
   /** The heat map of the probe's own fdatasync calls, or null if the disk is not probed. */
   private volatile @Nullable HeatmapRecorder probed;
 
-  private volatile WatchedCluster cluster;
+  private volatile ClusterProbe cluster;
   private @Nullable SidecarListener listener;
 
   /**
-   * Opens the outputs, the poller for this machine, and the {@link Watch} that monitors the
+   * Opens the outputs, the poller for this machine, and the {@link ClusterProbe} that monitors the
    * cluster.
    *
    * @param metrics the Prometheus metrics that the sidecar serves. Each disk sample updates them
@@ -70,23 +77,20 @@ final class SidecarComponents implements AutoCloseable {
    * @throws UsageException if a resource named in the configuration is unavailable
    */
   SidecarComponents(
-      SidecarOptions options,
-      NoticeLog log,
-      SidecarMetrics metrics,
-      PauseWatch pauses,
-      EvaluationTimer timer)
+      SidecarOptions options, NoticeLog log, SidecarMetrics metrics, EvaluationTimer timer)
       throws UsageException {
     this.options = options;
     this.log = log;
     this.metrics = metrics;
-    this.pauses = pauses;
+
     this.timer = timer;
     OutputOptions.checkDistinct(options.output().trace(), options.output().record());
     trace = OutputTargets.trace(options.output().trace(), log);
     events = OutputTargets.events(options.output().events(), log);
     record = OutputTargets.record(options.output().record(), log);
     heatmapFile = new HeatmapFile(options.output().record());
-    host = new LocalHost(machine(options), pauses);
+    host = new LocalHost(local(options));
+    measure(options);
     try {
       cluster = watch(options);
     } catch (UsageException | RuntimeException refused) {
@@ -109,7 +113,7 @@ final class SidecarComponents implements AutoCloseable {
     if (options.fleet().clusters() != null) {
       FleetSidecar.check(options.fleet().clusters());
     } else {
-      WatchedCluster.check(options.cluster());
+      checkAccess(options.cluster());
       Path data = options.probe().data();
       if (data != null) {
         checkVolumes(data, options.probe().directory());
@@ -168,12 +172,6 @@ final class SidecarComponents implements AutoCloseable {
     }
   }
 
-  /** Starts polling the machine and probing its disk. */
-  void start() {
-    host.machine().pauseProbe(cluster.localStopped());
-    host.machine().start();
-  }
-
   SidecarOptions options() {
     return options;
   }
@@ -219,7 +217,7 @@ final class SidecarComponents implements AutoCloseable {
     return host;
   }
 
-  WatchedCluster cluster() {
+  ClusterProbe cluster() {
     return cluster;
   }
 
@@ -254,7 +252,7 @@ final class SidecarComponents implements AutoCloseable {
       OutputTargets.check(output);
     }
     if (otherWatch) {
-      WatchedCluster.check(wanted.cluster());
+      checkAccess(wanted.cluster());
     }
     if (otherWeb && listener != null) {
       SidecarListener.check(options.output().listen(), output.webConfig());
@@ -271,10 +269,7 @@ final class SidecarComponents implements AutoCloseable {
       throw refused;
     }
     if (otherMachine) {
-      // Closes the old probe first, because two probes must not run in one directory.
-      host.machine().close();
-      host.switchTo(machine(wanted));
-      start();
+      measure(wanted);
     }
     replace(events, newEvents);
     events = newEvents;
@@ -290,16 +285,24 @@ final class SidecarComponents implements AutoCloseable {
     options = wanted;
   }
 
-  private LocalHostPoller machine(SidecarOptions wanted) {
-    HeatmapRecorder own = ownRecorder(wanted.probe());
+  private void measure(SidecarOptions wanted) {
+    ProbeOptions probe = wanted.probe();
+    HeatmapRecorder own = ownRecorder(probe);
     probed = own;
-    return LocalHostPoller.of(
-        wanted.probe(),
-        local(wanted),
-        wanted.cluster().timing().timing(),
+    Path directory = probe.directory();
+    DiskProbeOptions writes =
+        directory == null || probe.off()
+            ? null
+            : new DiskProbeOptions(
+                directory,
+                probe.interval(),
+                DiskProbeOptions.DEFAULT_JITTER,
+                probe.size(),
+                wanted.cluster().timing().timing());
+    host.use(
+        new LocalHost.Target(local(wanted), directory, probe.data(), writes),
         sample -> observe(sample, own),
-        timer::wake,
-        pauses);
+        timer::wake);
   }
 
   /** Returns the endpoint of the member on this machine. */
@@ -327,19 +330,55 @@ final class SidecarComponents implements AutoCloseable {
     }
   }
 
-  private WatchedCluster watch(SidecarOptions wanted) throws UsageException {
+  private ClusterProbe watch(SidecarOptions wanted) throws UsageException {
     ProtectSettings.prepare(wanted.protect());
-    WatchedCluster started = WatchedCluster.start(wanted.cluster(), host);
-    started.watch().protect(wanted.protect(), true, what -> log.write("protect", what));
-    started.watch().whenUnusual(timer::wake);
-    if (trace != null) {
-      started.watch().traceTo(trace::add);
+    ClusterOptions given = wanted.cluster();
+    WatchOptions polling =
+        new WatchOptions(
+            LocalEndpoint.first(given.endpoints()),
+            given.interval(),
+            given.canary(),
+            given.discover(),
+            given.timing().assumed() ? null : given.timing().timing(),
+            given.peerInterval(),
+            true,
+            null);
+    try {
+      ClusterProbe.Builder builder =
+          ClusterProbe.of(polling, sources(given, true))
+              .host(host)
+              .protect(wanted.protect(), true, what -> log.write("protect", what))
+              .whenUnusual(timer::wake)
+              .trace(trace);
+      return (given.keys() ? builder.nameKeys(true) : builder).start();
+    } catch (IllegalArgumentException refused) {
+      throw new UsageException("endpoints: " + refused.getMessage());
     }
-    return started;
+  }
+
+  private static void checkAccess(ClusterOptions options) throws UsageException {
+    try (MemberSources sources = sources(options, false)) {
+      options.endpoints().forEach(endpoint -> sources.source(endpoint).close());
+    } catch (IllegalArgumentException refused) {
+      throw new UsageException("endpoints: " + refused.getMessage());
+    }
+  }
+
+  private static MemberSources sources(ClusterOptions options, boolean waits)
+      throws UsageException {
+    try {
+      return new MemberSources(
+          waits ? Credentials.awaited(options.access()) : Credentials.of(options.access()),
+          options.timeout(),
+          options.metricsEndpoints());
+    } catch (AccessException refused) {
+      throw new UsageException(
+          EtcdctlVariables.withOrigin(options.ofEtcdctl(), String.valueOf(refused.getMessage())));
+    }
   }
 
   /**
-   * Replaces the {@link Watch} that monitors the cluster if missing credentials have become
+   * Replaces the {@link ClusterProbe} that monitors the cluster if missing credentials have become
    * available. Credentials are the certificates, their keys and the password.
    */
   void watchWhenPossible() {
@@ -356,11 +395,11 @@ final class SidecarComponents implements AutoCloseable {
   }
 
   /**
-   * Replaces the {@link Watch} that monitors the cluster. The new one keeps the latency heat map if
-   * the endpoints are unchanged.
+   * Replaces the {@link ClusterProbe} that monitors the cluster. The new one keeps the latency heat
+   * map if the endpoints are unchanged.
    */
   private void replaceWatch(SidecarOptions wanted) throws UsageException {
-    WatchedCluster next = watch(wanted);
+    ClusterProbe next = watch(wanted);
     if (endpoints(wanted).equals(endpoints(options))) {
       Instant now = Instant.now();
       Watch last = cluster.watch();
@@ -396,10 +435,8 @@ final class SidecarComponents implements AutoCloseable {
     }
     // Closes the poller for this machine and the cluster connections in parallel. Each can take 2s
     // to close if something hangs.
-    Thread machineEnds =
-        Thread.ofPlatform().daemon().name("machine-end").start(host.machine()::close);
+    Thread machineEnds = Thread.ofPlatform().daemon().name("machine-end").start(host::close);
     cluster.close();
-    host.close();
     try {
       machineEnds.join(CLOSING_MILLIS);
     } catch (InterruptedException hurried) {

@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.top;
 
-import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.DurationText;
@@ -25,6 +24,7 @@ import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.text.top.TopText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.grpc.KeyWatch;
+import io.etcdprobe.watch.engine.CarrierWatchdog;
 import io.etcdprobe.watch.live.load.TopReader;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import java.io.IOException;

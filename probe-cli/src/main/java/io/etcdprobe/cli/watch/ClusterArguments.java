@@ -7,12 +7,15 @@ import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.TimingOptions;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.live.loop.Canary;
+import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.WatchOptions;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Mixin;
 
 /** The options that select the cluster to watch and control how it is polled. */
@@ -52,11 +55,38 @@ public final class ClusterArguments {
     return !cluster.isOn(ClusterOptions.NO_WRITES);
   }
 
-  boolean namesKeys() throws UsageException {
-    return !cluster.isOn(ClusterOptions.NO_KEYS);
+  /**
+   * Starts the engine, and checks that the endpoints lead to etcd. Polling starts first, so that a
+   * member that hangs during that check does not delay it.
+   *
+   * @param endpoints the client URLs, with the local member first
+   * @param continuous whether all reports are shown, instead of only the last one
+   * @param features adds the command's own options
+   */
+  public ClusterProbe start(
+      Settings settings,
+      List<URI> endpoints,
+      Duration interval,
+      boolean continuous,
+      UnaryOperator<ClusterProbe.Builder> features)
+      throws InterruptedException, UsageException, ProbeException {
+    WatchOptions options = options(endpoints, interval);
+    MemberSources sources = access.sources(settings);
+    ClusterProbe.Builder builder = AccessOptions.probe(settings, options, sources);
+    ClusterProbe probe =
+        features
+            .apply(cluster.isOn(ClusterOptions.NO_KEYS) ? builder : builder.nameKeys(continuous))
+            .start();
+    try {
+      AccessOptions.checkConnection(settings, sources);
+      return probe;
+    } catch (InterruptedException | UsageException | ProbeException failed) {
+      probe.close();
+      throw failed;
+    }
   }
 
-  WatchOptions options(List<URI> endpoints, Duration interval) throws UsageException {
+  private WatchOptions options(List<URI> endpoints, Duration interval) throws UsageException {
     if (cluster.given().getOrDefault(ClusterOptions.CANARY_KEY, "-").isEmpty()) {
       throw new UsageException("--canary-key is empty. Pass a key, or remove the option.");
     }

@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.watch;
 
-import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.DurationText;
@@ -24,6 +23,7 @@ import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.export.log.WatchRecord;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
+import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.live.loop.ProtectOptions;
 import io.etcdprobe.watch.live.loop.WatchOptions;
 import io.etcdprobe.watch.trace.TraceWriter;
@@ -33,7 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,12 +55,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "The exit status is that of the last result. With --format json, each result is one line."
     },
-    exitCodeList = {
-      "0:OK",
-      "1:WARNING",
-      "2:CRITICAL",
-      "3:UNKNOWN: no member responded, or a usage error"
-    })
+    exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN: no verdict, or a usage error"})
 @CommandHelp(
     task = CommandHelp.Task.DIAGNOSE,
     examples = {
@@ -71,8 +66,6 @@ import picocli.CommandLine.Spec;
     options = {"--endpoints", "--cacert", "--cert", "--key", "--duration", "--protect", "--format"})
 public final class WatchCommand extends ProbeCommand {
 
-  private static final Duration JUDGE_EVERY = Duration.ofSeconds(1);
-  private static final Duration FIRST_VERDICT = Duration.ofSeconds(10);
   private static final Duration ROUND = Duration.ofSeconds(15);
   private static final Duration SHORTEST_ROUND = Duration.ofSeconds(5);
   private static final Duration LONGEST_ROUND = Duration.ofMinutes(1);
@@ -140,7 +133,7 @@ public final class WatchCommand extends ProbeCommand {
   @Override
   public Integer call() throws Exception {
     LibraryLogs.silence();
-    CarrierWatchdog.start();
+
     if (fleet != null) {
       return watch(fleet);
     }
@@ -216,52 +209,48 @@ public final class WatchCommand extends ProbeCommand {
       settings.requireNodeMember();
     }
     StopSignals.handle(stop::countDown, () -> {});
+    ProtectSettings.prepare(protect);
     try (WatchRecord kept = kept();
         TraceWriter trace = trace();
-        LiveCluster live =
-            LiveCluster.start(
-                cluster,
+        ClusterProbe probe =
+            cluster.start(
                 settings,
                 LocalEndpoint.first(AccessOptions.uris(settings)),
                 interval,
-                true);
+                true,
+                builder ->
+                    builder
+                        .trace(trace)
+                        .protect(
+                            protect, false, what -> System.err.println("etcd-probe: " + what)));
         WatchOutput output = new WatchOutput(format.get(), display.style(), why, kept)) {
-      ProtectSettings.prepare(protect);
-      live.watch().protect(protect, false, what -> System.err.println("etcd-probe: " + what));
+
       AccessOptions.announce(settings);
       output.openScreen("", stop::countDown);
-      if (trace != null) {
-        live.watch().traceTo(trace::add);
-      }
-      return ExitStatus.of(follow(live, output).status());
+
+      return ExitStatus.of(follow(probe, output).status());
     }
   }
 
   /** Shows a report every second, until the duration has elapsed or a signal arrives. */
-  private WatchReport follow(LiveCluster live, WatchOutput output)
+  private WatchReport follow(ClusterProbe probe, WatchOutput output)
       throws InterruptedException, IOException, ProbeException {
     long start = System.nanoTime();
     output.showMeasuring();
-    while (!live.watch().ready()
-        && System.nanoTime() - start < 2 * cluster.access().timeout().toNanos()) {
-      if (stop.await(20, TimeUnit.MILLISECONDS)) {
-        return live.judge();
-      }
-    }
-    for (long due = start; ; ) {
-      WatchReport report = live.judge();
-      long now = System.nanoTime();
-      due = Math.max(due + JUDGE_EVERY.toNanos(), now);
-      long left = length == null ? Long.MAX_VALUE : start + length.toNanos() - now;
-      if (left > 0
-          && now - start < FIRST_VERDICT.toNanos()
-          && !live.watch().settled(FIRST_VERDICT)) {
-        output.showEarly(report, live.watch().evaluation());
-      } else {
-        output.show(report, live.watch().evaluation());
-      }
-      if (left <= 0 || stop.await(Math.min(due - now, left), TimeUnit.NANOSECONDS)) {
+    BooleanSupplier over =
+        () ->
+            stop.getCount() == 0
+                || (length != null && System.nanoTime() - start >= length.toNanos());
+    while (true) {
+      WatchReport report = probe.next(over);
+      if (over.getAsBoolean()) {
+        output.showLast(report, probe.watch().evaluation());
         return report;
+      }
+      if (probe.conclusive()) {
+        output.show(report, probe.watch().evaluation());
+      } else if (!probe.starting()) {
+        output.showEarly(report, probe.watch().evaluation());
       }
     }
   }

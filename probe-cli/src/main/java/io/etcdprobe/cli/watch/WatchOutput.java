@@ -80,7 +80,9 @@ final class WatchOutput implements AutoCloseable {
    */
   void showEarly(WatchReport report, @Nullable Evaluation evaluation)
       throws IOException, ProbeException {
-    if (format != Format.text || before != null || report.status() != Status.OK) {
+    if (format != Format.text
+        || before != null
+        || (report.status() != Status.OK && !report.provisional())) {
       show(report, evaluation);
       return;
     }
@@ -89,8 +91,18 @@ final class WatchOutput implements AutoCloseable {
     showMeasuring();
   }
 
-  /** Shows the latest report. */
+  /** Shows a report. A log of changes waits until a doubt is resolved, since most are brief. */
   void show(WatchReport report, @Nullable Evaluation evaluation)
+      throws IOException, ProbeException {
+    if (report.provisional() && format == Format.text && screen == null && why == null) {
+      record.take(report);
+    } else {
+      showLast(report, evaluation);
+    }
+  }
+
+  /** Shows a report even if it is provisional. */
+  void showLast(WatchReport report, @Nullable Evaluation evaluation)
       throws IOException, ProbeException {
     record.take(report);
     if (screen != null) {

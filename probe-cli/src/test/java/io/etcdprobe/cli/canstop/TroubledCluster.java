@@ -12,10 +12,10 @@ import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.Require;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.live.loop.Canary;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.MetricsEndpoints;
-import io.etcdprobe.watch.live.loop.Watch;
 import io.etcdprobe.watch.live.loop.WatchOptions;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -278,10 +278,10 @@ final class TroubledCluster implements AutoCloseable {
             new MemberSources(
                 Credentials.of(Access.PLAIN), Duration.ofSeconds(2), MetricsEndpoints.NONE);
         Holds holds = new Holds(sources, endpoints(), "test", InstantSource.system());
-        Watch watch = Watch.start(options, sources::source, null)) {
+        ClusterProbe probe = ClusterProbe.of(options, sources).start()) {
       StopGate gate =
           new StopGate(
-              new Reports.OfWatch(watch, endpoints().getFirst()),
+              new Reports.OfProbe(probe),
               member,
               StopPurpose.RESTART,
               hold == null ? null : Handover.through(sources),

@@ -140,6 +140,16 @@ class EtcdFinderIT {
   }
 
   @Test
+  void doesNotTakeAScratchEtcdForTheStoppedMember() throws Exception {
+    kubeadmFiles();
+    Files.createDirectories(at("/var/lib/etcd/member"));
+    process(50, 0, "etcd --data-dir=/tmp/scratch", "", "/tmp/scratch");
+
+    assertThatThrownBy(this::find)
+        .hasMessageStartingWith("etcd (kubeadm) is stopped, and another etcd runs here.");
+  }
+
+  @Test
   void findsOpenShiftMemberThroughPodVolumeMountsAndIgnoresGrpcProxy() throws Exception {
     String pod = "/etc/kubernetes/static-pod-certs";
     String host = "/etc/kubernetes/static-pod-resources/etcd-certs";

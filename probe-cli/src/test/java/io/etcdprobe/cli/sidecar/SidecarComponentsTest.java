@@ -53,7 +53,6 @@ class SidecarComponentsTest {
         options,
         new NoticeLog(line -> {}, Instant::now, System::nanoTime),
         new SidecarMetrics(ElectionTiming.DEFAULT),
-        pauses,
         new EvaluationTimer(System::nanoTime));
   }
 

@@ -202,6 +202,9 @@ class ClusterKindsIT {
         assertThat(report.at("/unwatched/0/reason").asText()).contains("client URLs");
         assertThat(report.at("/cluster/size").isNull()).isTrue();
         assertThat(causes(report)).isEmpty();
+        assertThat(ProbeProcess.inside("check", "--endpoints=" + address).text())
+            .startsWith("UNKNOWN")
+            .contains("The endpoint is a proxy", "own client URLs");
       } finally {
         proxy.destroyForcibly().waitFor();
       }

@@ -141,4 +141,18 @@ public record ClusterAvailability(
         .orElse(members.getFirst())
         .etcdctl(arguments);
   }
+
+  /** Returns whether keepalive messages prove that all followers can reach each other. */
+  public boolean linksProven() {
+    return members.size() <= 2
+        || members.stream()
+            .allMatch(member ->
+                member.leader()
+                    || (member.links() != null && member.links().atLeast() >= members.size() - 1));
+  }
+
+  /** Returns whether the links between followers are being counted, but are not yet proven. */
+  public boolean countingLinks() {
+    return !linksProven() && members.stream().allMatch(member -> member.links() != null);
+  }
 }

@@ -7,6 +7,7 @@ import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.WatchReport;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +37,12 @@ public record CheckReport(
     @Nullable WatchReport watch,
     @Nullable DiskReport disk) {
 
-  /** Copies the list. */
+  /** Raises the status to that of the worst row. */
   public CheckReport {
+    status =
+        items.stream()
+            .flatMap(item -> Stream.ofNullable(item.status()))
+            .reduce(status, Status::worse);
     items = List.copyOf(items);
   }
 
@@ -45,9 +50,9 @@ public record CheckReport(
    * A row of the checklist.
    *
    * @param topic the area that was checked
-   * @param status ok, warning, critical, or unknown if the area was not measured or a problem is
-   *     not confirmed
+   * @param status ok, warning, critical, or unknown if a problem is not confirmed; null if the area
+   *     could not be measured
    * @param text the measurements or the problems, worst first
    */
-  public record Item(Topic topic, Status status, String text) {}
+  public record Item(Topic topic, @Nullable Status status, String text) {}
 }

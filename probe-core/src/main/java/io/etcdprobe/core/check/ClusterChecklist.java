@@ -15,6 +15,7 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.CertificateExpiry;
+import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MemberReport;
@@ -43,12 +44,10 @@ import org.jspecify.annotations.Nullable;
  * always agree. A row is OK only if its values were measured.
  *
  * @param watch the last report of the watch
- * @param unconfirmed suspected problems that have not lasted long enough to be reported
  * @param machine measurements of the local member's machine; null if the cluster was checked
  *     remotely
  */
-public record ClusterChecklist(
-    WatchReport watch, List<Finding> unconfirmed, @Nullable MachineReading machine) {
+public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machine) {
 
   private static final List<Topic> TOPICS =
       List.of(
@@ -65,7 +64,7 @@ public record ClusterChecklist(
    * from a sidecar or from a saved file.
    */
   public ClusterChecklist(WatchReport watch) {
-    this(watch, List.of(), null);
+    this(watch, null);
   }
 
   /**
@@ -153,16 +152,19 @@ public record ClusterChecklist(
   private String withoutProblem(Headline headline, List<Item> items) {
     List<String> unknown =
         items.stream()
-            .filter(item -> item.status() == UNKNOWN)
+            .filter(item -> item.status() == null)
             .map(item -> item.topic().title())
             .toList();
     return unknown.isEmpty() || watch.status() != OK
         ? headline.title()
-        : "No problem found. Still unknown: " + String.join(", ", unknown);
+        : "No problem found. No data for: " + String.join(", ", unknown);
   }
 
   private String nextWithoutProblem() {
-    if (!unconfirmed.isEmpty() || slowFsync() || watch.status() == UNKNOWN) {
+    if (doubts(Doubt.Kind.PROXY)) {
+      return "Pass the members' own client URLs with --endpoints.";
+    }
+    if (watch.status() == UNKNOWN) {
       return "Run the same command with --duration 1m, to check for longer.";
     }
     if (responding().anyMatch(MemberReport::diskUnseen)) {
@@ -200,7 +202,7 @@ public record ClusterChecklist(
     if (!problems.isEmpty()) {
       return new Item(topic, Finding.worst(problems), texts(problems));
     }
-    List<Finding> suspected = about(topic, unconfirmed);
+    List<Finding> suspected = about(topic, watch.unconfirmed());
     if (!suspected.isEmpty()) {
       return new Item(topic, UNKNOWN, "not confirmed: " + texts(suspected));
     }
@@ -218,7 +220,8 @@ public record ClusterChecklist(
 
   private Item measured(Topic topic) {
     if (watch.respondingCount() == 0) {
-      return new Item(topic, UNKNOWN, "no member responds");
+      return new Item(
+          topic, null, doubts(Doubt.Kind.PROXY) ? "hidden by the proxy" : "no member responds");
     }
     return switch (topic) {
       case QUORUM -> quorum();
@@ -233,6 +236,10 @@ public record ClusterChecklist(
     };
   }
 
+  private boolean doubts(Doubt.Kind kind) {
+    return watch.doubts().stream().anyMatch(doubt -> doubt.kind() == kind);
+  }
+
   private Item quorum() {
     String leader = watch.cluster().leader();
     int silent = watch.members().size() - watch.respondingCount();
@@ -242,8 +249,8 @@ public record ClusterChecklist(
                 watch.respondingCount(),
                 Plural.of(watch.known(), "member"),
                 leader.isEmpty() ? "no leader is known" : leader + " leads");
-    if (watch.status() == UNKNOWN) {
-      return new Item(Topic.QUORUM, UNKNOWN, text + "; " + watch.whyUnknown());
+    if (doubts(Doubt.Kind.TESTS_FAIL)) {
+      return new Item(Topic.QUORUM, UNKNOWN, text + "; test requests fail");
     }
     String unwatched =
         watch.unwatched().stream()
@@ -251,9 +258,13 @@ public record ClusterChecklist(
             .collect(Collectors.joining());
     return new Item(
         Topic.QUORUM,
-        silent > 0 && watch.status() != OK
-            ? Status.WARNING
-            : leader.isEmpty() || silent > 0 ? UNKNOWN : OK,
+        silent == 0 && !leader.isEmpty()
+            ? OK
+            : switch (watch.status()) {
+              case OK -> null;
+              case UNKNOWN -> UNKNOWN;
+              case WARNING, CRITICAL -> Status.WARNING;
+            },
         text + unwatched + silentMembers());
   }
 
@@ -280,17 +291,22 @@ public record ClusterChecklist(
     List<String> unseen =
         responding().filter(MemberReport::diskUnseen).map(MemberReport::name).toList();
     if (unseen.size() == watch.respondingCount()) {
-      return new Item(Topic.DISK, UNKNOWN, "not visible from here (no access to the metrics)");
+      return new Item(Topic.DISK, null, "not visible from here (no access to the metrics)");
     }
     String p99 = latencies(MemberReport.DISK);
-    if (slowFsync()) {
-      return new Item(Topic.DISK, UNKNOWN, "not confirmed: fsync p99 " + p99 + " (limit 10ms)");
+    if (doubts(Doubt.Kind.SLOW_FSYNC)) {
+      return new Item(
+          Topic.DISK,
+          UNKNOWN,
+          "slow since etcd started"
+              + (p99.isEmpty() ? "" : ": fsync p99 " + p99 + " (limit 10ms)"));
     }
     Long free = machine == null ? null : machine.freeBytes();
     return new Item(
         Topic.DISK,
-        unseen.isEmpty() ? OK : UNKNOWN,
+        unseen.isEmpty() ? OK : null,
         (p99.isEmpty() ? "no slow fsync (too few writes for a p99)" : "fsync p99 " + p99)
+            + (slowFsync() ? " (over the recommended 10ms)" : "")
             + (free == null ? "" : "; " + ValueText.bytes(free) + " free")
             + (unseen.isEmpty() ? "" : "; not visible from here: " + String.join(", ", unseen)));
   }
@@ -307,7 +323,7 @@ public record ClusterChecklist(
 
   private Item cpu() {
     if (responding().allMatch(member -> member.errors().containsKey("raft-status"))) {
-      return new Item(Topic.CPU, UNKNOWN, "not visible from here (no access to /debug/vars)");
+      return new Item(Topic.CPU, null, "not visible from here (no access to /debug/vars)");
     }
     Double steal = machine == null ? null : machine.stealRatio();
     return new Item(
@@ -322,6 +338,10 @@ public record ClusterChecklist(
   private Item network() {
     if (watch.known() == 1 && watch.cluster().size() <= 1) {
       return new Item(Topic.NETWORK, OK, "a single member has no peers");
+    }
+    ClusterAvailability availability = watch.availability();
+    if (availability != null && availability.countingLinks() && watch.status() == OK) {
+      return new Item(Topic.NETWORK, null, "the links between followers were not verified in time");
     }
     PeersReport peers = watch.peers();
     List<PeersReport.Peer> paths = peers == null ? List.of() : peers.paths();
@@ -357,10 +377,13 @@ public record ClusterChecklist(
             OK,
             "round trip under "
                 + ValueText.nanos((double) read.getAsLong())
-                + "; loss not visible from here")
+                + (availability != null && availability.linksProven()
+                    ? "; loss"
+                    : "; loss and links between followers")
+                + " not visible from here")
         : new Item(
             Topic.NETWORK,
-            UNKNOWN,
+            null,
             "not visible from here" + (read.isPresent() ? " while requests are slow" : ""));
   }
 
@@ -368,7 +391,7 @@ public record ClusterChecklist(
     MemberReport largest =
         responding().max(Comparator.comparingLong(MemberReport::dbBytes)).orElseThrow();
     if (largest.dbBytes() == 0) {
-      return new Item(Topic.DATABASE, UNKNOWN, "no member reported its size");
+      return new Item(Topic.DATABASE, null, "no member reported its size");
     }
     ClusterAvailability availability = watch.availability();
     boolean noAlarms =
@@ -402,7 +425,7 @@ public record ClusterChecklist(
             || (availability != null
                 && availability.members().stream().anyMatch(MemberAvailability::peerTls));
     return tls
-        ? new Item(Topic.CERTIFICATES, UNKNOWN, "none could be read")
+        ? new Item(Topic.CERTIFICATES, null, "none could be read")
         : new Item(Topic.CERTIFICATES, OK, "none, because TLS is off");
   }
 
@@ -414,7 +437,7 @@ public record ClusterChecklist(
             .min(Comparator.comparing(MemberTiming::origin));
     String text = timing.map(ClusterChecklist::timing).orElse("timing not visible from here");
     return new Item(
-        Topic.SETTINGS, timing.filter(known -> !known.assumed()).isPresent() ? OK : UNKNOWN, text);
+        Topic.SETTINGS, timing.filter(known -> !known.assumed()).isPresent() ? OK : null, text);
   }
 
   private static String timing(MemberTiming known) {

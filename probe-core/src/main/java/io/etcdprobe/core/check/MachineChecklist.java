@@ -65,7 +65,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
     return new CheckReport(
         disk.tool(),
         disk.start(),
-        lead.item().status(),
+        OK,
         lead.headline(),
         subject,
         rows.stream().map(Row::item).toList(),
@@ -162,7 +162,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
         cpus
             + (cpus == 1 ? " CPU, " : " CPUs, ")
             + (steal == null ? "steal is not visible" : ValueText.percent(steal) + " steal");
-    Status status = steal == null ? UNKNOWN : steal >= Thresholds.STEAL_RATIO ? WARNING : OK;
+    Status status = steal == null ? null : steal >= Thresholds.STEAL_RATIO ? WARNING : OK;
     return new Row(
         new Item(Topic.CPU, status, text),
         "The hypervisor takes CPU time from this machine",
@@ -174,7 +174,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
   private Row clock() {
     Item item =
         clockSynchronized == null
-            ? new Item(Topic.CLOCK, UNKNOWN, "its state is not visible in this sandbox")
+            ? new Item(Topic.CLOCK, null, "its state is not visible in this sandbox")
             : clockSynchronized
                 ? new Item(Topic.CLOCK, OK, "synchronized")
                 : new Item(Topic.CLOCK, WARNING, "not synchronized by a time service");

@@ -1,7 +1,12 @@
 package io.etcdprobe.core.check;
 
+import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,11 +18,17 @@ import org.jspecify.annotations.Nullable;
  */
 public record MachineReading(int cpus, @Nullable Double stealRatio, @Nullable Long freeBytes) {
 
-  /**
-   * Computes the values from two samples of the host metrics that were taken {@code nanos} apart.
-   */
-  public static MachineReading between(HostReading first, HostReading last, long nanos) {
-    Long before = first.stealNanos();
+  /** Returns the values of the member on this machine, or null if none was measured. */
+  public static @Nullable MachineReading of(ClusterWindow window) {
+    List<ReadResult<HostReading>> all =
+        window.members().stream().flatMap(member -> member.local().host().stream()).toList();
+    HostReading last = Lookback.fresh(all, window.nowNanos());
+    if (last == null) {
+      return null;
+    }
+    ReadResult<HostReading> first = all.stream().filter(ReadResult::ok).findFirst().orElseThrow();
+    long nanos = all.getLast().endNanos() - first.endNanos();
+    Long before = Objects.requireNonNull(first.answer()).stealNanos();
     Long after = last.stealNanos();
     MemberVolumes volumes = last.memberVolumes();
     return new MachineReading(

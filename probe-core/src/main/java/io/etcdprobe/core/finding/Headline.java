@@ -3,6 +3,7 @@ package io.etcdprobe.core.finding;
 import io.etcdprobe.core.common.limit.Status;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -22,8 +23,7 @@ public record Headline(String title, Optional<Finding> finding) {
       return new Headline(title(lead.get()), lead);
     }
     return new Headline(
-        report.status() == Status.UNKNOWN ? capitalized(report.whyUnknown()) : healthy(report),
-        lead);
+        report.status() == Status.UNKNOWN ? whyUnknown(report) : healthy(report), lead);
   }
 
   /**
@@ -60,6 +60,38 @@ public record Headline(String title, Optional<Finding> finding) {
             Comparator.comparing(Finding::severity)
                 .reversed()
                 .thenComparing(finding -> finding.member().equals(Finding.CLUSTER)));
+  }
+
+  private static String whyUnknown(WatchReport report) {
+    if (report.doubts().isEmpty()) {
+      return "No member is responding";
+    }
+    Doubt doubt = report.doubts().getFirst();
+    String member = doubt.member();
+    return switch (doubt.kind()) {
+      case PROXY -> "The endpoint is a proxy, which hides the members";
+      case NO_RESPONSE ->
+          report.respondingCount() == 0 ? "No member is responding" : member + " is not responding";
+      case TESTS_FAIL -> failedTests(report.of(member));
+      case UNCONFIRMED -> title(Objects.requireNonNull(doubt.suspected())) + " (not confirmed yet)";
+      case NOT_STARTED -> member + " was added and has not started yet";
+      case WAITING -> member + " has neither responded nor timed out yet";
+      case SLOW_FSYNC -> member + " had slow fsyncs, and it is too early to say that they ended";
+      case TOO_EARLY -> "Too little was measured for a verdict";
+    };
+  }
+
+  private static String failedTests(WatchReport report) {
+    for (MemberReport member : report.members()) {
+      for (String source : List.of("put", "linearizable-read")) {
+        String error = member.errors().get(source);
+        if (error != null) {
+          return "Test %s through %s fail (%s)"
+              .formatted(source.equals("put") ? "writes" : "reads", member.name(), error);
+        }
+      }
+    }
+    return "No test request has succeeded";
   }
 
   private static String healthy(WatchReport report) {

@@ -7,21 +7,24 @@ import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.watch.member.ApiServer;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a cluster at one point in time. In JSON, null means that a value is unknown.
  *
  * @param time the time of the report, in UTC
- * @param status the worst severity of the findings: ok, warning or critical. It is unknown if no
- *     member responds, or if test requests fail and no finding explains why
+ * @param status the worst severity of the findings: ok, warning or critical. It is unknown instead
+ *     of ok if there is a doubt
  * @param cluster the state of the cluster as a whole
  * @param members the watched members, sorted by worst finding and then by name
  * @param unwatched the members and endpoints that are not watched, and why
  * @param findings the problems, worst first. Across reports, a finding is identified by its member
  *     and its cause
+ * @param doubts the reasons that rule out the status ok
  * @param peers the local member's connections to its peers. Null if etcd-probe does not run on a
  *     member's machine
  * @param availability the facts that decide whether a member can be stopped safely (see etcd-probe
@@ -36,6 +39,7 @@ public record WatchReport(
     List<MemberReport> members,
     List<UnwatchedMember> unwatched,
     List<Finding> findings,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Doubt> doubts,
     @Nullable PeersReport peers,
     @Nullable ClusterAvailability availability,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<CertificateExpiry> certificates,
@@ -106,11 +110,17 @@ public record WatchReport(
     }
   }
 
-  /** Copies the lists. */
+  /**
+   * Decides the verdict. This is the only place that does, for all commands and formats. The status
+   * is raised to that of the worst finding, and to unknown if there is a doubt.
+   */
   public WatchReport {
+    status =
+        status.worse(Finding.worst(findings)).worse(doubts.isEmpty() ? Status.OK : Status.UNKNOWN);
     members = List.copyOf(members);
     unwatched = List.copyOf(unwatched);
     findings = List.copyOf(findings);
+    doubts = doubts.stream().sorted(Comparator.comparing(Doubt::kind)).toList();
     certificates = List.copyOf(certificates);
   }
 
@@ -124,13 +134,25 @@ public record WatchReport(
       List<Finding> findings,
       @Nullable PeersReport peers,
       @Nullable ClusterAvailability availability) {
-    this(time, status, cluster, members, unwatched, findings, peers, availability, List.of(), null);
+    this(
+        time,
+        status,
+        cluster,
+        members,
+        unwatched,
+        findings,
+        List.of(),
+        peers,
+        availability,
+        List.of(),
+        null);
   }
 
   private WatchReport with(
       List<MemberReport> itsMembers,
       List<UnwatchedMember> others,
       List<Finding> its,
+      List<Doubt> itsDoubts,
       Status itsStatus,
       @Nullable PeersReport connections) {
     return new WatchReport(
@@ -140,6 +162,7 @@ public record WatchReport(
         itsMembers,
         others,
         its,
+        itsDoubts,
         connections,
         availability,
         certificates,
@@ -148,15 +171,23 @@ public record WatchReport(
 
   /** Returns a copy with the peer connections of the local member. */
   public WatchReport with(PeersReport connections) {
-    return with(members, unwatched, findings, status, connections);
+    return with(members, unwatched, findings, doubts, status, connections);
   }
 
-  /**
-   * Returns a copy with the given findings. The status is not recomputed, so the new findings must
-   * have the same severities as the old findings.
-   */
+  /** Returns a copy with the given findings. The status never becomes milder. */
   public WatchReport withFindings(List<Finding> same) {
-    return with(members, unwatched, same, status, peers);
+    return with(members, unwatched, same, doubts, status, peers);
+  }
+
+  /** Returns a copy with additional doubts. */
+  public WatchReport withDoubts(List<Doubt> more) {
+    return with(
+        members,
+        unwatched,
+        findings,
+        Stream.concat(doubts.stream(), more.stream()).toList(),
+        status,
+        peers);
   }
 
   /** Returns a copy with different facts about whether a member can be stopped. */
@@ -168,6 +199,7 @@ public record WatchReport(
         members,
         unwatched,
         findings,
+        doubts,
         peers,
         facts,
         certificates,
@@ -183,6 +215,7 @@ public record WatchReport(
         members,
         unwatched,
         findings,
+        doubts,
         peers,
         availability,
         certificates,
@@ -227,6 +260,7 @@ public record WatchReport(
         members,
         unwatched,
         findings,
+        doubts,
         peers,
         availability,
         certificates,
@@ -244,27 +278,28 @@ public record WatchReport(
     List<MemberReport> itself =
         members.stream().filter(member -> member.name().equals(name)).toList();
     List<Finding> its = findings.stream().filter(finding -> finding.member().equals(name)).toList();
-    Status found = Finding.worst(its);
-    boolean unseen = status == Status.UNKNOWN || itself.stream().noneMatch(MemberReport::reachable);
-    Status alone = found == Status.OK && unseen ? Status.UNKNOWN : found;
-    return with(itself, List.of(), its, alone, peers);
+    List<Doubt> open =
+        doubts.stream()
+            .filter(doubt ->
+                doubt.member().equals(name)
+                    || (doubt.member().equals(Finding.CLUSTER) && doubt.suspected() == null))
+            .toList();
+    boolean seen =
+        itself.stream().anyMatch(MemberReport::reachable)
+            && (status != Status.UNKNOWN || !doubts.isEmpty());
+    return with(itself, List.of(), its, open, seen ? Status.OK : Status.UNKNOWN, peers);
   }
 
-  /**
-   * Returns a phrase that explains why the cluster's status is unknown. Call it only if the status
-   * is {@link Status#UNKNOWN}.
-   */
-  public String whyUnknown() {
-    for (MemberReport member : members) {
-      for (String source : List.of("put", "linearizable-read")) {
-        String error = member.errors().get(source);
-        if (member.reachable() && error != null) {
-          return "test %s through %s fail (%s)"
-              .formatted(source.equals("put") ? "writes" : "reads", member.name(), error);
-        }
-      }
-    }
-    return respondingCount() == 0 ? "no member is responding" : "no test request has succeeded";
+  /** Returns whether the status is unknown only until more has been measured. */
+  public boolean provisional() {
+    return status == Status.UNKNOWN
+        && !doubts.isEmpty()
+        && doubts.stream().allMatch(doubt -> doubt.kind().temporary());
+  }
+
+  /** Returns the suspected problems that have not yet lasted long enough to be findings. */
+  public List<Finding> unconfirmed() {
+    return doubts.stream().flatMap(doubt -> Stream.ofNullable(doubt.suspected())).toList();
   }
 
   /** Returns the number of watched members that respond. */

@@ -5,13 +5,13 @@ import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.watch.client.access.AccessException;
-import io.etcdprobe.watch.live.loop.Watch;
+import io.etcdprobe.watch.engine.ClusterProbe;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks one cluster of a {@link Fleet}. Holds the {@link Watch} that polls the cluster, the time
- * at which the results are evaluated next, and the cluster's latest state.
+ * Tracks one cluster of a {@link Fleet}. Holds the {@link ClusterProbe} that polls the cluster, the
+ * time at which the results are evaluated next, and the cluster's latest state.
  */
 final class ClusterWatch {
 
@@ -24,12 +24,6 @@ final class ClusterWatch {
   private static final long RESPONSE_WAIT_NANOS = 3 * SECOND / 2;
 
   /**
-   * The maximum time to wait for the first responses. After this time, the cluster is evaluated
-   * even if responses are missing.
-   */
-  private static final long MAX_STARTUP_NANOS = 5 * SECOND;
-
-  /**
    * The delay before monitoring of a cluster is retried after a failure. Invalid credential files
    * are an example of such a failure.
    */
@@ -38,18 +32,21 @@ final class ClusterWatch {
   private final ClusterPlan plan;
   private final long roundNanos;
   private final Sidecars sidecars;
-  private volatile @Nullable Watch open;
+  private volatile @Nullable ClusterProbe open;
   private long startedAt;
+  private volatile boolean conclusive;
 
   /** The time at which the watch starts or is evaluated next. Guarded by {@code this}. */
   private long due;
 
   private volatile ClusterState state;
 
-  /** Starts a {@link Watch} that monitors the cluster described by a {@link ClusterPlan}. */
+  /**
+   * Prepares a {@link ClusterProbe} that monitors the cluster described by a {@link ClusterPlan}.
+   */
   @FunctionalInterface
   interface WatchFactory {
-    Watch open(ClusterPlan plan) throws AccessException;
+    ClusterProbe.Builder open(ClusterPlan plan) throws AccessException;
   }
 
   /**
@@ -71,6 +68,10 @@ final class ClusterWatch {
     return plan;
   }
 
+  boolean conclusive() {
+    return conclusive;
+  }
+
   ClusterState state() {
     return state;
   }
@@ -80,16 +81,16 @@ final class ClusterWatch {
    * being watched.
    */
   @Nullable Heatmap heatmap(Instant now) {
-    Watch running = open;
+    ClusterProbe running = open;
     return running == null
         ? null
-        : running.heatmap().snapshot(now, plan.name(), running.timing().timing());
+        : running.watch().heatmap().snapshot(now, plan.name(), running.watch().timing().timing());
   }
 
   /** Returns the cluster's recent latencies and statuses, or null if it is not being watched. */
   @Nullable ClusterHistory history() {
-    Watch running = open;
-    return running == null ? null : running.history();
+    ClusterProbe running = open;
+    return running == null ? null : running.watch().history();
   }
 
   /** Returns the time at which the watch starts or is evaluated next, as a nanoTime value. */
@@ -113,39 +114,39 @@ final class ClusterWatch {
    * @param wakeUp a callback that runs when the cluster should be evaluated early
    */
   void step(long now, WatchFactory factory, Runnable wakeUp) {
-    Watch running = open;
+    ClusterProbe running = open;
     if (running == null) {
       start(now, factory, wakeUp);
       return;
     }
-    if (!running.ready() && now - startedAt < MAX_STARTUP_NANOS) {
-      due(now + SECOND / 4);
-      return;
-    }
+
     // Schedule the next evaluation before running the current one. Then a response that arrives
     // during the current evaluation can still move the next one to an earlier time.
     due(afterRound(now));
-    WatchReport report = sidecars.complete(running.judge(), wakeUp);
-    running.heatmap().mark(report.findings(), report.time());
+    WatchReport report = sidecars.complete(running.evaluate(), wakeUp);
+    if (running.starting()) {
+      dueBy(now + SECOND / 2);
+      return;
+    }
+    running.watch().heatmap().mark(report.findings(), report.time());
     state = new ClusterState(plan.name(), plan.labels(), report, sidecars.trouble(report));
-    if (!running.ease()) {
+    conclusive = running.conclusive();
+    if (!running.watch().ease()) {
       dueBy(now + SECOND / 2);
     }
   }
 
   /** Checks between two evaluations whether the cluster's leader still responds. */
   void checkLiveness() {
-    Watch running = open;
-    if (running != null && running.quiet()) {
-      running.checkLiveness();
+    ClusterProbe running = open;
+    if (running != null && running.watch().quiet()) {
+      running.watch().checkLiveness();
     }
   }
 
   private void start(long now, WatchFactory factory, Runnable wakeUp) {
     try {
-      Watch started = factory.open(plan);
-      started.whenUnusual(wakeUp);
-      open = started;
+      open = factory.open(plan).whenUnusual(wakeUp).start();
       startedAt = now;
       due(now + RESPONSE_WAIT_NANOS);
     } catch (AccessException | IllegalArgumentException refused) {
@@ -156,6 +157,7 @@ final class ClusterWatch {
   /** Records a failure and schedules a retry. */
   void failed(String trouble, long now) {
     state = new ClusterState(plan.name(), plan.labels(), null, trouble);
+    conclusive = true;
     due(now + RETRY_NANOS);
   }
 
@@ -171,7 +173,7 @@ final class ClusterWatch {
   /** Stops watching the cluster and its sidecars. */
   void close() {
     sidecars.close();
-    Watch running = open;
+    ClusterProbe running = open;
     open = null;
     if (running != null) {
       running.close();

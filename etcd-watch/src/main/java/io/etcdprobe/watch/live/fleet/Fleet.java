@@ -9,9 +9,9 @@ import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.http.SidecarHttp;
 import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.Transport;
-import io.etcdprobe.watch.live.loop.Watch;
 import io.etcdprobe.watch.live.loop.WatchOptions;
 import io.etcdprobe.watch.live.polling.SharedLimits;
 import io.etcdprobe.watch.live.timer.SleepClock;
@@ -132,8 +132,7 @@ public final class Fleet implements AutoCloseable {
                   plan.timeout(),
                   plan.metricsEndpoints(),
                   transport);
-          return Watch.start(
-              SleepClock.SYSTEM, options(plan, round), sources::source, sharedLimits);
+          return ClusterProbe.of(options(plan, round), sources).inFleet(sharedLimits);
         },
         Fleet::latest,
         onEvaluation);
@@ -215,6 +214,11 @@ public final class Fleet implements AutoCloseable {
   public synchronized FleetReport report() {
     return FleetReport.of(
         clock.instant(), clusters.values().stream().map(ClusterWatch::state).toList());
+  }
+
+  /** Returns whether all clusters have been watched long enough for a verdict. */
+  public synchronized boolean conclusive() {
+    return clusters.values().stream().allMatch(ClusterWatch::conclusive);
   }
 
   /** Returns the current state of a cluster, or null if no cluster has this name. */

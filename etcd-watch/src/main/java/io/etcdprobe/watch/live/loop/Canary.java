@@ -6,4 +6,7 @@ package io.etcdprobe.watch.live.loop;
  * @param key the key to read, which does not have to exist
  * @param written whether test writes are also sent. They never change or create the key.
  */
-public record Canary(String key, boolean written) {}
+public record Canary(String key, boolean written) {
+
+  public static final String DEFAULT_KEY = "etcd-probe/canary";
+}

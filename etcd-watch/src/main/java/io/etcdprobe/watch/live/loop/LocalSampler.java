@@ -27,7 +27,7 @@ final class LocalSampler {
 
   private final SleepClock clock;
   private final @Nullable LocalSource machine;
-  private final LocalSource.@Nullable Connections connections;
+
   private final History<HostReading> host = new History<>(KEPT, KEPT * SECOND);
 
   private final PeerSampler peers;
@@ -37,17 +37,11 @@ final class LocalSampler {
    *
    * @param machine the source of this machine's measurements. If it is null, the machine is not
    *     measured.
-   * @param connections the reader for the kernel's TCP statistics. If it is null, connections are
-   *     not sampled.
    */
-  LocalSampler(
-      SleepClock clock,
-      QuietPeriod quiet,
-      @Nullable LocalSource machine,
-      LocalSource.@Nullable Connections connections) {
+  LocalSampler(SleepClock clock, QuietPeriod quiet, @Nullable LocalSource machine) {
     this.clock = clock;
     this.machine = machine;
-    this.connections = connections;
+
     this.peers = new PeerSampler(clock, quiet);
   }
 
@@ -62,8 +56,7 @@ final class LocalSampler {
           "host",
           SourceInterval.always(SECOND),
           () -> host.add(MemberSampler.guarded(clock, machine::host)));
-    }
-    if (connections != null) {
+
       threads.start(
           "peer-names",
           new SourceInterval(2 * SECOND, 8 * SECOND),
@@ -73,7 +66,7 @@ final class LocalSampler {
           new SourceInterval(SECOND, 2 * SECOND),
           () ->
               peers.sample(
-                  connections,
+                  machine.connections(),
                   member.raft.last(),
                   member.heartbeatNanos(),
                   member.electionNanos()));
@@ -111,7 +104,7 @@ final class LocalSampler {
    * link. Also returns true if they are not sampled at all.
    */
   boolean settled() {
-    return connections == null || peers.settled();
+    return machine == null || peers.settled();
   }
 
   /**
@@ -119,6 +112,6 @@ final class LocalSampler {
    * not sampled, returns the report unchanged.
    */
   WatchReport completed(WatchReport report) {
-    return connections == null ? report : report.with(peers.report());
+    return machine == null ? report : report.with(peers.report());
   }
 }

@@ -15,11 +15,15 @@ import io.etcdprobe.watch.live.timer.SleepClock;
 import java.net.URI;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Polls one member. It schedules the requests, stores their results and detects unusual results.
  */
 final class MemberSampler implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MemberSampler.class);
 
   private static final long SECOND = 1_000_000_000L;
 
@@ -390,10 +394,15 @@ final class MemberSampler implements AutoCloseable {
       throws InterruptedException {
     long start = clock.nanoTime();
     try {
-      return request.call();
+      ReadResult<T> result = request.call();
+      if (!result.ok()) {
+        LOG.debug("Request failed after {}ms: {}", result.nanos() / 1_000_000, result.error());
+      }
+      return result;
     } catch (InterruptedException ended) {
       throw ended;
     } catch (Exception | OutOfMemoryError | StackOverflowError defect) {
+      LOG.debug("Request failed unexpectedly", defect);
       return ReadResult.failed(
           start,
           clock.nanoTime(),

@@ -2,6 +2,7 @@ package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.WatchReport;
@@ -31,6 +32,7 @@ import io.etcdprobe.watch.live.timer.SleepClock;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +42,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Monitors a cluster. Samplers collect results in the background, and {@link #judge} evaluates them
- * and returns a report. Call that method from a single thread, at most twice per second.
+ * Polls the members for a {@code ClusterProbe}. Samplers collect results in the background, and
+ * {@link #judge} evaluates them and returns a report. Call that method from a single thread, at
+ * most twice per second.
  */
 public final class Watch implements AutoCloseable {
+
+  /** The least time before an OK. Most rules compare two responses that are a second apart. */
+  private static final long SHORTEST_NANOS = 1_250_000_000L;
 
   private final SleepClock clock;
   private final WatchOptions options;
@@ -66,6 +72,7 @@ public final class Watch implements AutoCloseable {
   private final DataSampler data;
   private final long startedAt;
   private volatile MemberTiming timing;
+  private volatile String localMember = "";
 
   /** The most recent evaluation. */
   private @Nullable Evaluation lastEvaluation;
@@ -83,15 +90,15 @@ public final class Watch implements AutoCloseable {
   /**
    * Creates a watch and starts polling.
    *
+   * @param machine the measurements of the first endpoint's machine, or null if it is remote
    * @param shared the request limits that apply to all clusters together. It is null if the process
    *     watches only one cluster.
    */
-  private Watch(
+  public Watch(
       SleepClock clock,
       WatchOptions options,
       Function<URI, MemberSource> sources,
       @Nullable LocalSource machine,
-      LocalSource.@Nullable Connections connections,
       @Nullable SharedLimits shared) {
     this.clock = clock;
     this.startedAt = clock.nanoTime();
@@ -115,7 +122,7 @@ public final class Watch implements AutoCloseable {
     this.heatmap =
         new HeatmapRecorder(null, rounds == null ? HeatmapRecorder.FINE : HeatmapRecorder.COARSE);
     this.judge = new ClusterJudge(roundNanos, Watch::yieldCpu);
-    this.local = new LocalSampler(clock, quiet, machine, connections);
+    this.local = new LocalSampler(clock, quiet, machine);
     if (alone && machine == null) {
       sharedLimits.ownDelay().start();
     }
@@ -145,47 +152,6 @@ public final class Watch implements AutoCloseable {
       local.start(sampler.threads, sampler.member);
     }
     return sampler;
-  }
-
-  /**
-   * Starts watching a cluster.
-   *
-   * @param sources a function that creates the client for an endpoint
-   * @param connections the reader for this machine's TCP statistics. Pass null if the member at the
-   *     first endpoint cannot be running on this machine.
-   */
-  public static Watch start(
-      WatchOptions options,
-      Function<URI, MemberSource> sources,
-      LocalSource.@Nullable Connections connections) {
-    return new Watch(SleepClock.SYSTEM, options, sources, null, connections, null);
-  }
-
-  /**
-   * Starts watching a cluster from the machine of one of its members. That member must be at the
-   * first endpoint.
-   *
-   * @param sources a function that creates the client for an endpoint
-   * @param machine the source of this machine's measurements
-   */
-  public static Watch startLocal(
-      WatchOptions options, Function<URI, MemberSource> sources, LocalSource machine) {
-    return new Watch(SleepClock.SYSTEM, options, sources, machine, machine.connections(), null);
-  }
-
-  /**
-   * Starts watching a cluster with the given clock.
-   *
-   * @param clock the clock for the watch and for its requests to the members
-   * @param shared the request limits that apply to all clusters together. The caller must close
-   *     this object. Pass null if the process watches only one cluster.
-   */
-  public static Watch start(
-      SleepClock clock,
-      WatchOptions options,
-      Function<URI, MemberSource> sources,
-      @Nullable SharedLimits shared) {
-    return new Watch(clock, options, sources, null, null, shared);
   }
 
   /**
@@ -227,9 +193,10 @@ public final class Watch implements AutoCloseable {
 
   /**
    * Returns the name of the member at the first endpoint, or its address while the name is unknown.
+   * Any thread may call this.
    */
   public String localMember() {
-    return members.first().displayName();
+    return localMember;
   }
 
   /**
@@ -369,9 +336,14 @@ public final class Watch implements AutoCloseable {
    * times.
    */
   public WatchReport judge() {
+    // A response that arrives during the evaluation is not in the report, so check this first.
+
+    boolean wasReady = ready();
     members.update(clock.nanoTime());
     long now = clock.nanoTime();
     Instant wall = clock.instant();
+    localMember = members.first().displayName();
+    List<Doubt> unfinished = unfinished(wasReady, now);
     ClusterWindow window = window(now, wall);
     WatchReadings readings =
         new WatchReadings(
@@ -406,16 +378,39 @@ public final class Watch implements AutoCloseable {
     Inspection inspection =
         inspector.update(members.listed(), responding, certificates.ofPeers(), data, onDemand);
     WatchReport report =
-        local.completed(
-            ClusterReport.of(
-                readings,
-                evaluation,
-                findings,
-                AvailabilityFacts.of(evaluation.facts(), members.list(), findings, inspection)));
+        local
+            .completed(
+                ClusterReport.of(
+                    readings,
+                    evaluation,
+                    findings,
+                    AvailabilityFacts.of(evaluation.facts(), members.list(), findings, inspection)))
+            .withDoubts(unfinished);
     history.add(window, report.status());
     return protection == null
         ? report
         : report.withProtection(protection.update(evaluation, report.cluster().id()));
+  }
+
+  /** Returns a doubt for each first measurement that is still missing. */
+  private List<Doubt> unfinished(boolean wasReady, long now) {
+    List<Doubt> doubts = new ArrayList<>();
+    boolean written = !options.canary().written();
+    for (MemberSampler sampler : members.samplers()) {
+      written |= sampler.member.puts.latest() != null;
+      if (!sampler.member.ready()) {
+        doubts.add(new Doubt(Doubt.Kind.WAITING, sampler.member.displayName()));
+      }
+    }
+    if (!written || (!wasReady && doubts.isEmpty()) || now - startedAt < SHORTEST_NANOS) {
+      doubts.add(new Doubt(Doubt.Kind.TOO_EARLY, Finding.CLUSTER));
+    }
+    return doubts;
+  }
+
+  /** Returns the time since polling started. */
+  public Duration age() {
+    return Duration.ofNanos(clock.nanoTime() - startedAt);
   }
 
   /**

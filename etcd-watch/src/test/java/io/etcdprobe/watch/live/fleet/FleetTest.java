@@ -13,6 +13,7 @@ import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.live.loop.Canary;
 import io.etcdprobe.watch.live.loop.MetricsEndpoints;
 import io.etcdprobe.watch.live.loop.ScriptedMember;
@@ -61,11 +62,12 @@ class FleetTest {
     clock.run(0);
   }
 
-  private Watch open(ClusterPlan plan) {
+  private ClusterProbe.Builder open(ClusterPlan plan) {
     if (plan.name().equals("defect")) {
       throw new IllegalStateException("a defect");
     }
-    return Watch.start(clock, Fleet.options(plan, ROUND), this::source, sharedLimits);
+    return new ClusterProbe.Builder(clock, Fleet.options(plan, ROUND), this::source)
+        .inFleet(sharedLimits);
   }
 
   private ScriptedMember source(URI endpoint) {

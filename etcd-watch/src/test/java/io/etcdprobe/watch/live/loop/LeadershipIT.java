@@ -12,6 +12,7 @@ import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.live.timer.SleepClock;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +47,8 @@ class LeadershipIT {
         MemberSources sources = new MemberSources(Access.PLAIN, TIMEOUT)) {
       cluster.lead(0);
       List<URI> endpoints = cluster.members().stream().map(EtcdMember::endpoint).toList();
-      try (Watch watch = Watch.start(options(endpoints), sources::source, null)) {
+      try (Watch watch =
+          new Watch(SleepClock.SYSTEM, options(endpoints), sources::source, null, null)) {
         until(watch, "all members respond", _ -> watch.ready());
         // The probe may miss a leadership move on a busy machine. So repeat the move until the
         // probe detects it.
@@ -107,7 +109,13 @@ class LeadershipIT {
     Process etcd = command.start();
     try (MemberSources sources = new MemberSources(Access.PLAIN, TIMEOUT)) {
       EtcdMember.awaitHealthy(client);
-      try (Watch watch = Watch.start(options(List.of(URI.create(client))), sources::source, null)) {
+      try (Watch watch =
+          new Watch(
+              SleepClock.SYSTEM,
+              options(List.of(URI.create(client))),
+              sources::source,
+              null,
+              null)) {
         until(watch, "the timing is measured", _ -> !watch.timing().assumed());
 
         assertThat(watch.timing().origin()).isEqualTo(MemberTiming.Origin.MEASURED);

@@ -85,7 +85,7 @@ public final class ScriptedMember implements PollingOnlySource {
   public volatile boolean closed;
 
   /** The database quota, in bytes. */
-  volatile double quotaBytes = 2L << 30;
+  public volatile double quotaBytes = 2L << 30;
 
   /** The growth rate of the database, in bytes per second. */
   private volatile double growth;
@@ -224,7 +224,7 @@ public final class ScriptedMember implements PollingOnlySource {
    * Adds a WAL stall to the metrics, but does not block any reads. This simulates a stall that
    * happened while the probe was suspended.
    */
-  void stalledUnseen(double seconds) {
+  public void stalledUnseen(double seconds) {
     stalls++;
     stalledSeconds += seconds;
   }

@@ -19,11 +19,12 @@ public final class SingleClusterWatch {
   public static Watch start(
       ScriptedClock clock, List<URI> endpoints, Function<URI, MemberSource> sources) {
     Duration second = Duration.ofSeconds(1);
-    return Watch.start(
+    return new Watch(
         clock,
         new WatchOptions(
             endpoints, second, new Canary("key", false), true, null, second, true, null),
         sources,
+        null,
         null);
   }
 }

@@ -47,7 +47,7 @@ class StallByScriptTest {
             true,
             null);
     Map<Severity, Long> first;
-    try (Watch watch = Watch.start(clock, options, members::get, null)) {
+    try (Watch watch = new Watch(clock, options, members::get, null, null)) {
       watch.whenUnusual(() -> woken.set(true));
       assertThat(follow(watch, 60 * SECOND + offsetMillis * 1_000_000)).isEmpty();
       assertThat(watch.quiet()).isTrue();

@@ -433,7 +433,10 @@ class WatchByScriptTest {
     }
 
     assertThat(found(reports.size())).isEmpty();
-    assertThat(reports).extracting(WatchReport::status).containsOnly(Status.OK);
+    assertThat(reports.stream().dropWhile(WatchReport::provisional))
+        .hasSize(reports.size() - 1)
+        .extracting(WatchReport::status)
+        .containsOnly(Status.OK);
   }
 
   /**

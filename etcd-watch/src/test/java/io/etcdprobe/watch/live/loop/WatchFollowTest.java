@@ -13,6 +13,7 @@ import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.watch.live.timer.SleepClock;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -83,10 +84,12 @@ class WatchFollowTest {
 
   private Watch watch(URI... endpoints) {
     Duration often = Duration.ofMillis(20);
-    return Watch.start(
+    return new Watch(
+        SleepClock.SYSTEM,
         new WatchOptions(
             List.of(endpoints), often, new Canary("key", false), true, null, often, false, null),
         FakeSource::new,
+        null,
         null);
   }
 

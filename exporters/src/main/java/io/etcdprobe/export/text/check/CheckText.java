@@ -13,6 +13,7 @@ import io.etcdprobe.export.text.watch.WatchText;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renders the result of {@code check}: the verdict, the checklist, the impact and the next step.
@@ -81,7 +82,7 @@ public final class CheckText {
       page.blank();
     }
     int statusColumns =
-        report.items().stream().mapToInt(item -> item.status().name().length()).max().orElse(0);
+        report.items().stream().mapToInt(item -> label(item.status()).length()).max().orElse(0);
     int topicColumns =
         report.items().stream().mapToInt(item -> item.topic().title().length()).max().orElse(0);
     List<String> merged = new ArrayList<>();
@@ -116,8 +117,14 @@ public final class CheckText {
     page.footer("Next", report.next());
   }
 
-  private static String status(Status status, int columns, Page page) {
-    return "  " + page.style().status(status, TextWidth.padded(status.name(), columns));
+  private static String status(@Nullable Status status, int columns, Page page) {
+    String label = TextWidth.padded(label(status), columns);
+    return "  " + (status == null ? page.style().faint(label) : page.style().status(status, label));
+  }
+
+  /** Returns the word in front of a row. */
+  public static String label(@Nullable Status status) {
+    return status == null ? "NO DATA" : status.name();
   }
 
   /**

@@ -154,7 +154,7 @@ public record FleetText(FleetReport report) implements View {
       return cluster.error().isEmpty() ? "not checked yet" : "can't be checked";
     }
     return Headline.of(latest).finding().isEmpty() && latest.status() == Status.UNKNOWN
-        ? latest.whyUnknown()
+        ? Headline.of(latest).title()
         : Headline.of(latest).title();
   }
 

@@ -110,7 +110,11 @@ public final class WatchLine {
   private static Change verdict(WatchReport report) {
     StringBuilder rest = new StringBuilder(". " + WatchText.overview(report) + ".");
     WatchText.gaps(report).forEach(gap -> rest.append(' ').append(gap));
-    return new Change(report.status().name(), Headline.of(report).title(), rest.toString(), true);
+    return new Change(
+        report.status().name(),
+        Headline.of(report).title(),
+        rest.toString(),
+        !report.provisional());
   }
 
   /**

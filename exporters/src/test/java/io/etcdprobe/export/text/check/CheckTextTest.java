@@ -13,6 +13,7 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
+import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.EtcdctlTls;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
@@ -59,7 +60,6 @@ class CheckTextTest {
                     RecordBuilder.from(WatchReports.healthy())
                         .with("certificates", List.of(certificate))
                         .build(),
-                    List.of(),
                     node)
                 .report(TOOL, " (kubeadm), data in /var/lib/etcd")),
         Arguments.of("check-faulty", cluster(WatchReports.troubled())),
@@ -112,35 +112,36 @@ class CheckTextTest {
 
   @Test
   void marksNoRowOkWhenNoMemberResponds() {
-    assertThat(cluster(WatchReports.blind()).items())
-        .extracting(Item::status)
-        .containsOnly(Status.UNKNOWN);
+    assertThat(cluster(WatchReports.blind()).items()).extracting(Item::status).containsOnlyNulls();
   }
 
   @Test
   void marksARowUnknownWhileAProblemIsSuspectedButNotConfirmed() {
     CheckReport report =
-        new ClusterChecklist(WatchReports.healthy(), List.of(WatchReports.stalls()), null)
+        new ClusterChecklist(
+                WatchReports.healthy()
+                    .withDoubts(
+                        List.of(new Doubt(Doubt.Kind.UNCONFIRMED, "m2", WatchReports.stalls()))))
             .report(TOOL, "");
 
     assertThat(report.items())
         .contains(
             new Item(
                 Topic.DISK, Status.UNKNOWN, "not confirmed: m2: " + WatchReports.stalls().text()));
-    assertThat(report.headline()).contains("Disk");
+    assertThat(report.headline()).isEqualTo("m2: disk stalls (not confirmed yet)");
+    assertThat(report.status()).isEqualTo(Status.UNKNOWN);
     assertThat(report.next()).contains("--duration 1m");
   }
 
   @Test
-  void doesNotMarkADiskOkWhoseP99IsOverTheLimit() {
+  void saysSoIfAP99IsOverTheLimitWithoutCausingAFinding() {
     MemberReport slow =
         RecordBuilder.from(WatchReports.member("m1"))
             .with("latency", Map.of(MemberReport.DISK, 32_000_000L))
             .build();
 
     assertThat(cluster(WatchReports.report("m1", List.of(slow), List.of())).items())
-        .contains(
-            new Item(Topic.DISK, Status.UNKNOWN, "not confirmed: fsync p99 32ms (limit 10ms)"));
+        .contains(new Item(Topic.DISK, Status.OK, "fsync p99 32ms (over the recommended 10ms)"));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.etcdprobe.core.watch.fleet;
 
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.finding.Severity;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,9 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The states of many clusters, most urgent first. A cluster with a detected problem comes before an
- * unreachable cluster. The reason is that an unreachable cluster may be retired, or the network to
- * it may be down.
+ * The states of many clusters, most urgent first.
  *
  * <p>Among equally urgent clusters, those that cannot be watched properly come first. The rest are
  * sorted by name.
@@ -25,7 +22,11 @@ import java.util.Optional;
 public record FleetReport(Instant time, List<ClusterState> clusters) {
 
   private static final Comparator<ClusterState> WORST_FIRST =
-      Comparator.comparingInt((ClusterState cluster) -> -urgency(cluster))
+      Comparator.comparing(ClusterState::status)
+          .reversed()
+          // An unreachable cluster may be retired, or the network to it may be down.
+          .thenComparing(
+              cluster -> cluster.report() == null || cluster.report().respondingCount() == 0)
           .thenComparing(cluster -> cluster.error().isEmpty())
           .thenComparing(ClusterState::name);
 
@@ -62,20 +63,6 @@ public record FleetReport(Instant time, List<ClusterState> clusters) {
             "has the same cluster ID as "
                 + other.get()
                 + ", so they are one cluster or were started with the same token and URLs");
-  }
-
-  private static int urgency(ClusterState cluster) {
-    return switch (cluster.status()) {
-      case CRITICAL -> 4;
-      case WARNING -> 3;
-      // If the status is unknown, a cluster that has stopped responding is more urgent than a
-      // cluster that has never responded.
-      case UNKNOWN ->
-          cluster.worst().filter(found -> found.severity() == Severity.CRITICAL).isPresent()
-              ? 2
-              : 1;
-      case OK -> 0;
-    };
   }
 
   /**

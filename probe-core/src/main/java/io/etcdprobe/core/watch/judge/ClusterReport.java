@@ -2,17 +2,14 @@ package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
-import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.member.Certificate;
 import io.etcdprobe.core.watch.member.CertificateChain;
 import io.etcdprobe.core.watch.member.MemberInfo;
-import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -22,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,14 +26,6 @@ import org.jspecify.annotations.Nullable;
  * members, least healthy first.
  */
 public final class ClusterReport {
-
-  /**
-   * The minimum number of failed test requests that indicates a problem. Fewer failures can be
-   * caused by a normal election.
-   */
-  private static final int FAILURES = 3;
-
-  private static final int RECENT = 10;
 
   private ClusterReport() {}
 
@@ -56,16 +44,16 @@ public final class ClusterReport {
     ClusterWindow window = readings.window();
     Facts facts = evaluation.facts();
     List<MemberReport> members = new ArrayList<>();
-    boolean answered = false;
+
     boolean overGrpc = false;
-    boolean unproven = false;
+
     String cluster = "";
     for (MemberWindow member : window.members()) {
       MemberReport report = MemberReports.report(member, facts, findings);
       members.add(report);
-      answered |= report.reachable();
-      overGrpc |= report.reachable() && answersGrpc(member);
-      unproven |= report.reachable() && !explained(member, findings) && testsFail(member);
+
+      overGrpc |= report.reachable() && Doubts.answersGrpc(member);
+
       StatusReading status = Lookback.last(member.status());
       cluster = status != null ? status.clusterId() : cluster;
     }
@@ -92,11 +80,12 @@ public final class ClusterReport {
             facts.servesKubernetes() ? facts.apiServers().all() : null);
     return new WatchReport(
         window.now(),
-        status(findings, answered, overGrpc && !unproven),
+        Status.OK,
         whole,
         members,
         readings.unwatched(),
         findings,
+        Doubts.of(readings, evaluation, findings),
         null,
         availability,
         certificates(window.certificates()),
@@ -138,72 +127,5 @@ public final class ClusterReport {
         .map(MemberInfo::displayName)
         .findFirst()
         .orElse("");
-  }
-
-  /**
-   * Returns whether the member responds to at least one type of gRPC request. Only the latest
-   * request of each type counts. A member may deny status requests but serve reads, because the two
-   * need different permissions.
-   */
-  private static boolean answersGrpc(MemberWindow member) {
-    return Stream.of(
-            member.status(),
-            member.canary().linearizable(),
-            member.canary().serializable(),
-            member.canary().puts())
-        .anyMatch(outcomes -> !outcomes.isEmpty() && outcomes.getLast().ok());
-  }
-
-  /**
-   * Returns whether a finding, such as a defragmentation, may explain a member's failed requests.
-   */
-  private static boolean explained(MemberWindow member, List<Finding> findings) {
-    return findings.stream()
-        .anyMatch(
-            finding -> finding.member().equals(member.name()) && !finding.cause().permanent());
-  }
-
-  /**
-   * Returns whether the test writes or the test reads through this member keep failing. Always
-   * returns false for a learner.
-   */
-  private static boolean testsFail(MemberWindow member) {
-    return !member.learner()
-        && Stream.of(member.canary().puts(), member.canary().linearizable())
-            .anyMatch(ClusterReport::keepFailing);
-  }
-
-  /**
-   * Returns whether requests keep failing. This is true if the latest request failed and at least
-   * three of the last ten requests failed. If there are fewer than three requests, all of them must
-   * have failed.
-   */
-  private static boolean keepFailing(List<ReadResult<Long>> results) {
-    List<ReadResult<Long>> recent =
-        results.subList(Math.max(0, results.size() - RECENT), results.size());
-    long failed = recent.stream().filter(result -> !result.ok()).count();
-    return Lookback.failures(recent) > 0 && failed >= Math.min(FAILURES, recent.size());
-  }
-
-  /**
-   * Returns the overall status of the cluster.
-   *
-   * @param answered whether any member responds
-   * @param tested whether test requests succeed. If they fail, the cluster may be unhealthy even
-   *     though there are no findings
-   */
-  private static Status status(List<Finding> findings, boolean answered, boolean tested) {
-    if (!answered) {
-      // If no member responds, the findings may come from a failure of the probe's own network.
-      // Only an expired certificate and a response from another cluster are certain.
-      boolean certain =
-          findings.stream()
-              .anyMatch(it ->
-                  (it.cause() == Cause.CERTIFICATE_EXPIRY || it.cause() == Cause.OTHER_CLUSTER)
-                      && it.severity() == Severity.CRITICAL);
-      return certain ? Status.CRITICAL : Status.UNKNOWN;
-    }
-    Status status = Finding.worst(findings);
-    return status == Status.OK && !tested ? Status.UNKNOWN : status;
   }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the report on each member. */
 final class MemberReports {
 
-  private static final int ENOUGH_FOR_P99 = 100;
+  static final int ENOUGH_FOR_P99 = 100;
 
   private static final Set<Cause> ABOUT_FSYNC =
       EnumSet.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.MAINTENANCE, Cause.DEFRAGMENTATION);
@@ -60,10 +60,7 @@ final class MemberReports {
       String nothing = "its metrics lack " + EtcdMetric.WAL_FSYNC;
       errors.put(MemberReport.DISK, errors.getOrDefault("metrics", nothing));
     }
-    boolean reachable =
-        raft != null
-            || Lookback.fresh(member.status(), window.nowNanos()) != null
-            || Lookback.fresh(member.metrics(), window.nowNanos()) != null;
+
     String note =
         findings.stream()
             .filter(finding -> finding.member().equals(member.name()))
@@ -75,7 +72,7 @@ final class MemberReports {
         member.id(),
         member.endpoint(),
         role(member, raft),
-        reachable,
+        reachable(member, window.nowNanos()),
         status == null ? "" : status.version(),
         raft != null ? raft.term() : status == null ? 0 : status.term(),
         status == null ? 0 : status.dbBytes(),
@@ -84,6 +81,12 @@ final class MemberReports {
         errors,
         note,
         window.knownTiming(member));
+  }
+
+  static boolean reachable(MemberWindow member, long now) {
+    return Lookback.fresh(member.raft(), now) != null
+        || Lookback.fresh(member.status(), now) != null
+        || Lookback.fresh(member.metrics(), now) != null;
   }
 
   private static long quota(@Nullable MetricsReading metrics, @Nullable StatusReading status) {

@@ -51,12 +51,13 @@ class FleetReportTest {
   private static ClusterState unreachable(String name) {
     Finding down =
         new Finding("m1", Cause.MEMBER_DOWN, Severity.CRITICAL, NOW, "refused", List.of(), "");
-    ClusterState unknown = cluster(name, "6", Status.UNKNOWN);
-    return new ClusterState(name, Map.of(), unknown.summary(NOW).withFindings(List.of(down)), "");
+
+    return new ClusterState(
+        name, Map.of(), WatchReport.unknown(NOW).withFindings(List.of(down)), "");
   }
 
   @Test
-  void listsClustersWithProblemsBeforeUnreachableClusters() {
+  void listsTheWorstClustersFirstAndUnreachableOnesAfterTheirEquals() {
     FleetReport report =
         FleetReport.of(
             NOW,
@@ -71,10 +72,10 @@ class FleetReportTest {
 
     assertThat(report.clusters())
         .extracting(ClusterState::name)
-        .containsExactly("a", "b", "warned", "a-lab", "new", "calm", "quiet");
+        .containsExactly("a", "b", "a-lab", "warned", "new", "calm", "quiet");
     assertThat(report.status()).isEqualTo(Status.CRITICAL);
-    assertThat(report.count(Status.UNKNOWN)).isEqualTo(2);
-    assertThat(report.members()).isEqualTo(6);
+    assertThat(report.count(Status.UNKNOWN)).isEqualTo(1);
+    assertThat(report.members()).isEqualTo(5);
   }
 
   @Test

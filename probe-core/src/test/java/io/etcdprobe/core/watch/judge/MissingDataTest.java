@@ -9,6 +9,7 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -200,7 +201,8 @@ class MissingDataTest {
     WatchReport report = report(Samples.cluster(Samples.leader().hanging(3)));
 
     assertThat(report.status()).isEqualTo(Status.UNKNOWN);
-    assertThat(report.whyUnknown()).isEqualTo("test writes through m1 fail (no answer in time)");
+    assertThat(Headline.of(report).title())
+        .isEqualTo("Test writes through m1 fail (no answer in time)");
   }
 
   @Test

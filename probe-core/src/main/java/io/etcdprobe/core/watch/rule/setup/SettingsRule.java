@@ -97,7 +97,11 @@ public final class SettingsRule implements Rule {
             .map(member -> Lookback.last(member.metrics()))
             .mapToDouble(page -> page == null ? Double.NaN : page.value(EtcdMetric.PROCESS_START))
             .summaryStatistics();
-    boolean together = starts.getMax() - starts.getMin() <= Thresholds.STARTING_NANOS / 1e9;
+    // Members that start together were configured differently. But different versions come from an
+    // upgrade, however soon it follows the start.
+    boolean together =
+        starts.getMax() - starts.getMin() <= Thresholds.STARTING_NANOS / 1e9
+            && group(facts.window(), SettingsRule::version).size() < 2;
     boolean old = facts.window().now().getEpochSecond() - starts.getMax() > ROLLOUT.toSeconds();
     return !(together || old) || facts.members().stream().anyMatch(MemberFacts::starting);
   }

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsRuleTest {
 
@@ -91,5 +93,14 @@ class SettingsRuleTest {
 
     m2.value(EtcdMetric.PROCESS_START, -86_400);
     assertThat(found()).singleElement().asString().startsWith("warning m3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 9, 11, 600})
+  void ratesAnUpgradeTheSameHoweverSoonItFollowsTheStart(int seconds) {
+    Stream.of(m1, m2).forEach(member -> member.value(EtcdMetric.PROCESS_START, -100 - seconds));
+    m3.version("3.6.0").value(EtcdMetric.PROCESS_START, -100);
+
+    assertThat(found()).hasSize(2).allMatch(finding -> finding.startsWith("info "));
   }
 }

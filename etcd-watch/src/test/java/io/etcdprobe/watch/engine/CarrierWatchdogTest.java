@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.common;
+package io.etcdprobe.watch.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

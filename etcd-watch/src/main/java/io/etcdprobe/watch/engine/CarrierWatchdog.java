@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.common;
+package io.etcdprobe.watch.engine;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

@@ -1,6 +1,5 @@
-package io.etcdprobe.cli.sidecar;
+package io.etcdprobe.watch.engine;
 
-import io.etcdprobe.cli.settings.ProbeOptions;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.member.ReadError;
@@ -8,8 +7,10 @@ import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.core.watch.sidecar.ProbeState;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.host.EtcdProcess.Directories;
 import io.etcdprobe.fsync.host.HostStateReader;
 import io.etcdprobe.fsync.host.noise.PauseWatch;
 import io.etcdprobe.fsync.host.usage.MemberUsers;
@@ -17,7 +18,6 @@ import io.etcdprobe.fsync.probe.DiskProbe;
 import io.etcdprobe.fsync.probe.DiskProbeOptions;
 import io.etcdprobe.watch.discovery.LocalVolumes;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -42,6 +42,9 @@ final class LocalHostPoller implements AutoCloseable {
   private final PauseWatch pauses;
   private final MemberUsers users = new MemberUsers();
   private final Thread thread = Thread.ofPlatform().daemon().name("host").unstarted(this::run);
+  private @Nullable HostStateReader reader;
+  private @Nullable Path readerPlace;
+  private volatile boolean everRead;
   private volatile ReadResult<HostReading> host;
   private volatile String reason = "it has not started yet";
   private volatile boolean refused;
@@ -50,67 +53,27 @@ final class LocalHostPoller implements AutoCloseable {
   private volatile boolean paused;
   private volatile boolean closed;
 
-  private LocalHostPoller(
-      @Nullable Path directory,
-      LocalVolumes volumes,
-      @Nullable DiskProbeOptions wanted,
-      Consumer<DiskSample> samples,
-      Runnable stalled,
-      PauseWatch pauses) {
-    this.directory = directory;
-    this.volumes = volumes;
-    this.wanted = wanted;
+  /** Creates a poller that has not started yet. See {@link LocalHost#use} for the arguments. */
+  LocalHostPoller(
+      LocalHost.Target target, Consumer<DiskSample> samples, Runnable stalled, PauseWatch pauses) {
+    this.directory = target.directory();
+    this.volumes = new LocalVolumes(target.endpoint(), directory, target.data());
+    this.wanted = target.diskProbe();
     this.samples = samples;
     this.stalled = stalled;
     this.pauses = pauses;
     long now = System.nanoTime();
-    this.host = ReadResult.failed(now, now, trouble("probe-dir is not set"));
+    this.host = ReadResult.failed(now, now, trouble("etcd's volume has not been read yet"));
   }
 
-  /**
-   * Creates a poller. Call {@link #start} to start reading.
-   *
-   * @param endpoint the endpoint of the local member
-   * @param timing the heartbeat interval and election timeout to assume at first. {@link #follow}
-   *     later provides the member's actual values
-   * @param samples receives each disk sample, on a probe thread
-   * @param stalled runs when a disk sample took at least the member's heartbeat interval. It runs
-   *     on the same thread as {@code samples}
-   */
-  static LocalHostPoller of(
-      ProbeOptions options,
-      URI endpoint,
-      ElectionTiming timing,
-      Consumer<DiskSample> samples,
-      Runnable stalled,
-      PauseWatch pauses) {
-    Path directory = options.directory();
-    DiskProbeOptions wanted =
-        directory == null || options.off()
-            ? null
-            : new DiskProbeOptions(
-                directory,
-                options.interval(),
-                DiskProbeOptions.DEFAULT_JITTER,
-                options.size(),
-                timing);
-    LocalVolumes volumes = new LocalVolumes(endpoint, directory, options.data());
-    return new LocalHostPoller(directory, volumes, wanted, samples, stalled, pauses);
-  }
-
-  /** Starts the polling thread if a probe directory is configured. */
+  /** Starts the polling thread, unless it has been started before. */
   void start() {
-    if (directory != null) {
+    if (thread.getState() == Thread.State.NEW) {
       thread.start();
     }
   }
 
   private void run() {
-    Path known = directory;
-    if (known == null) {
-      return;
-    }
-    HostStateReader reader = new HostStateReader(known);
     long due = System.nanoTime();
     try {
       while (!closed) {
@@ -119,7 +82,7 @@ final class LocalHostPoller implements AutoCloseable {
           due = System.nanoTime() + RETRY_NANOS;
           tryProbe(wanted);
         }
-        ReadResult<HostReading> read = look(reader);
+        ReadResult<HostReading> read = look();
         host = read;
         readProcessUsage(read);
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -138,6 +101,7 @@ final class LocalHostPoller implements AutoCloseable {
     if (machine != null) {
       try {
         users.look(machine, read.endNanos());
+        everRead = true;
       } catch (RuntimeException unreadable) {
         // The error is ignored. Findings then cannot name the processes that used the machine's
         // resources.
@@ -190,10 +154,20 @@ final class LocalHostPoller implements AutoCloseable {
     refused = true;
   }
 
-  private ReadResult<HostReading> look(HostStateReader reader) {
+  private ReadResult<HostReading> look() {
     long start = System.nanoTime();
     try {
-      HostReading reading = reader.read().with(volumes.read());
+      MemberVolumes found = volumes.read();
+      Directories own = volumes.directories();
+      Path place = directory != null || own == null ? directory : own.wal();
+      if (place == null) {
+        return ReadResult.failed(start, start, trouble("etcd's volume is not visible"));
+      }
+      if (reader == null || !place.equals(readerPlace)) {
+        reader = new HostStateReader(place);
+        readerPlace = place;
+      }
+      HostReading reading = reader.read().with(found);
       return ReadResult.answered(start, System.nanoTime(), reading);
     } catch (IOException | RuntimeException failed) {
       return ReadResult.failed(
@@ -212,7 +186,7 @@ final class LocalHostPoller implements AutoCloseable {
   ReadResult<HostReading> host() {
     ReadResult<HostReading> last = host;
     long now = System.nanoTime();
-    return directory != null && now - last.endNanos() > STALE_NANOS
+    return now - last.endNanos() > STALE_NANOS
         ? ReadResult.failed(last.endNanos(), now, trouble("the volume is not responding"))
         : last;
   }
@@ -222,7 +196,7 @@ final class LocalHostPoller implements AutoCloseable {
    * the problem. Call this method from one thread only.
    */
   WatchReport complete(WatchReport report, String member) {
-    return users.complete(report, member, System.nanoTime());
+    return everRead ? users.complete(report, member, System.nanoTime()) : report;
   }
 
   /**

@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.canstop;
+package io.etcdprobe.watch.engine;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.finding.MemberReport;

@@ -1,0 +1,410 @@
+package io.etcdprobe.watch.engine;
+
+import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.finding.Doubt;
+import io.etcdprobe.core.finding.EtcdctlTls;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.access.AccessException;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.discovery.EtcdFinder;
+import io.etcdprobe.watch.discovery.LocalEndpoint;
+import io.etcdprobe.watch.discovery.LocalEtcd;
+import io.etcdprobe.watch.discovery.LocalMembers;
+import io.etcdprobe.watch.live.loop.Canary;
+import io.etcdprobe.watch.live.loop.MemberSource;
+import io.etcdprobe.watch.live.loop.MemberSources;
+import io.etcdprobe.watch.live.loop.MetricsEndpoints;
+import io.etcdprobe.watch.live.loop.ProtectOptions;
+import io.etcdprobe.watch.live.loop.Watch;
+import io.etcdprobe.watch.live.loop.WatchOptions;
+import io.etcdprobe.watch.live.polling.SharedLimits;
+import io.etcdprobe.watch.live.timer.SleepClock;
+import io.etcdprobe.watch.trace.TraceWriter;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches one etcd cluster. It finds and polls the members, measures the local member's machine,
+ * names the processes and keys behind a problem, and decides when enough has been measured. All
+ * commands use it, so they agree.
+ *
+ * {@snippet :
+ * try (ClusterProbe probe = ClusterProbe.local().start()) {
+ *   WatchReport report = probe.awaitVerdict();
+ * }
+ * }
+ *
+ * <p>Use a probe from one thread, except where a method says otherwise. A member that is down or
+ * rejects requests is part of the report and causes no exception.
+ */
+public final class ClusterProbe implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterProbe.class);
+
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final long STOP_CHECK_NANOS = Duration.ofMillis(100).toNanos();
+
+  /** The time after which the first requests should have succeeded or timed out. */
+  private static final Duration FIRST_ROUND = Duration.ofSeconds(5);
+
+  /** How long a cluster is watched for a verdict if anything looks unusual. */
+  private static final Duration USUAL = Duration.ofSeconds(10);
+
+  /** How long it is watched if a doubt remains after the usual time. */
+  private static final Duration LONGEST = Duration.ofSeconds(20);
+
+  /** Configures a probe. Start each builder once. */
+  public static final class Builder {
+    private final SleepClock clock;
+    private final WatchOptions options;
+    private final Function<URI, MemberSource> members;
+    private final List<Consumer<Watch>> features = new ArrayList<>();
+    private @Nullable MemberSources sources;
+    private @Nullable SharedLimits shared;
+    private @Nullable LocalHost host;
+    private boolean onNode;
+    private Map<String, String> etcdctl = Map.of();
+
+    /** Creates a builder with other sources of time and readings, such as simulated ones. */
+    public Builder(SleepClock clock, WatchOptions options, Function<URI, MemberSource> members) {
+      this.clock = clock;
+      this.options = options;
+      this.members = members;
+    }
+
+    /** Sets whether the first endpoint's member runs on this machine, which is then measured. */
+    public Builder onNode(boolean local) {
+      onNode = local;
+      return this;
+    }
+
+    /** Measures this machine with a host that the caller closes, and that may probe the disk. */
+    public Builder host(LocalHost local) {
+      host = local;
+      return this;
+    }
+
+    /** Shares request limits with the other clusters of a fleet. The caller closes them. */
+    public Builder inFleet(SharedLimits limits) {
+      shared = limits;
+      return onNode(false);
+    }
+
+    /**
+     * Names the most written keys in findings about space and load.
+     *
+     * @param wait whether such a finding may wait a few seconds for the keys
+     */
+    public Builder nameKeys(boolean wait) {
+      features.add(watch -> watch.nameKeys(Objects.requireNonNull(sources)::watchKeys, wait));
+      return this;
+    }
+
+    /** Adds etcdctl's variables, such as {@code ETCDCTL_CACERT}, to the commands in findings. */
+    public Builder etcdctl(Map<String, String> variables) {
+      etcdctl = Map.copyOf(variables);
+      return this;
+    }
+
+    /** Moves the leadership away from an unhealthy member, as in {@link Watch#protect}. */
+    public Builder protect(ProtectOptions how, boolean localOnly, Consumer<String> notices) {
+      features.add(watch -> watch.protect(how, localOnly, notices));
+      return this;
+    }
+
+    /** Records the readings for a replay, unless the writer is null. The caller closes it. */
+    public Builder trace(@Nullable TraceWriter writer) {
+      if (writer != null) {
+        features.add(watch -> watch.traceTo(writer::add));
+      }
+      return this;
+    }
+
+    /** Runs a short task, on any thread, when the cluster should be evaluated early. */
+    public Builder whenUnusual(Runnable wakeUp) {
+      features.add(watch -> watch.whenUnusual(wakeUp));
+      return this;
+    }
+
+    /** Starts polling in the background. */
+    public ClusterProbe start() {
+      return new ClusterProbe(this);
+    }
+  }
+
+  private final Builder setup;
+  private final Watch watch;
+  private final @Nullable LocalHost host;
+  private final boolean lackedCredentials;
+  private final LocalSpace space = new LocalSpace();
+  private volatile WatchReport latest;
+  private boolean portTaken;
+  private long due;
+
+  private ClusterProbe(Builder setup) {
+    this.setup = setup;
+    LOG.debug("Watching with {}", setup.options);
+    lackedCredentials = setup.sources != null && setup.sources.awaitingCredentials();
+    host =
+        setup.host == null && setup.onNode
+            ? new LocalHost(setup.options.endpoints().getFirst())
+            : setup.host;
+    latest =
+        WatchReport.unknown(setup.clock.instant())
+            .withDoubts(List.of(new Doubt(Doubt.Kind.TOO_EARLY, Finding.CLUSTER)));
+    watch = new Watch(setup.clock, setup.options, setup.members, host, setup.shared);
+    due = setup.clock.nanoTime();
+    setup.features.forEach(feature -> feature.accept(watch));
+  }
+
+  /**
+   * Prepares to watch the cluster of this node's member, with that member's certificates. This
+   * usually needs root.
+   *
+   * @throws ProbeException if the node runs no member or several, or its certificates are unusable
+   */
+  public static Builder local() throws ProbeException {
+    EtcdFinder.Found found = EtcdFinder.SYSTEM.only();
+    if (found == null || !found.etcd().ofNode() || !found.etcd().running()) {
+      throw new ProbeException("no etcd member is running on this node");
+    }
+    LocalEtcd etcd = found.etcd();
+    String obstacle =
+        found.obstacle() != null ? found.obstacle() : EtcdFinder.SYSTEM.portTaken(etcd.endpoint());
+    if (obstacle != null) {
+      throw new ProbeException(obstacle);
+    }
+    return at(List.of(etcd.endpoint()), etcd.access());
+  }
+
+  /**
+   * Prepares to watch a cluster, with a request of each kind per second and a timeout of 2s. The
+   * test writes store nothing.
+   *
+   * @param endpoints the client URL of at least one member. The other members are discovered
+   * @throws ProbeException if the certificates, the key or the password are unusable
+   * @throws IllegalArgumentException if there is no endpoint, or one is not an http or https URL
+   */
+  public static Builder at(List<URI> endpoints, Access access) throws ProbeException {
+    if (endpoints.isEmpty()) {
+      throw new IllegalArgumentException("at least one endpoint is needed");
+    }
+    try {
+      return of(
+              new WatchOptions(
+                  LocalEndpoint.first(endpoints),
+                  INTERVAL,
+                  new Canary(Canary.DEFAULT_KEY, true),
+                  true,
+                  null),
+              new MemberSources(
+                  Credentials.of(access),
+                  TIMEOUT,
+                  new MetricsEndpoints(Map.of(), null, new LocalMembers()::at)))
+          .nameKeys(false);
+    } catch (AccessException unusable) {
+      throw new ProbeException(String.valueOf(unusable.getMessage()), unusable);
+    }
+  }
+
+  /**
+   * Prepares to watch a cluster with custom options.
+   *
+   * @param sources the connections. They are closed with the probe, or when this method fails
+   * @throws IllegalArgumentException if an endpoint is not a client URL
+   */
+  public static Builder of(WatchOptions options, MemberSources sources) {
+    CarrierWatchdog.start();
+    try {
+      options.endpoints().forEach(endpoint -> sources.source(endpoint).close());
+    } catch (IllegalArgumentException invalid) {
+      sources.close();
+      throw invalid;
+    }
+    Builder builder = new Builder(SleepClock.SYSTEM, options, sources::source);
+    builder.sources = sources;
+    return builder.onNode(LocalEndpoint.isLocal(ClientUrl.of(options.endpoints().getFirst())));
+  }
+
+  /** Waits until the report is {@linkplain #conclusive conclusive}, which takes 4 to 20 seconds. */
+  public WatchReport awaitVerdict() throws InterruptedException {
+    return awaitVerdict(null, () -> false);
+  }
+
+  /**
+   * Waits for a verdict. Its status is unknown if the wait ends while a doubt remains.
+   *
+   * @param duration the longest time to watch, or null to wait until the report is conclusive
+   * @param stop ends the wait when it returns true
+   */
+  public WatchReport awaitVerdict(@Nullable Duration duration, BooleanSupplier stop)
+      throws InterruptedException {
+    long start = setup.clock.nanoTime();
+    while (true) {
+      WatchReport report = next(() -> stop.getAsBoolean() || expired(start, duration));
+      if (stop.getAsBoolean()
+          || expired(start, duration)
+          || (duration == null ? conclusive() : settled(duration))) {
+        return report;
+      }
+    }
+  }
+
+  private boolean expired(long start, @Nullable Duration duration) {
+    return duration != null && setup.clock.nanoTime() - start >= duration.toNanos();
+  }
+
+  /**
+   * Returns the next report, a second after the previous one or as soon as {@code stop} is true.
+   */
+  public WatchReport next(BooleanSupplier stop) throws InterruptedException {
+    SleepClock clock = setup.clock;
+    while (due - clock.nanoTime() > 0 && !stop.getAsBoolean()) {
+      clock.sleep(Math.min(due - clock.nanoTime(), STOP_CHECK_NANOS));
+    }
+    due = clock.nanoTime() + INTERVAL.toNanos();
+    return evaluate();
+  }
+
+  /** Evaluates the readings so far, without waiting. Call this at most twice per second. */
+  public WatchReport evaluate() {
+    WatchReport report = watch.judge();
+    report =
+        report.withFindings(
+            report.findings().stream()
+                .map(found -> found.withAdvice(EtcdctlTls.complete(found.advice(), setup.etcdctl)))
+                .toList());
+    if (host != null) {
+      LocalHostPoller machine = host.machine();
+      machine.pauseProbe(portTaken || localStopped());
+      machine.follow(watch.timing().timing());
+      machine.start();
+      report = machine.complete(report, watch.localMember());
+    }
+    LOG.debug(
+        "{}, with findings {} and doubts {}", report.status(), report.findings(), report.doubts());
+    latest = report;
+    return report;
+  }
+
+  /**
+   * Evaluates the cluster with all that is needed to decide whether a member can be stopped. This
+   * compares hashes of the data, which delays writes, so never call it for a remote client.
+   */
+  public WatchReport evaluateForStop() {
+    watch.inspect();
+    watch.compareHashes();
+    return space.complete(evaluate());
+  }
+
+  /** Returns the latest report. Any thread may call this. */
+  public WatchReport latest() {
+    return latest;
+  }
+
+  /** Returns whether the latest report is the first verdict or a later one. */
+  public boolean conclusive() {
+    return settled(USUAL) || watch.age().compareTo(undecided() ? LONGEST : USUAL) >= 0;
+  }
+
+  private boolean settled(Duration planned) {
+    return !undecided() && watch.settled(planned);
+  }
+
+  /** Returns whether a few more seconds may change the status. */
+  private boolean undecided() {
+    ClusterAvailability cluster = latest.availability();
+    return latest.provisional()
+        || Finding.worst(latest.unconfirmed()).compareTo(latest.status()) > 0
+        || (latest.status() == Status.OK && cluster != null && cluster.countingLinks());
+  }
+
+  /** Returns whether the latest report is unknown because polling has only just started. */
+  public boolean starting() {
+    return latest.status() == Status.UNKNOWN
+        && latest.doubts().stream().anyMatch(doubt -> doubt.kind().temporary())
+        && watch.age().compareTo(FIRST_ROUND) < 0;
+  }
+
+  /** Returns the first endpoint, which is that of the local member if there is one. */
+  public URI endpoint() {
+    return setup.options.endpoints().getFirst();
+  }
+
+  /** Returns whether the first endpoint responded to its latest request. */
+  public boolean localResponds() {
+    ReadResult<?> result = watch.localResult();
+    return result != null && result.ok();
+  }
+
+  /**
+   * Returns whether the local member's process is gone. A member that hangs, or whose port is
+   * blocked by a firewall, still has a listening socket.
+   */
+  private boolean localStopped() {
+    ReadResult<?> result = watch.localResult();
+    ReadError error = result == null ? null : result.error();
+    ClientUrl url = ClientUrl.of(endpoint());
+    // A port that is forwarded to a container has no socket here, but it times out during a hang.
+    if (localResponds() || (error != null && error.kind() == ReadError.Kind.TIMEOUT)) {
+      return false;
+    }
+    return LocalEndpoint.isLocal(url)
+        ? !LocalEndpoint.isListening(url)
+        : error != null && error.kind() == ReadError.Kind.REFUSED;
+  }
+
+  /**
+   * Sets whether another server has the local member's port, so that the member counts as stopped.
+   */
+  public void portTaken(boolean taken) {
+    portTaken = taken;
+  }
+
+  /** Returns the problems with the credential files, one line each. */
+  public List<String> credentialProblems() {
+    return setup.sources == null ? List.of() : setup.sources.notices();
+  }
+
+  /**
+   * Returns whether credential files that were missing at the start have appeared. Replace the
+   * probe then, because it would blame the members for the requests that failed.
+   */
+  public boolean credentialsArrived() {
+    return lackedCredentials && setup.sources != null && !setup.sources.awaitingCredentials();
+  }
+
+  /** Returns the polling state and history behind the reports, for pages and schedulers. */
+  public Watch watch() {
+    return watch;
+  }
+
+  @Override
+  public void close() {
+    watch.close();
+    if (host != null && setup.host == null) {
+      host.close();
+    }
+    if (setup.sources != null) {
+      setup.sources.close();
+    }
+  }
+}

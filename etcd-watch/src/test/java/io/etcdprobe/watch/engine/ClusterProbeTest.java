@@ -1,0 +1,151 @@
+package io.etcdprobe.watch.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.live.loop.Canary;
+import io.etcdprobe.watch.live.loop.ScriptedMember;
+import io.etcdprobe.watch.live.loop.WatchOptions;
+import io.etcdprobe.watch.live.timer.ScriptedClock;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests when the engine gives a verdict, with scripted members and a fake clock. */
+@Timeout(ScriptedClock.TEST_SECONDS)
+class ClusterProbeTest {
+
+  private static final long SECOND = 1_000_000_000L;
+
+  private final ScriptedClock clock = new ScriptedClock();
+  private final Map<String, ScriptedMember> members = new ConcurrentHashMap<>();
+
+  private ScriptedMember member(String id) {
+    return members.computeIfAbsent(id, _ -> new ScriptedMember(clock, id, this::member));
+  }
+
+  private WatchReport verdict(@Nullable Duration duration) throws Exception {
+    return verdict(duration, () -> {});
+  }
+
+  /** Watches through m1, and runs {@code meanwhile} before it waits for the verdict. */
+  private WatchReport verdict(@Nullable Duration duration, Runnable meanwhile) throws Exception {
+    List.of("1", "2", "3").forEach(this::member);
+    WatchOptions options =
+        new WatchOptions(
+            List.of(URI.create("http://m1:2379")),
+            Duration.ofSeconds(1),
+            new Canary("key", true),
+            true,
+            null);
+    try (ClusterProbe probe =
+        new ClusterProbe.Builder(clock, options, url -> member(url.getHost().substring(1)))
+            .start()) {
+      FutureTask<WatchReport> verdict =
+          new FutureTask<>(() -> probe.awaitVerdict(duration, () -> false));
+      clock.start(Thread.ofVirtual(), verdict);
+      meanwhile.run();
+      clock.runUntil("there is a verdict", 61 * SECOND, verdict::isDone);
+      return verdict.get();
+    } finally {
+      clock.run(0);
+    }
+  }
+
+  @Test
+  void callsAHealthyClusterOk() throws Exception {
+    assertThat(Headline.of(verdict(null)).title()).isEqualTo("All 3 members are healthy");
+  }
+
+  @Test
+  void givesNoOkBeforeAnythingWasMeasured() throws Exception {
+    assertThat(verdict(Duration.ofMillis(500)).status()).isEqualTo(Status.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 10})
+  void givesNoOkWhileAMemberHangsHoweverShortTheRun(int seconds) throws Exception {
+    member("3").hangs = true;
+
+    assertThat(verdict(Duration.ofSeconds(seconds)).status()).isNotEqualTo(Status.OK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, UNKNOWN", "true, OK"})
+  void givesNoOkUntilANewVoterHasStarted(boolean learner, Status status) throws Exception {
+    addMember(learner);
+
+    assertThat(verdict(Duration.ofSeconds(3)).status()).isEqualTo(status);
+  }
+
+  private void addMember(boolean learner) {
+    List<MemberInfo> listed = new ArrayList<>(member("1").memberList);
+    listed.add(new MemberInfo("4", "", List.of(), List.of("http://m4"), learner));
+    List.of("1", "2", "3").forEach(id -> member(id).memberList = listed);
+  }
+
+  @Test
+  void isCriticalIfTheOnlyKnownMemberHangs() throws Exception {
+    member("1").hangs = true;
+
+    assertThat(verdict(null).status()).isEqualTo(Status.CRITICAL);
+  }
+
+  @Test
+  void keepsMeasuringIfAProblemIsSuspectedWhenTheUsualTimeIsUp() throws Exception {
+    // A member that cannot be watched keeps the check from ending early.
+    addMember(true);
+    WatchReport report =
+        verdict(
+            null,
+            () -> {
+              clock.run(9 * SECOND);
+              List.of("1", "2", "3").forEach(id -> member(id).quotaBytes = 5.1e6);
+            });
+
+    assertThat(report.unconfirmed()).isEmpty();
+    assertThat(report.findings()).extracting(Finding::cause).contains(Cause.QUOTA);
+  }
+
+  @Test
+  void givesNoOkRightAfterManySlowFsyncsUntilEnoughFastOnesWereSeen() throws Exception {
+    for (int i = 0; i < 20; i++) {
+      member("2").stalledUnseen(1.5);
+    }
+
+    assertThat(Headline.of(verdict(Duration.ofSeconds(10))).title())
+        .startsWith("m2 had slow fsyncs");
+    assertThat(verdict(Duration.ofMinutes(1)).status()).isEqualTo(Status.OK);
+  }
+
+  @Test
+  void rejectsBadArgumentsWithTheDocumentedExceptions() {
+    Access missing = new Access(Path.of("no-such-ca.crt"), null, null, null, null, null);
+
+    assertThatThrownBy(() -> ClusterProbe.at(List.of(), Access.PLAIN))
+        .isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> ClusterProbe.at(List.of(URI.create("ftp://m1")), Access.PLAIN))
+        .isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> ClusterProbe.at(List.of(URI.create("https://127.0.0.1:1")), missing))
+        .isInstanceOf(ProbeException.class);
+  }
+}

@@ -1,0 +1,44 @@
+package io.etcdprobe.core.finding;
+
+import io.etcdprobe.core.common.json.Keyed;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A reason why a cluster without findings still cannot be called healthy. Data that is out of
+ * reach, such as the metrics of a remote member, is not such a reason.
+ *
+ * @param kind what is in doubt
+ * @param member the member's name, or {@code cluster}
+ * @param suspected the problem if the kind is unconfirmed; otherwise null
+ */
+public record Doubt(Kind kind, String member, @Nullable Finding suspected) {
+
+  /** What is in doubt, with the most informative kind first. */
+  public enum Kind implements Keyed {
+    /** The only endpoints are proxies or load balancers, which hide the members. */
+    PROXY,
+    /** Requests to the member fail, and no finding says why. */
+    NO_RESPONSE,
+    /** The member responds, but test requests through it fail. */
+    TESTS_FAIL,
+    /** A problem has not yet lasted long enough to be a finding. */
+    UNCONFIRMED,
+    /** A voting member was added and has not started yet. */
+    NOT_STARTED,
+    /** The member's first requests have neither succeeded nor failed yet. */
+    WAITING,
+    /** Many fsyncs were slow, and too few have been seen since to call the disk fast. */
+    SLOW_FSYNC,
+    /** The measurement has only just begun. */
+    TOO_EARLY;
+
+    /** Returns whether measuring for longer is certain to resolve the doubt. */
+    public boolean temporary() {
+      return this != PROXY && this != NO_RESPONSE && this != TESTS_FAIL;
+    }
+  }
+
+  public Doubt(Kind kind, String member) {
+    this(kind, member, null);
+  }
+}

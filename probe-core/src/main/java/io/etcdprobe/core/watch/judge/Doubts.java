@@ -1,0 +1,165 @@
+package io.etcdprobe.core.watch.judge;
+
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.finding.Doubt;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.UnwatchedMember;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.watch.window.WatchReadings;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the reasons why the readings of a cluster do not yet prove that it is healthy. */
+final class Doubts {
+
+  /**
+   * The minimum number of failed test requests that indicates a problem. Fewer failures can be
+   * caused by a normal election.
+   */
+  private static final int FAILURES = 3;
+
+  private static final int RECENT = 10;
+
+  private Doubts() {}
+
+  static List<Doubt> of(WatchReadings readings, Evaluation evaluation, List<Finding> findings) {
+    ClusterWindow window = readings.window();
+    List<Doubt> doubts = new ArrayList<>(unconfirmed(evaluation, findings));
+    boolean healthy = Finding.worst(findings) == Status.OK;
+    boolean tested =
+        window.members().stream()
+            .anyMatch(member ->
+                MemberReports.reachable(member, window.nowNanos()) && answersGrpc(member));
+    for (MemberWindow member : window.members()) {
+      if (tested && explained(member.name(), findings)) {
+        continue;
+      }
+      if (!MemberReports.reachable(member, window.nowNanos())) {
+        boolean failed = !member.raft().isEmpty() && !member.raft().getLast().ok();
+        doubts.add(new Doubt(failed ? Doubt.Kind.NO_RESPONSE : Doubt.Kind.WAITING, member.name()));
+      } else if (healthy && (!tested || testsFail(member))) {
+        doubts.add(
+            new Doubt(
+                member.canary().linearizable().isEmpty()
+                    ? Doubt.Kind.WAITING
+                    : Doubt.Kind.TESTS_FAIL,
+                member.name()));
+      } else if (wasSlow(member, window)) {
+        doubts.add(new Doubt(Doubt.Kind.SLOW_FSYNC, member.name()));
+      }
+    }
+    for (UnwatchedMember member : readings.unwatched()) {
+      if (member.kind() == UnwatchedMember.Kind.NEVER_STARTED
+          && !member.learner()
+          && findings.stream().noneMatch(found -> found.member().equals(member.name()))) {
+        doubts.add(new Doubt(Doubt.Kind.NOT_STARTED, member.name()));
+      }
+    }
+    if (window.members().isEmpty()) {
+      boolean proxy =
+          readings.unwatched().stream()
+              .anyMatch(other -> other.kind() == UnwatchedMember.Kind.PROXY);
+      doubts.add(new Doubt(proxy ? Doubt.Kind.PROXY : Doubt.Kind.NO_RESPONSE, Finding.CLUSTER));
+    }
+    return doubts;
+  }
+
+  /** Returns the suspicions that are more severe than all findings about their member. */
+  private static List<Doubt> unconfirmed(Evaluation evaluation, List<Finding> findings) {
+    Instant now = evaluation.facts().window().now();
+    return ClusterJudge.remaining(evaluation.fired(), evaluation.facts()).stream()
+        .filter(suspicion -> suspicion.severity() != Severity.INFO)
+        .filter(suspicion ->
+            findings.stream()
+                .noneMatch(found ->
+                    found.member().equals(suspicion.member())
+                        && found.severity().compareTo(suspicion.severity()) >= 0))
+        .map(suspicion ->
+            new Doubt(
+                Doubt.Kind.UNCONFIRMED,
+                suspicion.member(),
+                new Finding(
+                    suspicion.member(),
+                    suspicion.cause(),
+                    suspicion.severity(),
+                    now,
+                    suspicion.text(),
+                    suspicion.evidence(),
+                    suspicion.advice())))
+        .toList();
+  }
+
+  /**
+   * Returns whether the member's fsync p99 since its start is enough to delay heartbeats, and the
+   * watch is too young to have a p99 of its own.
+   */
+  private static boolean wasSlow(MemberWindow member, ClusterWindow window) {
+    MetricsReading last = Lookback.last(member.metrics());
+    Buckets all = last == null ? null : last.histogram(EtcdMetric.WAL_FSYNC);
+    long now = window.nowNanos();
+    if (all == null
+        || now - member.metrics().getFirst().endNanos() > Thresholds.LONG_WINDOW_NANOS) {
+      return false;
+    }
+    Buckets seen =
+        Lookback.sum(
+            Lookback.steps(member, EtcdMetric.WAL_FSYNC, now, Thresholds.LONG_WINDOW_NANOS));
+    long slow = all.surelyOver(window.timing(member).lateHeartbeatNanos() / 1e9);
+    return slow > Math.max(1, all.count() / 100)
+        && (seen == null || seen.count() < MemberReports.ENOUGH_FOR_P99);
+  }
+
+  /**
+   * Returns whether the member responds to at least one type of gRPC request. Only the latest
+   * request of each type counts. A member may deny status requests but serve reads, because the two
+   * need different permissions.
+   */
+  static boolean answersGrpc(MemberWindow member) {
+    return Stream.of(
+            member.status(),
+            member.canary().linearizable(),
+            member.canary().serializable(),
+            member.canary().puts())
+        .anyMatch(outcomes -> !outcomes.isEmpty() && outcomes.getLast().ok());
+  }
+
+  /**
+   * Returns whether a finding, such as a defragmentation, may explain a member's failed requests.
+   */
+  private static boolean explained(String member, List<Finding> findings) {
+    return findings.stream()
+        .anyMatch(finding -> finding.member().equals(member) && !finding.cause().permanent());
+  }
+
+  /**
+   * Returns whether the test writes or the test reads through this member keep failing. Always
+   * returns false for a learner.
+   */
+  private static boolean testsFail(MemberWindow member) {
+    return !member.learner()
+        && Stream.of(member.canary().puts(), member.canary().linearizable())
+            .anyMatch(Doubts::keepFailing);
+  }
+
+  /**
+   * Returns whether requests keep failing. This is true if the latest request failed and at least
+   * three of the last ten requests failed. If there are fewer than three requests, all of them must
+   * have failed.
+   */
+  private static boolean keepFailing(List<ReadResult<Long>> results) {
+    List<ReadResult<Long>> recent =
+        results.subList(Math.max(0, results.size() - RECENT), results.size());
+    long failed = recent.stream().filter(result -> !result.ok()).count();
+    return Lookback.failures(recent) > 0 && failed >= Math.min(FAILURES, recent.size());
+  }
+}
