@@ -171,8 +171,8 @@ public enum MetricCatalog {
   STATUS(
       "etcd_probe_status",
       GAUGE,
-      "1 for the cluster's current status, otherwise 0. The status is unknown if no member"
-          + " responds, or if test requests fail without a finding.",
+      "1 for the cluster's current status, otherwise 0. The status is unknown while a problem is"
+          + " being confirmed, or if requests fail without a finding.",
       "status"),
   REDUCED_POLLING(
       "etcd_probe_reduced_polling",

@@ -237,10 +237,13 @@ public final class WatchCommand extends ProbeCommand {
       throws InterruptedException, IOException, ProbeException {
     long start = System.nanoTime();
     output.showMeasuring();
+    // Even the shortest run waits for the first responses.
     BooleanSupplier over =
         () ->
             stop.getCount() == 0
-                || (length != null && System.nanoTime() - start >= length.toNanos());
+                || (length != null
+                    && System.nanoTime() - start >= length.toNanos()
+                    && !probe.starting());
     while (true) {
       WatchReport report = probe.next(over);
       if (over.getAsBoolean()) {

@@ -2,6 +2,7 @@ package io.etcdprobe.cli.canstop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.export.text.canstop.StopText;
@@ -189,6 +190,21 @@ class StopTruthIT {
       }
     }
     return verdicts;
+  }
+
+  /** The leader's node cannot see this link, so only the followers' metrics show it. */
+  @Test
+  void checkFindsTheBrokenLinkBetweenFollowersThatPreventsAStop() throws Exception {
+    try (TroubledCluster cluster = new TroubledCluster(EtcdBuild.all().getLast(), data, 3)) {
+      cluster.relayPeers();
+      cluster.heal();
+      cluster.cut("m2", "m3", Relay.LinkBehavior.SILENT);
+
+      ProbeProcess.Result result =
+          ProbeProcess.inside("check", "-v", "--endpoints=" + cluster.members().url(0));
+
+      assertThat(result.text()).contains("cannot reach").doesNotStartWith("OK");
+    }
   }
 
   @Concurrent

@@ -183,8 +183,7 @@ public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machi
     return "Found etcd"
         + (versions().isEmpty() ? "" : " " + versions())
         + place
-        + ", "
-        + Plural.of(members, "member")
+        + (members == 0 ? "" : ", " + Plural.of(members, "member"))
         + apiServers();
   }
 
