@@ -42,6 +42,11 @@
       <artifactId>simpleclient_common</artifactId>
     </dependency>
     <dependency>
+      <!-- Only for character widths and edit distances. -->
+      <groupId>org.jline</groupId>
+      <artifactId>jline-terminal</artifactId>
+    </dependency>
+    <dependency>
       <groupId>at.favre.lib</groupId>
       <artifactId>bcrypt</artifactId>
     </dependency>

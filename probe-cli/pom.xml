@@ -167,6 +167,14 @@
     <profile>
       <!-- The archive with its runtime, the SBOM and the packages. -->
       <id>dist</id>
+      <dependencies>
+        <dependency>
+          <groupId>info.picocli</groupId>
+          <artifactId>picocli-codegen</artifactId>
+          <version>${picocli.version}</version>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
@@ -194,6 +202,25 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
+              <execution>
+                <id>man-sources</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>compile</classpathScope>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>${project.basedir}/src/dist/ManPages.java</argument>
+                    <argument>${project.build.directory}/man/asciidoc</argument>
+                    <argument>${project.version}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
               <execution>
                 <!-- The toolchain's java tells the script which JDK to make the runtime from. -->
                 <id>distribution</id>
@@ -230,6 +257,28 @@
                     <argument>${project.version}</argument>
                     <argument>${project.build.outputTimestamp}</argument>
                   </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.asciidoctor</groupId>
+            <artifactId>asciidoctor-maven-plugin</artifactId>
+            <version>3.2.0</version>
+            <executions>
+              <execution>
+                <id>man-pages</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>process-asciidoc</goal>
+                </goals>
+                <configuration>
+                  <backend>manpage</backend>
+                  <sourceDirectory>${project.build.directory}/man/asciidoc</sourceDirectory>
+                  <outputDirectory>${project.build.directory}/man/man1</outputDirectory>
+                  <attributes>
+                    <reproducible>true</reproducible>
+                  </attributes>
                 </configuration>
               </execution>
             </executions>
@@ -408,8 +457,6 @@
                         <includes>
                           <include>man/**</include>
                           <include>bash-completion/**</include>
-                          <include>zsh/**</include>
-                          <include>fish/**</include>
                         </includes>
                       </collect>
                     </entry>

@@ -130,38 +130,16 @@ final class Distribution {
     }
   }
 
-  /**
-   * Runs etcd-probe to generate the man pages and shell completions. They are written to the
-   * standard directories under {@code share}.
-   */
+  /** Adds the man pages and the completion script to the standard directories under {@code share}. */
   private void describe() throws IOException, InterruptedException {
-    List<String> program =
-        List.of(
-            OWN_JDK.resolve("bin/java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-jar",
-            home.resolve(JAR).toString());
-    Path share = home.resolve("share");
-    programs.run(target, with(program, "manual", share.resolve("man/man1").toString()));
-    Map<String, String> completions =
-        Map.of(
-            "bash", "bash-completion/completions/etcd-probe",
-            "zsh", "zsh/site-functions/_etcd-probe",
-            "fish", "fish/vendor_completions.d/etcd-probe.fish");
-    for (Map.Entry<String, String> shell : completions.entrySet()) {
-      Path file = share.resolve(shell.getValue());
-      Files.createDirectories(file.getParent());
-      programs.run(target, with(program, "completion", shell.getKey()));
-      Files.copy(target.resolve(LOG), file);
-    }
+    copyAll(target.resolve("man/man1"), home.resolve("share/man/man1"));
+    programs.run(target, OWN_JDK.resolve("bin/java").toString(), "-jar", home.resolve(JAR).toString(), "completion", "bash");
+    Path completions = Files.createDirectories(home.resolve("share/bash-completion/completions"));
+    // The file is sourced, so lintian rejects an interpreter line.
+    Files.writeString(completions.resolve("etcd-probe"), Files.readString(target.resolve(LOG)).replaceFirst("^#!.*\n", ""));
   }
 
-  private static List<String> with(List<String> program, String... arguments) {
-    List<String> command = new ArrayList<>(program);
-    command.addAll(List.of(arguments));
-    return command;
-  }
+
 
   /**
    * Returns the libraries listed in the jar's manifest. The lib directory may also contain stale

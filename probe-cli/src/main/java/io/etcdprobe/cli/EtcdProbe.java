@@ -1,5 +1,6 @@
 package io.etcdprobe.cli;
 
+import io.etcdprobe.cli.usage.Aliases;
 import io.etcdprobe.cli.canstop.CanStopCommand;
 import io.etcdprobe.cli.check.CheckCommand;
 import io.etcdprobe.cli.common.CommandHelp;
@@ -8,8 +9,8 @@ import io.etcdprobe.cli.disk.DiskCommand;
 import io.etcdprobe.cli.explain.ExplainCommand;
 import io.etcdprobe.cli.ioping.IopingHelp;
 import io.etcdprobe.cli.preflight.PreflightCommand;
-import io.etcdprobe.cli.reference.CompletionCommand;
-import io.etcdprobe.cli.reference.ManualCommand;
+import io.etcdprobe.cli.usage.CompletionCommand;
+
 import io.etcdprobe.cli.sidecar.SidecarCommand;
 import io.etcdprobe.cli.top.TopCommand;
 import io.etcdprobe.cli.usage.Help;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Command;
       "etcd-probe check --endpoints 10.0.0.1:2379 # check a remote cluster",
       "etcd-probe demo # try it without a cluster"
     })
-final class EtcdProbe {
+public final class EtcdProbe {
 
   /** All subcommands, in the order in which the help lists them. */
   private static final List<Class<?>> COMMANDS =
@@ -48,16 +49,14 @@ final class EtcdProbe {
           CanStopCommand.class,
           SidecarCommand.class,
           IopingHelp.class,
-          CompletionCommand.class,
-          ManualCommand.class);
+          CompletionCommand.class);
 
-  /** Commands that describe all other commands, so their parser must include every command. */
-  private static final Set<String> REFERENCES = Set.of("completion", "manual");
+
 
   private EtcdProbe() {}
 
   /** Returns a parser for all commands. */
-  static CommandLine parser() {
+  public static CommandLine parser() {
     return parser(COMMANDS);
   }
 
@@ -71,7 +70,7 @@ final class EtcdProbe {
             .filter(type ->
                 Objects.requireNonNull(type.getAnnotation(Command.class)).name().equals(firstWord))
             .toList();
-    return parser(named.isEmpty() || REFERENCES.contains(firstWord) ? COMMANDS : named);
+    return parser(named.isEmpty() || firstWord.equals("completion") ? COMMANDS : named);
   }
 
   private static CommandLine parser(List<Class<?>> commands) {
@@ -80,7 +79,14 @@ final class EtcdProbe {
     // in the CommandLine constructor, and the ioping command needs its modelTransformer.
     commands.forEach(type -> root.addSubcommand(new CommandLine(type)));
     Help.addOptionsTo(root.getCommandSpec());
-    return root.setCaseInsensitiveEnumValuesAllowed(true)
+    Aliases.addTo(root.getCommandSpec());
+return root.setCaseInsensitiveEnumValuesAllowed(true)
+ // Otherwise -output would mean -o utput.
+ .setPosixClusteredShortOptionsAllowed(false)
+ // The word after a misspelled option may be a password, so it must not become an operand.
+ .setStopAtUnmatched(true)
+// The previous call allows them as a side effect.
+.setUnmatchedArgumentsAllowed(false)
         // Disables @file expansion, because a directory can be named @backup, and file contents
         // must not appear in error messages.
         .setExpandAtFiles(false);

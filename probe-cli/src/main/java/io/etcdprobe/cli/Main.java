@@ -1,5 +1,10 @@
 package io.etcdprobe.cli;
 
+import picocli.CommandLine.UnmatchedArgumentException;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import java.util.stream.Stream;
+import java.util.Optional;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.OutputAudience;
@@ -9,7 +14,7 @@ import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.ioping.IopingCommand;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.usage.Help;
-import io.etcdprobe.cli.usage.Invocation;
+
 import io.etcdprobe.cli.usage.Mistakes;
 import io.etcdprobe.fsync.ProbeException;
 import java.io.FileDescriptor;
@@ -51,7 +56,7 @@ public final class Main {
       // Catches Error because the JVM would otherwise exit with status 1. For etcd-probe, status 1
       // means WARNING.
       OutputAudience outputAudience =
-          OutputAudience.of(Invocation.formatOptions(List.of(arguments)));
+          OutputAudience.of(List.of(arguments));
       outputAudience.fail("cannot run on this machine: " + broken, System.out, System.err);
       status = isSidecar ? ExitStatus.TRY_AGAIN : outputAudience.status(ExitStatus.UNKNOWN);
     }
@@ -93,41 +98,13 @@ public final class Main {
       List<String> words = List.of(arguments).subList(1, arguments.length);
       return new IopingCommand(raw, err).run(words);
     }
-    if (List.of(arguments).equals(List.of("--version"))) {
+    if (arguments.length == 1 && List.of("--version", "-v").contains(arguments[0])) {
       // Handles a lone --version early, to avoid reading the annotations of all commands.
       out.println(Version.text());
       return ExitStatus.OK;
     }
     CommandLine root = EtcdProbe.parser(arguments.length == 0 ? "" : arguments[0]);
-    Invocation invocation;
-    try {
-      invocation = Invocation.of(root.getCommandSpec(), List.of(arguments));
-    } catch (UsageException mistake) {
-      OutputAudience audience = OutputAudience.of(Invocation.formatOptions(List.of(arguments)));
-      audience.fail(String.valueOf(mistake.getMessage()), out, err);
-      return audience.status(ExitStatus.UNKNOWN);
-    }
-    CommandSpec command = invocation.command();
-    boolean runs = invocation.request() == Invocation.Request.RUN;
-    if (runs && command.subcommands().isEmpty()) {
-      return execute(root, invocation, out, err);
-    }
-    if (command.name().equals("ioping")) {
-      return new IopingCommand(raw, err).run(List.of("-h"));
-    }
-    out.print(
-        switch (invocation.request()) {
-          case RUN, HELP -> Help.brief(command);
-          case HELP_ALL -> Help.full(command);
-          case VERSION -> Version.text() + "\n";
-        });
-    return runs ? ExitStatus.UNKNOWN : ExitStatus.OK;
-  }
-
-  private static int execute(
-      CommandLine root, Invocation invocation, PrintStream out, PrintStream err) {
-    String[] arguments = invocation.arguments().toArray(String[]::new);
-    OutputAudience audience = OutputAudience.of(invocation.options());
+    OutputAudience audience = OutputAudience.of(List.of(arguments));
     root.setOut(new PrintWriter(out, true, out.charset()))
         .setErr(new PrintWriter(err, true, err.charset()))
         .setParameterExceptionHandler((mistake, ignored) -> {
@@ -135,9 +112,18 @@ public final class Main {
           return ExitStatus.UNKNOWN;
         })
         .setExecutionStrategy(parsed -> {
+ CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
+ if (command.name().equals("ioping")) { return new IopingCommand(raw, err).run(List.of("-h")); }
+ Optional<String> help = requestedHelp(parsed);
+ if (help.isPresent()) { out.print(help.get()); return ExitStatus.OK; }
+ if (!command.subcommands().isEmpty()) {
+   if (Stream.of(arguments).anyMatch(word -> word.startsWith("-"))) { throw new ParameterException(command.commandLine(), Mistakes.missingCommand(command)); }
+   out.print(Help.brief(command));
+   return ExitStatus.UNKNOWN;
+ }
           // A monitoring system would mistake a warning line for the result.
           if (!audience.monitors()) {
-            AccessOptions.warnings(invocation.command())
+            AccessOptions.warnings(command)
                 .forEach(warning -> err.println("etcd-probe: warning: " + warning));
           }
           return new CommandLine.RunLast().execute(parsed);
@@ -149,7 +135,20 @@ public final class Main {
     return audience.status(root.execute(arguments));
   }
 
-  /** Returns whether this is an expected error with a message for the user, rather than a bug. */
+  private static Optional<String> requestedHelp(ParseResult parsed) {
+ CommandLine last = parsed.asCommandLineList().getLast();
+ if (!last.getSubcommands().isEmpty() && !last.getUnmatchedArguments().isEmpty()) {
+   throw new UnmatchedArgumentException(last, last.getUnmatchedArguments());
+ }
+ for (ParseResult level = parsed; level != null; level = level.subcommand()) {
+  if (level.hasMatchedOption("--help-all")) { return Optional.of(Help.full(last.getCommandSpec())); }
+  if (level.isUsageHelpRequested()) { return Optional.of(Help.brief(last.getCommandSpec())); }
+  if (level.isVersionHelpRequested()) { return Optional.of(Version.text() + "\n"); }
+ }
+ return Optional.empty();
+}
+
+/** Returns whether this is an expected error with a message for the user, rather than a bug. */
   private static boolean known(Exception failed) {
     return failed instanceof ProbeException || failed instanceof UsageException;
   }

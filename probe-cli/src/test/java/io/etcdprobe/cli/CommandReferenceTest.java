@@ -1,5 +1,6 @@
 package io.etcdprobe.cli;
 
+import picocli.CommandLine;
 import static java.util.stream.Collectors.joining;
 
 import io.etcdprobe.cli.common.CommandHelp;
@@ -82,7 +83,7 @@ class CommandReferenceTest {
   private static String section(CommandSpec command) {
     StringBuilder text = new StringBuilder("\n## " + name(command) + "\n\n");
     text.append(paragraphs(String.join("\n", command.usageMessage().description())));
-    text.append("\nUsage: `").append(Help.synopsis(command)).append("`\n\n```sh\n");
+    text.append("\nUsage: `").append(new CommandLine.Help(command, CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF)).synopsis(0).strip()).append("`\n\n```sh\n");
     Help.examples(command).forEach(line -> text.append(line.replace(" # ", "  # ")).append('\n'));
     text.append("```\n");
     if (command.subcommands().isEmpty()) {
@@ -110,7 +111,7 @@ class CommandReferenceTest {
                 Stream.of(Objects.requireNonNull(help).options()).map(command::findOption),
                 command.options().stream())
             .distinct()
-            .filter(option -> !option.longestName().startsWith("--help"));
+            .filter(option -> !option.hidden() && !option.longestName().startsWith("--help"));
     return Stream.concat(command.positionalParameters().stream(), options);
   }
 

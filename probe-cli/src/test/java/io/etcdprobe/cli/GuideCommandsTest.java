@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.MarkdownPage.Block;
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.cli.usage.Invocation;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -166,12 +166,10 @@ class GuideCommandsTest {
     }
     try {
       CommandLine parser = EtcdProbe.parser(call.isEmpty() ? "" : call.getFirst());
-      Invocation invocation = Invocation.of(parser.getCommandSpec(), call);
-      if (invocation.request() == Invocation.Request.RUN) {
-        parser.parseArgs(invocation.arguments().toArray(String[]::new));
-      }
+      CommandLine last = parser.parseArgs(call.toArray(String[]::new)).asCommandLineList().getLast();
+ if (!last.getUnmatchedArguments().isEmpty()) { return Optional.of("unknown: " + last.getUnmatchedArguments()); }
       return Optional.empty();
-    } catch (UsageException | ParameterException mistake) {
+    } catch (ParameterException mistake) {
       return Optional.of(String.valueOf(mistake.getMessage()));
     }
   }

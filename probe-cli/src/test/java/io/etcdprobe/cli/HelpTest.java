@@ -1,12 +1,13 @@
 package io.etcdprobe.cli;
 
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.usage.Help;
-import io.etcdprobe.cli.usage.Invocation;
+
 import io.etcdprobe.testing.Generated;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -91,7 +92,7 @@ class HelpTest {
 
     assertThat(help.lines()).allMatch(line -> line.length() <= 80);
     assertThat(help).doesNotContain("DEFAULT-VALUE", "%%", "%n");
-    for (OptionSpec option : command.options()) {
+    for (OptionSpec option : visibleOptions(name).values()) {
       assertThat(option.description()).as(option.longestName()).isNotEmpty();
       if (command.subcommands().isEmpty()) {
         assertThat(help).containsPattern("(?m)^  (-., )?" + option.longestName() + "( |$)");
@@ -101,7 +102,7 @@ class HelpTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void helpExamplesAreValidCommandLines(String name) throws UsageException {
+  void helpExamplesAreValidCommandLines(String name)  {
     List<String> calls =
         Pattern.compile("etcd-probe [^&|>)#\\n]+")
             .matcher(String.join("\n", Help.examples(spec(name))))
@@ -113,8 +114,8 @@ class HelpTest {
     for (String call : calls) {
       CommandLine parser = EtcdProbe.parser();
       List<String> words = Stream.of(call.strip().split(" +", -1)).skip(1).toList();
-      List<String> arguments = Invocation.of(parser.getCommandSpec(), words).arguments();
-      assertThatCode(() -> parser.parseArgs(arguments.toArray(String[]::new)))
+      
+      assertThatCode(() -> parser.parseArgs(words.toArray(String[]::new)))
           .as(call)
           .doesNotThrowAnyException();
     }
@@ -123,7 +124,7 @@ class HelpTest {
   @ParameterizedTest
   @MethodSource("commands")
   void usesTheSameOptionNamesAndValueLabelsInAllCommands(String name) {
-    Map<String, OptionSpec> options = spec(name).optionsMap();
+    Map<String, OptionSpec> options = visibleOptions(name);
 
     assertThat(options.keySet()).noneMatch(OTHER_NAMES.asMatchPredicate());
     LABELS.forEach((option, label) -> {
@@ -164,6 +165,11 @@ class HelpTest {
   }
 
   @Test
+void printsFullHelpAlthoughRequiredOptionsAreMissing() {
+ assertThat(ProbeProcess.inside("preflight", "run", "--help-all")).isEqualTo(new Result(0, Help.full(spec("etcd-probe preflight run")), ""));
+}
+
+@Test
   void printsHelpWhenNoCommandIsGiven() {
     Result result = ProbeProcess.inside();
 
@@ -177,4 +183,9 @@ class HelpTest {
     assertThat(ProbeProcess.inside(word).out())
         .matches("etcd-probe \\d+\\.\\d+\\.\\d+ \\(revision [^)]+\\)\\R");
   }
+
+private static Map<String, OptionSpec> visibleOptions(String name) {
+ Map<String, OptionSpec> options = new HashMap<>(spec(name).optionsMap());
+ options.values().removeIf(OptionSpec::hidden);
+ return options; }
 }

@@ -434,11 +434,11 @@ class LayersTest {
   }
 
   @Test
-  void onlyTheLiveScreenUsesJline() {
+  void onlyTheLiveScreenUsesTheTerminal() {
     noClasses()
         .that(resideOutsideOfPackages("io.etcdprobe.cli.screen.."))
         .should()
-        .dependOnClassesThat(resideInAnyPackage("org.jline.."))
+        .dependOnClassesThat(resideInAnyPackage("org.jline.terminal..", "org.jline.keymap.."))
         .check(CLASSES);
   }
 

@@ -1,33 +1,12 @@
 package io.etcdprobe.export.text;
 
+import org.jline.utils.WCWidth;
 /**
- * Computes the width of text on a terminal. East Asian characters and emoji take two columns, and
- * combining marks take none. Where terminals differ, the larger width is used so that a line always
- * fits.
+ * Pads and shortens text by its width on a terminal, where a character takes 0 to 2 columns.
  */
 public final class TextWidth {
 
-  /** The first and last code point of each block of double-width characters (Unicode UAX #11). */
-  private static final int[][] WIDE = {
-    {0x1100, 0x115f},
-    {0x231a, 0x23f3},
-    {0x25fd, 0x25fe},
-    {0x2600, 0x27bf},
-    {0x2b1b, 0x2b55},
-    {0x2e80, 0xa4cf},
-    {0xa960, 0xa97f},
-    {0xac00, 0xd7a3},
-    {0xf900, 0xfaff},
-    {0xfe10, 0xfe19},
-    {0xfe30, 0xfe6f},
-    {0xff00, 0xff60},
-    {0xffe0, 0xffe6},
-    {0x16fe0, 0x18dff},
-    {0x1aff0, 0x1b2ff},
-    {0x1d300, 0x1d37f},
-    {0x1f000, 0x1faff},
-    {0x20000, 0x3fffd}
-  };
+  
 
   private TextWidth() {}
 
@@ -36,21 +15,9 @@ public final class TextWidth {
     return text.codePoints().map(TextWidth::of).sum();
   }
 
-  private static int of(int codePoint) {
-    if (codePoint < WIDE[0][0]) {
-      return mark(codePoint) ? 0 : 1;
-    }
-    for (int[] block : WIDE) {
-      if (codePoint >= block[0] && codePoint <= block[1]) {
-        return 2;
-      }
-    }
-    return mark(codePoint) ? 0 : 1;
-  }
+  private static int of(int codePoint) { return Math.max(0, WCWidth.wcwidth(codePoint)); }
 
-  private static boolean mark(int codePoint) {
-    return codePoint > 0x7f && Character.getType(codePoint) == Character.NON_SPACING_MARK;
-  }
+
 
   /** Pads the text with trailing spaces to the given width. */
   public static String padded(String text, int columns) {

@@ -1,5 +1,8 @@
 package io.etcdprobe.cli.common;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.Locale;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.export.monitor.MonitorLine;
@@ -25,29 +28,14 @@ public record OutputAudience(Format format) {
    */
   public static final Duration NPD_MAX_DURATION = Duration.ofSeconds(3);
 
-  private static final String OPTION = "--format";
+  private static final Pattern OPTION = Pattern.compile(" (?:(?:--format|--write-out|--output)[= ]|-[wo][= ]?)((?i)nagios|npd) ");
 
   /**
-   * Returns an {@code OutputAudience} for the format that {@code --format} selects. This method
-   * only searches the arguments for that option. It does not parse them, because they may be
-   * invalid.
+   * Returns the audience for the errors of a command line. It searches the arguments for a monitoring format instead of parsing them, because they may be invalid.
    */
   public static OutputAudience of(List<String> arguments) {
-    String wanted = "";
-    for (int i = 0; i < arguments.size(); i++) {
-      String word = arguments.get(i);
-      if (word.startsWith(OPTION + "=")) {
-        wanted = word.substring(OPTION.length() + 1);
-      } else if (word.equals(OPTION) && i + 1 < arguments.size()) {
-        wanted = arguments.get(i + 1);
-      }
-    }
-    for (Format format : Format.values()) {
-      if (format.name().equalsIgnoreCase(wanted)) {
-        return new OutputAudience(format);
-      }
-    }
-    return new OutputAudience(Format.text);
+    Matcher option = OPTION.matcher(" " + String.join(" ", arguments) + " ");
+ return new OutputAudience(option.find() ? Format.valueOf(option.group(1).toLowerCase(Locale.ROOT)) : Format.text);
   }
 
   /** Returns whether the output is for a monitoring system. */

@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "ioping",
     description = {"Time single disk requests, with ioping's options and output."},
-    modelTransformer = IopingFlags.class)
+    customSynopsis = "etcd-probe ioping [OPTIONS] DIR|FILE|DEVICE",
+modelTransformer = IopingFlags.class)
 @CommandHelp(examples = {"etcd-probe ioping -c 10 -W -Y . # time 10 synchronous writes"})
 public final class IopingHelp {}

@@ -62,15 +62,14 @@ public final class Mistakes {
 
   private Mistakes() {}
 
-  static String unknownCommand(CommandSpec parent, String word) {
-    return "unknown command '" + word + "'" + correction(parent, word, commands(parent));
-  }
 
-  static String missingCommand(CommandSpec parent) {
+
+  /** Returns the message for options without a command. */
+ public static String missingCommand(CommandSpec parent) {
     return "missing command. Example: " + firstExample(parent);
   }
 
-  static String unknownOption(CommandSpec command, List<OptionSpec> known, String name) {
+  static String unknownOption(CommandSpec command, String name) {
     String advice = ADVICE.get(command.name() + " " + name);
     // Hides the rest of the argument, because it may be a secret, as in -pSECRET.
     String shown = name.matches("-[pu].+") ? name.substring(0, 2) + "..." : name;
@@ -79,16 +78,19 @@ public final class Mistakes {
         + "'"
         + (advice != null
             ? ". " + advice
-            : correction(command, name, known.stream().map(OptionSpec::longestName).toList()));
+            : correction(command, name, optionNames(command).toList()));
   }
 
-  static String missingValue(OptionSpec option) {
-    return "%1$s needs a value: %1$s %2$s".formatted(option.longestName(), option.paramLabel());
+  private static Stream<String> optionNames(CommandSpec command) {
+    return Stream.concat(command.options().stream().filter(option -> !option.hidden()).map(OptionSpec::longestName),
+      command.subcommands().values().stream().filter(below -> !below.getCommandName().equals("ioping")).flatMap(below -> optionNames(below.getCommandSpec())));
   }
 
-  private static List<String> commands(CommandSpec parent) {
-    return List.copyOf(parent.subcommands().keySet());
+  static String missingValue(ArgSpec option) {
+    return "%1$s needs a value: %1$s %2$s".formatted(name(option), option.paramLabel());
   }
+
+
 
   private static String correction(CommandSpec command, String word, List<String> names) {
     // Ignores dashes and case. This finds a suggestion for mistakes such as "canstop" or "-output",
@@ -136,8 +138,12 @@ public final class Mistakes {
   /** Returns the message for an error that picocli found. */
   public static String of(ParameterException error) {
     CommandSpec command = error.getCommandLine().getCommandSpec();
-    return switch (error) {
-      case UnmatchedArgumentException extra -> unexpected(command, extra.getUnmatched().getFirst());
+    List<String> unmatched = error.getCommandLine().getUnmatchedArguments();
+ if (!unmatched.isEmpty()) {
+ // Shows only the first word, because the next may be the password of a misspelled option.
+ return unexpected(command, unmatched.getFirst()); }
+ return switch (error) {
+ case MissingParameterException missing when missing.getMissing().getFirst().isOption() && !String.valueOf(error.getMessage()).startsWith("Missing required option") -> missingValue(missing.getMissing().getFirst());
       case OverwrittenOptionException twice ->
           name(twice.getOverwritten()) + " is given twice. Remove one.";
       case MissingParameterException missing ->
@@ -151,7 +157,9 @@ public final class Mistakes {
   }
 
   private static String unexpected(CommandSpec command, String word) {
-    boolean endpoint =
+    if (word.length() > 1 && word.startsWith("-")) { return unknownOption(command, word.split("=", 2)[0]); }
+ if (!command.subcommands().isEmpty()) { return "unknown command '" + word + "'" + correction(command, word, List.copyOf(command.subcommands().keySet())); }
+ boolean endpoint =
         command.optionsMap().containsKey("--endpoints") && word.matches("[^@]+:[0-9]+/?");
     return "unexpected argument '"
         + word

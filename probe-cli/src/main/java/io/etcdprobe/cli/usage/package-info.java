@@ -1,4 +1,4 @@
-/** Parses the command line, explains usage errors, and prints the help. */
+/** Adapts picocli: option aliases, one-line usage errors, the help and shell completion. */
 @NullMarked
 package io.etcdprobe.cli.usage;
 

@@ -1,5 +1,6 @@
-package io.etcdprobe.cli.reference;
+package io.etcdprobe.cli.usage;
 
+import picocli.AutoComplete;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.ExitStatus;
 import java.util.concurrent.Callable;
@@ -11,23 +12,24 @@ import picocli.CommandLine.Spec;
 /** Implements {@code etcd-probe completion}, which prints a shell completion script. */
 @Command(
     name = "completion",
-    description = {"Print a completion script for bash, zsh or fish."})
+    description = {"Print a completion script for bash or zsh."})
 @CommandHelp(
     examples = {
-      "source <(etcd-probe completion bash)",
-      "etcd-probe completion zsh > \"${fpath[1]}/_etcd-probe\"",
-      "etcd-probe completion fish > ~/.config/fish/completions/etcd-probe.fish"
+      "source <(etcd-probe completion bash) # in ~/.bashrc", "source <(etcd-probe completion zsh) # in ~/.zshrc"
     })
 public final class CompletionCommand implements Callable<Integer> {
 
-  @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish")
-  private Completion shell;
+  enum Shell { bash, zsh }
+
+/** Only validated, because picocli writes one script for both shells. */
+@Parameters(paramLabel = "SHELL", description = "bash or zsh")
+  Shell shell;
 
   @Spec private CommandSpec command;
 
   @Override
   public Integer call() {
-    command.commandLine().getOut().print(shell.of(command.root()));
+    command.commandLine().getOut().print(AutoComplete.bash("etcd-probe", command.root().commandLine()));
     command.commandLine().getOut().flush();
     return ExitStatus.OK;
   }

@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.reference;
+package io.etcdprobe.cli.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the completion scripts in real shells and the man pages with man. */
-class ReferenceIT {
+/** Tests the completion script in real shells. */
+class CompletionIT {
 
   @TempDir Path directory;
 
@@ -50,7 +50,7 @@ class ReferenceIT {
     "dis, disk",
     "disk --patt, --pattern",
     "disk --pattern e, etcd",
-    "disk --pattern = d, dsync direct",
+    "disk --pattern d, dsync direct",
     "preflight r, run",
     "preflight run --format n, nagios",
     "sidecar --fl, --fleet --fleet-interval",
@@ -73,7 +73,8 @@ class ReferenceIT {
                 compopt() { :; }
                 COMP_WORDS=(etcd-probe "$@")
                 COMP_CWORD=$#
-                _etcd_probe
+                COMP_LINE="${COMP_WORDS[*]}"
+                _complete_etcd-probe
                 echo "${COMPREPLY[@]}"
                 """,
                 script.toString()));
@@ -82,37 +83,23 @@ class ReferenceIT {
     assertThat(run(command.toArray(String[]::new)).strip()).startsWith(expected);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"zsh", "fish"})
-  void generatesScriptWithValidShellSyntax(String shell) throws Exception {
-    String text = printed("completion", shell);
-    assertThat(text).contains("fleet").contains("percentiles").contains("nagios");
-    Require.programs(shell);
-
-    Path script = Files.writeString(directory.resolve("script"), text);
-    assertThat(run(shell, "-n", script.toString())).isEmpty();
-  }
-
   @Test
-  void writesValidManPageForEachCommand() throws Exception {
-    Require.programs("man");
-    Path pages = directory.resolve("man1");
+ void completionScriptWorksInZsh() throws Exception {
+ Require.programs("zsh");
+ Files.writeString(directory.resolve("script"), printed("completion", "zsh"));
+ // Types into an interactive zsh, because completion needs a terminal.
+ String session = """
+        zmodload zsh/zpty
+        zpty shell HOME=$PWD zsh -f -i
+        zpty -w shell 'autoload compinit; compinit -u; source ./script; echo ready$?'
+        zpty -r shell screen '*ready0*'
+        zpty -w -n shell $'etcd-probe disk --patt\\t END'
+        zpty -r shell screen '*END*'
+        print -r $screen
+        """;
 
-    printed("manual", pages.toString());
+ assertThat(run("zsh", "-c", session)).contains("--pattern");
+ }
 
-    try (Stream<Path> files = Files.list(pages)) {
-      for (Path page : files.toList()) {
-        assertThat(Files.readString(page))
-            .as(page.toString())
-            .startsWith(".TH \"ETCD-PROBE")
-            .contains(".SH \"SYNOPSIS\"")
-            .doesNotContain("${DEFAULT")
-            .doesNotContain("@|");
-        assertThat(run("sh", "-c", "man --warnings -l \"$0\" 2>&1 >/dev/null", page.toString()))
-            .isEmpty();
-      }
-    }
-    assertThat(pages.resolve("etcd-probe-preflight-run.1")).exists();
-    assertThat(Files.readString(pages.resolve("etcd-probe-ioping.1"))).contains("work\\-size");
-  }
+
 }
