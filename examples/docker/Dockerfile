@@ -16,15 +16,8 @@ COPY ${ARCHIVES}/etcd-probe-${VERSION}-linux-*.tar.gz /archives/
 RUN mkdir -p /opt/etcd-probe && \
   tar -xzf /archives/*-linux-"$(uname -m | tr _ -)".tar.gz --no-same-owner --strip-components=1 -C /opt/etcd-probe
 RUN TMPDIR=/tmp /opt/etcd-probe/lib/make-caches || echo "the images start without their caches, which takes longer"
-# The launcher is a shell script, but the images have no shell, so this step records the JVM arguments that it would
-# use. The JVM's out-of-memory command is removed, because it needs a shell too. The JVM then exits with status 3, which
-# works just as well in a container.
-RUN cd /opt/etcd-probe && sed '/^trap /d; s/^ *$how "$java"/printf "%s\\n"/' bin/etcd-probe >bin/tell && \
-  grep -q '^printf' bin/tell && sh bin/tell sidecar >lib/sidecar.args && sh bin/tell disk >lib/tool.args && \
-  ETCD_PROBE_FLEET=many sh bin/tell sidecar >lib/fleet.args && sed -i '$d; /OnOutOfMemoryError/d' lib/*.args && \
-  rm bin/tell
-# Java variables that a pod or node sets for other programs must not affect this JVM. The launcher normally unsets them.
-# In these images, env does.
+# Java variables that a pod or node sets for other programs must not affect this JVM. The launcher normally unsets them,
+# but it needs a shell. In these images, env does.
 RUN cp /usr/bin/env /opt/etcd-probe/bin/env
 
 # The arm64 runtime comes from Debian, and needs three libraries that the base image lacks.
@@ -46,15 +39,17 @@ STOPSIGNAL SIGTERM
 
 FROM runtime AS tool
 ENTRYPOINT ["/opt/etcd-probe/bin/env", "-u", "JAVA_TOOL_OPTIONS", "-u", "JDK_JAVA_OPTIONS", "-u", "_JAVA_OPTIONS", \
-  "/opt/etcd-probe/runtime/bin/java", "@/opt/etcd-probe/lib/tool.args"]
+  "/opt/etcd-probe/runtime/bin/java", "@/opt/etcd-probe/lib/common.args", "@/opt/etcd-probe/lib/command.args", \
+  "-XX:AOTCache=/opt/etcd-probe/lib/disk.aot", "-jar", "/opt/etcd-probe/lib/etcd-probe.jar"]
 CMD ["--help"]
 
-# For hundreds of clusters, which take more memory: sidecar --fleet=...
+# For hundreds of clusters, with the sidecar's entry point and another default command.
 FROM runtime AS fleet
 ENV MALLOC_ARENA_MAX=1
 EXPOSE 9579
 ENTRYPOINT ["/opt/etcd-probe/bin/env", "-u", "JAVA_TOOL_OPTIONS", "-u", "JDK_JAVA_OPTIONS", "-u", "_JAVA_OPTIONS", \
-  "/opt/etcd-probe/runtime/bin/java", "@/opt/etcd-probe/lib/fleet.args"]
+  "/opt/etcd-probe/runtime/bin/java", "@/opt/etcd-probe/lib/common.args", "@/opt/etcd-probe/lib/sidecar.args", \
+  "-XX:AOTCache=/opt/etcd-probe/lib/cluster.aot", "-jar", "/opt/etcd-probe/lib/etcd-probe.jar"]
 CMD ["sidecar", "--fleet=/etc/etcd-probe/clusters"]
 
 # There is no HEALTHCHECK, because the image has no HTTP client. Check /-/healthy from outside the container.
@@ -62,5 +57,6 @@ FROM runtime AS sidecar
 ENV MALLOC_ARENA_MAX=1
 EXPOSE 9579
 ENTRYPOINT ["/opt/etcd-probe/bin/env", "-u", "JAVA_TOOL_OPTIONS", "-u", "JDK_JAVA_OPTIONS", "-u", "_JAVA_OPTIONS", \
-  "/opt/etcd-probe/runtime/bin/java", "@/opt/etcd-probe/lib/sidecar.args"]
+  "/opt/etcd-probe/runtime/bin/java", "@/opt/etcd-probe/lib/common.args", "@/opt/etcd-probe/lib/sidecar.args", \
+  "-XX:AOTCache=/opt/etcd-probe/lib/cluster.aot", "-jar", "/opt/etcd-probe/lib/etcd-probe.jar"]
 CMD ["sidecar"]

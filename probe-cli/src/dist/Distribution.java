@@ -36,7 +36,7 @@ final class Distribution {
   private static final Pattern PROCESSOR = Pattern.compile("(?m)^OS_ARCH=\"(.+)\"$");
 
   /** The text in the launcher script that starts the JVM. */
-  private static final String START = "$how \"$java\"";
+  private static final String START = "exec \"$java\"";
 
   private final Path module;
 

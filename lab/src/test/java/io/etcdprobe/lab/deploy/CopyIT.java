@@ -24,7 +24,7 @@ class CopyIT {
 
     assertThat(output(faithful, directory))
         .contains("ended with 0")
-        // If the file sidecar.compile has an invalid line, the JVM prints a "CompileCommand" error
+        // If the file sidecar.args has an invalid line, the JVM prints a "CompileCommand" error
         // to standard output. That error would mix with the sidecar's own output.
         .doesNotContain(COMPLAINT, "CompileCommand");
     assertThat(output(careless, directory))

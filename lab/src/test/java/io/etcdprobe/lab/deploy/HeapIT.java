@@ -107,7 +107,7 @@ class HeapIT {
       Files.createSymbolicLink(directory.resolve(part), distribution.resolve(part));
     }
     String launcher = Files.readString(distribution.resolve("bin/etcd-probe"));
-    String limited = launcher.replaceFirst("-Xmx[0-9]+m", "-Xmx" + maxHeap);
+    String limited = launcher.replace(" -jar ", " -Xmx" + maxHeap + " -jar ");
     assertThat(limited).isNotEqualTo(launcher);
     Path program = directory.resolve("bin/etcd-probe");
     Files.writeString(program, limited);

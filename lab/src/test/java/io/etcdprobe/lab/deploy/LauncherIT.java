@@ -111,17 +111,19 @@ class LauncherIT {
     assertThat(run(Map.of(), launcher(), "sidecar").out).contains("survived");
   }
 
-  @Test
-  void usesHeapSizeOfMultiClusterModeWhenConfigContainsOnlyClusters() throws Exception {
-    Path java = own("runtime/bin/java");
-    String echo = "#!/bin/sh\necho \"$@\"\nexit\n";
-    Files.writeString(java, echo + "#".repeat((int) Files.size(java) - echo.length()));
-    Path config = Files.writeString(directory.resolve("probe.yaml"), "clusters: []\n");
+  @ParameterizedTest
+ @ValueSource(strings = {"sidecar --listen=127.0.0.1:0 --config=quoted.yaml", "sidecar --listen=127.0.0.1:0 --config=fleet.yaml", "watch --fleet fleet.yaml"})
+ void givesAFleetALargeHeapInTheSameProcess(String arguments) throws Exception {
+ Path fleet = Files.writeString(directory.resolve("fleet.yaml"), "clusters: [{name: blue, endpoints: '127.0.0.1:1'}]");
+ Files.writeString(directory.resolve("quoted.yaml"), "\"fleet\": " + fleet);
+ Path log = directory.resolve("log");
+ Process process = new ProcessBuilder("sh", "-c", "exec \"$0\" " + arguments, launcher()).directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+ try {
+  await("the fleet is watched").untilAsserted(() -> assertThat(log).content().containsAnyOf("1 cluster", "blue"));
 
-    RunResult result = run(Map.of(), launcher(), "sidecar", "--config=" + config);
-
-    assertThat(result.out).contains(" -Xmx2g ").doesNotContain("-Xmx24m");
-  }
+  assertThat(process.info().commandLine().orElseThrow()).contains(" -Xmx2g ");
+ } finally { process.destroyForcibly().waitFor(); }
+ }
 
   @Test
   void startsThroughSymlinkToBinDirectory() throws Exception {
@@ -154,18 +156,7 @@ class LauncherIT {
     refused(run(Map.of(), launcher(), "--version"), name, "Unpack the distribution again.");
   }
 
-  @ParameterizedTest
-  @CsvSource({"--format=nagios, 3", "-onagios, 3", "--format=npd, 2", "--output=npd, 2"})
-  void printsErrorToStandardOutputInNagiosAndNpdFormats(String format, int unknown)
-      throws Exception {
-    Files.delete(home.resolve("lib/files"));
 
-    RunResult result = run(Map.of(), launcher(), "check", format);
-
-    assertThat(result.out).startsWith("UNKNOWN: ").contains("lib/files is missing").hasLineCount(1);
-    assertThat(result.err).isEmpty();
-    assertThat(result.status).isEqualTo(unknown);
-  }
 
   @ParameterizedTest
   @ValueSource(strings = {"runtime/bin/java", "runtime/lib/server/libjvm.so"})

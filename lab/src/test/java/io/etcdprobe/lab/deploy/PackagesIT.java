@@ -44,7 +44,7 @@ class PackagesIT {
       }
       use() {
         etcd-probe --version
-        sh -c "$(sed 's/^ *\\$how "$java"/$how "$java" -XX:AOTMode=on/' /usr/lib/etcd-probe/bin/etcd-probe)" \\
+        sh -c "$(sed 's/^exec "$java"/& -XX:AOTMode=on/' /usr/lib/etcd-probe/bin/etcd-probe)" \\
           /usr/bin/etcd-probe --version >/dev/null && echo "the cache fits"
         etcd-probe ioping -c 2 -i 0 /tmp | head -n 1
         ls /usr/share/man/man1/etcd-probe-disk.1.gz /usr/share/bash-completion/completions/etcd-probe
@@ -104,7 +104,20 @@ class PackagesIT {
     assertThat(result.status()).as(result.output()).isZero();
   }
 
-  @Concurrent
+  @Test
+void shipsValidManPages() throws Exception {
+ Require.programs("man");
+ Path pages = Tool.distribution().resolve("share/man/man1");
+
+ try (Stream<Path> files = Files.list(pages)) { for (Path page : files.toList()) {
+ assertThat(Files.readString(page)).as(page.toString()).contains(".SH \"SYNOPSIS\"", ".SH \"EXAMPLES\"").doesNotContain("${DEFAULT", "@|", "%%");
+ assertThat(Tool.run("sh", "-c", "man --warnings -l \"$0\" >/dev/null", page.toString()).output()).isEmpty();
+ } }
+ assertThat(pages.resolve("etcd-probe-preflight-run.1")).exists();
+ assertThat(pages.resolve("etcd-probe-ioping.1")).content().contains("work\\-size");
+}
+
+@Concurrent
   @Test
   void installsRunsAndRemovesRpmPackage() throws Exception {
     Require.programs("rpm");

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.fleet;
 
+import io.etcdprobe.cli.common.FleetJvm;
 import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.cli.common.StopSignals;
@@ -103,7 +104,7 @@ public final class FleetWatch {
     }
   }
 
-  private FleetPlan plan() throws FaultsException, UsageException {
+  private FleetPlan plan() throws FaultsException, UsageException { FleetJvm.require();
     FleetPlan first = files.read();
     if (first.clusters().isEmpty() && !first.faults().isEmpty()) {
       throw new FaultsException(first.faults());

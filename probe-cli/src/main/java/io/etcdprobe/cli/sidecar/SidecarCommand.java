@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.sidecar;
 
+import io.etcdprobe.cli.common.FleetJvm;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FaultsException;
@@ -98,7 +99,7 @@ public final class SidecarCommand extends ProbeCommand {
           sidecar.run();
         }
       } else {
-        try (FleetSidecar fleet = FleetSidecar.open(source)) {
+        FleetJvm.require(); try (FleetSidecar fleet = FleetSidecar.open(source)) {
           fleet.run();
         }
       }
@@ -122,7 +123,7 @@ public final class SidecarCommand extends ProbeCommand {
   private int check(Sidecar.Configuration source) {
     try {
       Settings read = LocalSettings.forSidecar(source.read(), null);
-      SidecarComponents.check(SidecarOptions.of(read));
+      SidecarOptions options = SidecarOptions.of(read); if (options.fleet().clusters() != null) { FleetJvm.require(); } SidecarComponents.check(options);
       spec.commandLine().getOut().print(read.effective());
       spec.commandLine().getOut().flush();
       return ExitStatus.OK;
