@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
@@ -130,16 +129,24 @@ final class Distribution {
     }
   }
 
-  /** Adds the man pages and the completion script to the standard directories under {@code share}. */
+  /**
+   * Adds the man pages and the completion script to the standard directories under {@code share}.
+   */
   private void describe() throws IOException, InterruptedException {
     copyAll(target.resolve("man/man1"), home.resolve("share/man/man1"));
-    programs.run(target, OWN_JDK.resolve("bin/java").toString(), "-jar", home.resolve(JAR).toString(), "completion", "bash");
+    programs.run(
+        target,
+        OWN_JDK.resolve("bin/java").toString(),
+        "-jar",
+        home.resolve(JAR).toString(),
+        "completion",
+        "bash");
     Path completions = Files.createDirectories(home.resolve("share/bash-completion/completions"));
     // The file is sourced, so lintian rejects an interpreter line.
-    Files.writeString(completions.resolve("etcd-probe"), Files.readString(target.resolve(LOG)).replaceFirst("^#!.*\n", ""));
+    Files.writeString(
+        completions.resolve("etcd-probe"),
+        Files.readString(target.resolve(LOG)).replaceFirst("^#!.*\n", ""));
   }
-
-
 
   /**
    * Returns the libraries listed in the jar's manifest. The lib directory may also contain stale

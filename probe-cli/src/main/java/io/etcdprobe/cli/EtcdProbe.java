@@ -1,6 +1,5 @@
 package io.etcdprobe.cli;
 
-import io.etcdprobe.cli.usage.Aliases;
 import io.etcdprobe.cli.canstop.CanStopCommand;
 import io.etcdprobe.cli.check.CheckCommand;
 import io.etcdprobe.cli.common.CommandHelp;
@@ -9,16 +8,15 @@ import io.etcdprobe.cli.disk.DiskCommand;
 import io.etcdprobe.cli.explain.ExplainCommand;
 import io.etcdprobe.cli.ioping.IopingHelp;
 import io.etcdprobe.cli.preflight.PreflightCommand;
-import io.etcdprobe.cli.usage.CompletionCommand;
-
 import io.etcdprobe.cli.sidecar.SidecarCommand;
 import io.etcdprobe.cli.top.TopCommand;
+import io.etcdprobe.cli.usage.Aliases;
+import io.etcdprobe.cli.usage.CompletionCommand;
 import io.etcdprobe.cli.usage.Help;
 import io.etcdprobe.cli.watch.DemoCommand;
 import io.etcdprobe.cli.watch.WatchCommand;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -51,8 +49,6 @@ public final class EtcdProbe {
           IopingHelp.class,
           CompletionCommand.class);
 
-
-
   private EtcdProbe() {}
 
   /** Returns a parser for all commands. */
@@ -80,13 +76,13 @@ public final class EtcdProbe {
     commands.forEach(type -> root.addSubcommand(new CommandLine(type)));
     Help.addOptionsTo(root.getCommandSpec());
     Aliases.addTo(root.getCommandSpec());
-return root.setCaseInsensitiveEnumValuesAllowed(true)
- // Otherwise -output would mean -o utput.
- .setPosixClusteredShortOptionsAllowed(false)
- // The word after a misspelled option may be a password, so it must not become an operand.
- .setStopAtUnmatched(true)
-// The previous call allows them as a side effect.
-.setUnmatchedArgumentsAllowed(false)
+    return root.setCaseInsensitiveEnumValuesAllowed(true)
+        // Otherwise -output would mean -o utput.
+        .setPosixClusteredShortOptionsAllowed(false)
+        // The word after a misspelled option may be a password, so it must not become an operand.
+        .setStopAtUnmatched(true)
+        // The previous call allows them as a side effect.
+        .setUnmatchedArgumentsAllowed(false)
         // Disables @file expansion, because a directory can be named @backup, and file contents
         // must not appear in error messages.
         .setExpandAtFiles(false);

@@ -1,10 +1,5 @@
 package io.etcdprobe.cli;
 
-import picocli.CommandLine.UnmatchedArgumentException;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
-import java.util.stream.Stream;
-import java.util.Optional;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.OutputAudience;
@@ -14,7 +9,6 @@ import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.ioping.IopingCommand;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.usage.Help;
-
 import io.etcdprobe.cli.usage.Mistakes;
 import io.etcdprobe.fsync.ProbeException;
 import java.io.FileDescriptor;
@@ -24,8 +18,13 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * The entry point. It converts every failure into a one-line message and an exit status. Commands
@@ -55,8 +54,7 @@ public final class Main {
     } catch (Error broken) {
       // Catches Error because the JVM would otherwise exit with status 1. For etcd-probe, status 1
       // means WARNING.
-      OutputAudience outputAudience =
-          OutputAudience.of(List.of(arguments));
+      OutputAudience outputAudience = OutputAudience.of(List.of(arguments));
       outputAudience.fail("cannot run on this machine: " + broken, System.out, System.err);
       status = isSidecar ? ExitStatus.TRY_AGAIN : outputAudience.status(ExitStatus.UNKNOWN);
     }
@@ -112,15 +110,22 @@ public final class Main {
           return ExitStatus.UNKNOWN;
         })
         .setExecutionStrategy(parsed -> {
- CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
- if (command.name().equals("ioping")) { return new IopingCommand(raw, err).run(List.of("-h")); }
- Optional<String> help = requestedHelp(parsed);
- if (help.isPresent()) { out.print(help.get()); return ExitStatus.OK; }
- if (!command.subcommands().isEmpty()) {
-   if (Stream.of(arguments).anyMatch(word -> word.startsWith("-"))) { throw new ParameterException(command.commandLine(), Mistakes.missingCommand(command)); }
-   out.print(Help.brief(command));
-   return ExitStatus.UNKNOWN;
- }
+          CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
+          if (command.name().equals("ioping")) {
+            return new IopingCommand(raw, err).run(List.of("-h"));
+          }
+          Optional<String> help = requestedHelp(parsed);
+          if (help.isPresent()) {
+            out.print(help.get());
+            return ExitStatus.OK;
+          }
+          if (!command.subcommands().isEmpty()) {
+            if (Stream.of(arguments).anyMatch(word -> word.startsWith("-"))) {
+              throw new ParameterException(command.commandLine(), Mistakes.missingCommand(command));
+            }
+            out.print(Help.brief(command));
+            return ExitStatus.UNKNOWN;
+          }
           // A monitoring system would mistake a warning line for the result.
           if (!audience.monitors()) {
             AccessOptions.warnings(command)
@@ -136,19 +141,25 @@ public final class Main {
   }
 
   private static Optional<String> requestedHelp(ParseResult parsed) {
- CommandLine last = parsed.asCommandLineList().getLast();
- if (!last.getSubcommands().isEmpty() && !last.getUnmatchedArguments().isEmpty()) {
-   throw new UnmatchedArgumentException(last, last.getUnmatchedArguments());
- }
- for (ParseResult level = parsed; level != null; level = level.subcommand()) {
-  if (level.hasMatchedOption("--help-all")) { return Optional.of(Help.full(last.getCommandSpec())); }
-  if (level.isUsageHelpRequested()) { return Optional.of(Help.brief(last.getCommandSpec())); }
-  if (level.isVersionHelpRequested()) { return Optional.of(Version.text() + "\n"); }
- }
- return Optional.empty();
-}
+    CommandLine last = parsed.asCommandLineList().getLast();
+    if (!last.getSubcommands().isEmpty() && !last.getUnmatchedArguments().isEmpty()) {
+      throw new UnmatchedArgumentException(last, last.getUnmatchedArguments());
+    }
+    for (ParseResult level = parsed; level != null; level = level.subcommand()) {
+      if (level.hasMatchedOption("--help-all")) {
+        return Optional.of(Help.full(last.getCommandSpec()));
+      }
+      if (level.isUsageHelpRequested()) {
+        return Optional.of(Help.brief(last.getCommandSpec()));
+      }
+      if (level.isVersionHelpRequested()) {
+        return Optional.of(Version.text() + "\n");
+      }
+    }
+    return Optional.empty();
+  }
 
-/** Returns whether this is an expected error with a message for the user, rather than a bug. */
+  /** Returns whether this is an expected error with a message for the user, rather than a bug. */
   private static boolean known(Exception failed) {
     return failed instanceof ProbeException || failed instanceof UsageException;
   }

@@ -1,13 +1,10 @@
 package io.etcdprobe.cli;
 
-import picocli.CommandLine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.ProbeProcess.Result;
-import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.ClusterOptions;
 import io.etcdprobe.cli.settings.Settings;
-
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /**
  * Checks the option aliases that the command line accepts, and the hints that it prints for invalid
@@ -52,18 +50,28 @@ class CommandLineTest {
         "--user watch --insecure-skip-tls-verify top|top --user=watch --insecure-skip-tls-verify",
         "preflight --token-file t listen|preflight listen --token-file=t"
       })
-  void replacesOptionAliasesAndMovesOptionsAfterTheCommandName(String given, String canonical)
-      { assertThat(parsed(given)).isEqualTo(parsed(canonical)); }
+  void replacesOptionAliasesAndMovesOptionsAfterTheCommandName(String given, String canonical) {
+    assertThat(parsed(given)).isEqualTo(parsed(canonical));
+  }
 
- private static List<String> parsed(String line) {
- CommandLine command = EtcdProbe.parser().parseArgs(line.split(" ", -1)).asCommandLineList().getLast();
- return command.getParseResult().matchedArgs().stream().map(argument -> command.getCommandName() + " " + argument + " " + argument.typedValues()).toList();
- }
+  private static List<String> parsed(String line) {
+    CommandLine command =
+        EtcdProbe.parser().parseArgs(line.split(" ", -1)).asCommandLineList().getLast();
+    return command.getParseResult().matchedArgs().stream()
+        .map(argument -> command.getCommandName() + " " + argument + " " + argument.typedValues())
+        .toList();
+  }
 
- @Test
- void treatsWordsAfterTwoDashesAsOperands() {
- assertThat(EtcdProbe.parser().parseArgs("explain", "-", "--", "-w", "--help").subcommand().matchedPositional(0).originalStringValues()).containsExactly("-", "-w", "--help");
- }
+  @Test
+  void treatsWordsAfterTwoDashesAsOperands() {
+    assertThat(
+            EtcdProbe.parser()
+                .parseArgs("explain", "-", "--", "-w", "--help")
+                .subcommand()
+                .matchedPositional(0)
+                .originalStringValues())
+        .containsExactly("-", "-w", "--help");
+  }
 
   @ParameterizedTest
   @CsvSource(
@@ -76,14 +84,14 @@ class CommandLineTest {
         "--endpoints a:1 endpoint health|unknown command 'endpoint'. Did you mean 'check'?",
         "preflight rnu|unknown command 'rnu'. Did you mean 'run'?",
         "manual man|unknown command 'manual'. See: etcd-probe --help",
-"completion fish|SHELL: invalid value 'fish'. Use bash or zsh.",
-"help wacth|unknown command 'wacth'. Did you mean 'watch'?",
-"disk -o html .|--output needs a file name, such as result.html",
-"watch -o html|unknown option '-o'. To save a result, run: etcd-probe check --output FILE",
-"--cacrt a check|unknown option '--cacrt'. Did you mean '--cacert'?",
-"check -w|-w needs a value: -w FORMAT",
-"preflight run --members|--members needs a value: --members HOST,...",
-"put a b|unknown command 'put'. See: etcd-probe --help",
+        "completion fish|SHELL: invalid value 'fish'. Use bash or zsh.",
+        "help wacth|unknown command 'wacth'. Did you mean 'watch'?",
+        "disk -o html .|--output needs a file name, such as result.html",
+        "watch -o html|unknown option '-o'. To save a result, run: etcd-probe check --output FILE",
+        "--cacrt a check|unknown option '--cacrt'. Did you mean '--cacert'?",
+        "check -w|-w needs a value: -w FORMAT",
+        "preflight run --members|--members needs a value: --members HOST,...",
+        "put a b|unknown command 'put'. See: etcd-probe --help",
         "--endpoints a:1|missing command. Example: sudo etcd-probe check",
         "disk --for 10s .|unknown option '--for'. Did you mean '--duration'?",
         "can-stop --for defrag|unknown option '--for'. Did you mean '--purpose'?",
@@ -119,7 +127,12 @@ class CommandLineTest {
         "--pasword=hunter2 check",
         "--password hunter2 wacth",
         "check --pasword hunter2",
-        "check -phunter2", "check -w --password=hunter2", "--cacert --password=hunter2 check", "--password hunter2 disk", "completion --pasword hunter2", "check -- --password=hunter2",
+        "check -phunter2",
+        "check -w --password=hunter2",
+        "--cacert --password=hunter2 check",
+        "--password hunter2 disk",
+        "completion --pasword hunter2",
+        "check -- --password=hunter2",
         "check --usr=me:hunter2",
         "check --cacert --password=hunter2",
         "check --user me:hunter2 --password hunter2",

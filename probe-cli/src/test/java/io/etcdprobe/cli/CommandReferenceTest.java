@@ -1,6 +1,5 @@
 package io.etcdprobe.cli;
 
-import picocli.CommandLine;
 import static java.util.stream.Collectors.joining;
 
 import io.etcdprobe.cli.common.CommandHelp;
@@ -15,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -83,7 +83,13 @@ class CommandReferenceTest {
   private static String section(CommandSpec command) {
     StringBuilder text = new StringBuilder("\n## " + name(command) + "\n\n");
     text.append(paragraphs(String.join("\n", command.usageMessage().description())));
-    text.append("\nUsage: `").append(new CommandLine.Help(command, CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF)).synopsis(0).strip()).append("`\n\n```sh\n");
+    text.append("\nUsage: `")
+        .append(
+            new CommandLine.Help(
+                    command, CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
+                .synopsis(0)
+                .strip())
+        .append("`\n\n```sh\n");
     Help.examples(command).forEach(line -> text.append(line.replace(" # ", "  # ")).append('\n'));
     text.append("```\n");
     if (command.subcommands().isEmpty()) {

@@ -3,8 +3,6 @@ package io.etcdprobe.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.MarkdownPage.Block;
-import io.etcdprobe.cli.common.UsageException;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -166,8 +164,11 @@ class GuideCommandsTest {
     }
     try {
       CommandLine parser = EtcdProbe.parser(call.isEmpty() ? "" : call.getFirst());
-      CommandLine last = parser.parseArgs(call.toArray(String[]::new)).asCommandLineList().getLast();
- if (!last.getUnmatchedArguments().isEmpty()) { return Optional.of("unknown: " + last.getUnmatchedArguments()); }
+      CommandLine last =
+          parser.parseArgs(call.toArray(String[]::new)).asCommandLineList().getLast();
+      if (!last.getUnmatchedArguments().isEmpty()) {
+        return Optional.of("unknown: " + last.getUnmatchedArguments());
+      }
       return Optional.empty();
     } catch (ParameterException mistake) {
       return Optional.of(String.valueOf(mistake.getMessage()));

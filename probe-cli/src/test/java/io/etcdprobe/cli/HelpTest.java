@@ -1,16 +1,14 @@
 package io.etcdprobe.cli;
 
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.etcdprobe.cli.ProbeProcess.Result;
-import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.usage.Help;
-
 import io.etcdprobe.testing.Generated;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -102,7 +100,7 @@ class HelpTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void helpExamplesAreValidCommandLines(String name)  {
+  void helpExamplesAreValidCommandLines(String name) {
     List<String> calls =
         Pattern.compile("etcd-probe [^&|>)#\\n]+")
             .matcher(String.join("\n", Help.examples(spec(name))))
@@ -114,7 +112,7 @@ class HelpTest {
     for (String call : calls) {
       CommandLine parser = EtcdProbe.parser();
       List<String> words = Stream.of(call.strip().split(" +", -1)).skip(1).toList();
-      
+
       assertThatCode(() -> parser.parseArgs(words.toArray(String[]::new)))
           .as(call)
           .doesNotThrowAnyException();
@@ -165,11 +163,12 @@ class HelpTest {
   }
 
   @Test
-void printsFullHelpAlthoughRequiredOptionsAreMissing() {
- assertThat(ProbeProcess.inside("preflight", "run", "--help-all")).isEqualTo(new Result(0, Help.full(spec("etcd-probe preflight run")), ""));
-}
+  void printsFullHelpAlthoughRequiredOptionsAreMissing() {
+    assertThat(ProbeProcess.inside("preflight", "run", "--help-all"))
+        .isEqualTo(new Result(0, Help.full(spec("etcd-probe preflight run")), ""));
+  }
 
-@Test
+  @Test
   void printsHelpWhenNoCommandIsGiven() {
     Result result = ProbeProcess.inside();
 
@@ -184,8 +183,9 @@ void printsFullHelpAlthoughRequiredOptionsAreMissing() {
         .matches("etcd-probe \\d+\\.\\d+\\.\\d+ \\(revision [^)]+\\)\\R");
   }
 
-private static Map<String, OptionSpec> visibleOptions(String name) {
- Map<String, OptionSpec> options = new HashMap<>(spec(name).optionsMap());
- options.values().removeIf(OptionSpec::hidden);
- return options; }
+  private static Map<String, OptionSpec> visibleOptions(String name) {
+    Map<String, OptionSpec> options = new HashMap<>(spec(name).optionsMap());
+    options.values().removeIf(OptionSpec::hidden);
+    return options;
+  }
 }

@@ -1,9 +1,9 @@
 package io.etcdprobe.export.text;
 
-import org.jline.utils.Levenshtein;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
+import org.jline.utils.Levenshtein;
 
 /** Suggests the correct spelling of a word. */
 public final class SpellingSuggestion {
@@ -28,10 +28,15 @@ public final class SpellingSuggestion {
         best = candidate;
       }
     }
-    return least <= Math.max(best.length() > 4 ? 2 : 1, best.length() / 3) ? Optional.of(best) : Optional.empty();
+    return least <= Math.max(best.length() > 4 ? 2 : 1, best.length() / 3)
+        ? Optional.of(best)
+        : Optional.empty();
   }
 
   /** Returns the edit distance, in which swapping two adjacent characters is one edit. */
- private static int distance(String word, String candidate) {
- return word.length() > MAX_WORD_LENGTH ? Integer.MAX_VALUE : Levenshtein.distance(word.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT)); }
+  private static int distance(String word, String candidate) {
+    return word.length() > MAX_WORD_LENGTH
+        ? Integer.MAX_VALUE
+        : Levenshtein.distance(word.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
+  }
 }

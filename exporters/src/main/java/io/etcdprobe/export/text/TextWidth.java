@@ -1,12 +1,9 @@
 package io.etcdprobe.export.text;
 
 import org.jline.utils.WCWidth;
-/**
- * Pads and shortens text by its width on a terminal, where a character takes 0 to 2 columns.
- */
-public final class TextWidth {
 
-  
+/** Pads and shortens text by its width on a terminal, where a character takes 0 to 2 columns. */
+public final class TextWidth {
 
   private TextWidth() {}
 
@@ -15,9 +12,9 @@ public final class TextWidth {
     return text.codePoints().map(TextWidth::of).sum();
   }
 
-  private static int of(int codePoint) { return Math.max(0, WCWidth.wcwidth(codePoint)); }
-
-
+  private static int of(int codePoint) {
+    return Math.max(0, WCWidth.wcwidth(codePoint));
+  }
 
   /** Pads the text with trailing spaces to the given width. */
   public static String padded(String text, int columns) {

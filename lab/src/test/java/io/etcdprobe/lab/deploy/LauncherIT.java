@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the launcher script on nodes where the JVM would start incorrectly or not at all. */
@@ -112,18 +111,33 @@ class LauncherIT {
   }
 
   @ParameterizedTest
- @ValueSource(strings = {"sidecar --listen=127.0.0.1:0 --config=quoted.yaml", "sidecar --listen=127.0.0.1:0 --config=fleet.yaml", "watch --fleet fleet.yaml"})
- void givesAFleetALargeHeapInTheSameProcess(String arguments) throws Exception {
- Path fleet = Files.writeString(directory.resolve("fleet.yaml"), "clusters: [{name: blue, endpoints: '127.0.0.1:1'}]");
- Files.writeString(directory.resolve("quoted.yaml"), "\"fleet\": " + fleet);
- Path log = directory.resolve("log");
- Process process = new ProcessBuilder("sh", "-c", "exec \"$0\" " + arguments, launcher()).directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
- try {
-  await("the fleet is watched").untilAsserted(() -> assertThat(log).content().containsAnyOf("1 cluster", "blue"));
+  @ValueSource(
+      strings = {
+        "sidecar --listen=127.0.0.1:0 --config=quoted.yaml",
+        "sidecar --listen=127.0.0.1:0 --config=fleet.yaml",
+        "watch --fleet fleet.yaml"
+      })
+  void givesAFleetALargeHeapInTheSameProcess(String arguments) throws Exception {
+    Path fleet =
+        Files.writeString(
+            directory.resolve("fleet.yaml"), "clusters: [{name: blue, endpoints: '127.0.0.1:1'}]");
+    Files.writeString(directory.resolve("quoted.yaml"), "\"fleet\": " + fleet);
+    Path log = directory.resolve("log");
+    Process process =
+        new ProcessBuilder("sh", "-c", "exec \"$0\" " + arguments, launcher())
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      await("the fleet is watched")
+          .untilAsserted(() -> assertThat(log).content().containsAnyOf("1 cluster", "blue"));
 
-  assertThat(process.info().commandLine().orElseThrow()).contains(" -Xmx2g ");
- } finally { process.destroyForcibly().waitFor(); }
- }
+      assertThat(process.info().commandLine().orElseThrow()).contains(" -Xmx2g ");
+    } finally {
+      process.destroyForcibly().waitFor();
+    }
+  }
 
   @Test
   void startsThroughSymlinkToBinDirectory() throws Exception {
@@ -155,8 +169,6 @@ class LauncherIT {
     Files.delete(file);
     refused(run(Map.of(), launcher(), "--version"), name, "Unpack the distribution again.");
   }
-
-
 
   @ParameterizedTest
   @ValueSource(strings = {"runtime/bin/java", "runtime/lib/server/libjvm.so"})

@@ -105,19 +105,27 @@ class PackagesIT {
   }
 
   @Test
-void shipsValidManPages() throws Exception {
- Require.programs("man");
- Path pages = Tool.distribution().resolve("share/man/man1");
+  void shipsValidManPages() throws Exception {
+    Require.programs("man");
+    Path pages = Tool.distribution().resolve("share/man/man1");
 
- try (Stream<Path> files = Files.list(pages)) { for (Path page : files.toList()) {
- assertThat(Files.readString(page)).as(page.toString()).contains(".SH \"SYNOPSIS\"", ".SH \"EXAMPLES\"").doesNotContain("${DEFAULT", "@|", "%%");
- assertThat(Tool.run("sh", "-c", "man --warnings -l \"$0\" >/dev/null", page.toString()).output()).isEmpty();
- } }
- assertThat(pages.resolve("etcd-probe-preflight-run.1")).exists();
- assertThat(pages.resolve("etcd-probe-ioping.1")).content().contains("work\\-size");
-}
+    try (Stream<Path> files = Files.list(pages)) {
+      for (Path page : files.toList()) {
+        assertThat(Files.readString(page))
+            .as(page.toString())
+            .contains(".SH \"SYNOPSIS\"", ".SH \"EXAMPLES\"")
+            .doesNotContain("${DEFAULT", "@|", "%%");
+        assertThat(
+                Tool.run("sh", "-c", "man --warnings -l \"$0\" >/dev/null", page.toString())
+                    .output())
+            .isEmpty();
+      }
+    }
+    assertThat(pages.resolve("etcd-probe-preflight-run.1")).exists();
+    assertThat(pages.resolve("etcd-probe-ioping.1")).content().contains("work\\-size");
+  }
 
-@Concurrent
+  @Concurrent
   @Test
   void installsRunsAndRemovesRpmPackage() throws Exception {
     Require.programs("rpm");

@@ -1,11 +1,11 @@
 package io.etcdprobe.cli.common;
 
 import io.etcdprobe.fsync.posix.Posix;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.nio.charset.StandardCharsets;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,11 +17,13 @@ import java.util.List;
 public final class FleetJvm {
 
   /** The serial collector would fill the whole heap. G1 is told to collect more often instead. */
-  private static final String HEAP = "-Xms64m -Xmx2g -XX:-UseSerialGC -XX:+UseG1GC -XX:GCTimeRatio=2 -XX:MaxNewSize=64m"
-     + " -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40";
+  private static final String HEAP =
+      "-Xms64m -Xmx2g -XX:-UseSerialGC -XX:+UseG1GC -XX:GCTimeRatio=2 -XX:MaxNewSize=64m"
+          + " -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40";
 
   /** A sidecar is busy for months, so the optimizing compiler is worth its cost. */
-  private static final String SIDECAR = " -XX:TieredStopAtLevel=4 -XX:MaxDirectMemorySize=64m -XX:TrimNativeHeapInterval=10000";
+  private static final String SIDECAR =
+      " -XX:TieredStopAtLevel=4 -XX:MaxDirectMemorySize=64m -XX:TrimNativeHeapInterval=10000";
 
   private FleetJvm() {}
 
@@ -46,7 +48,8 @@ public final class FleetJvm {
         }
       }
     } catch (IOException failed) {
-      throw new UsageException("cannot restart with the larger heap for a fleet: " + failed.getMessage());
+      throw new UsageException(
+          "cannot restart with the larger heap for a fleet: " + failed.getMessage());
     }
   }
 

@@ -55,9 +55,14 @@ public final class FormatOption {
   }
 
   /** Returns whether a value of {@code -o} names a format of etcd-probe, etcdctl or kubectl. */
- public static boolean isName(String value) { return value.matches("(?i)text|json|nagios|npd|simple|table|wide|yaml|fields|protobuf"); }
+  public static boolean isName(String value) {
+    return value.matches("(?i)text|json|nagios|npd|simple|table|wide|yaml|fields|protobuf");
+  }
 
- private Format parse(String text) { if (text.equals("simple") || text.equals("table")) { return Format.text; }
+  private Format parse(String text) {
+    if (text.equals("simple") || text.equals("table")) {
+      return Format.text;
+    }
     return formats.stream()
         .filter(format -> format.name().equalsIgnoreCase(text))
         .findFirst()

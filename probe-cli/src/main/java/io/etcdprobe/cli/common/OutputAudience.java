@@ -1,14 +1,14 @@
 package io.etcdprobe.cli.common;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.Locale;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.export.monitor.MonitorLine;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Adapts errors and exit statuses to the reader of a command's output. That reader is a person, a
@@ -28,14 +28,17 @@ public record OutputAudience(Format format) {
    */
   public static final Duration NPD_MAX_DURATION = Duration.ofSeconds(3);
 
-  private static final Pattern OPTION = Pattern.compile(" (?:(?:--format|--write-out|--output)[= ]|-[wo][= ]?)((?i)nagios|npd) ");
+  private static final Pattern OPTION =
+      Pattern.compile(" (?:(?:--format|--write-out|--output)[= ]|-[wo][= ]?)((?i)nagios|npd) ");
 
   /**
-   * Returns the audience for the errors of a command line. It searches the arguments for a monitoring format instead of parsing them, because they may be invalid.
+   * Returns the audience for the errors of a command line. It searches the arguments for a
+   * monitoring format instead of parsing them, because they may be invalid.
    */
   public static OutputAudience of(List<String> arguments) {
     Matcher option = OPTION.matcher(" " + String.join(" ", arguments) + " ");
- return new OutputAudience(option.find() ? Format.valueOf(option.group(1).toLowerCase(Locale.ROOT)) : Format.text);
+    return new OutputAudience(
+        option.find() ? Format.valueOf(option.group(1).toLowerCase(Locale.ROOT)) : Format.text);
   }
 
   /** Returns whether the output is for a monitoring system. */

@@ -1,10 +1,5 @@
 package io.etcdprobe.cli.common;
 
-import java.util.Map;
-import java.util.Stack;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.IParameterPreprocessor;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.report.Chapter;
 import io.etcdprobe.export.report.Report;
@@ -13,8 +8,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Stack;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /**
@@ -27,7 +27,8 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
 
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "FILE", preprocessor = FormatName.class,
+      paramLabel = "FILE",
+      preprocessor = FormatName.class,
       description = "also save the result in a new .html or .json file")
   private @Nullable Path path;
 
@@ -51,8 +52,10 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
   public ResultOutput<R> open() throws UsageException {
     if (path != null) {
       String name = String.valueOf(path.getFileName()).toLowerCase(Locale.ROOT);
-      if (path.toString().matches("html|markdown")) { throw new UsageException("--output needs a file name, such as result.html"); }
-html = name.endsWith(".html") || name.endsWith(".htm");
+      if (path.toString().matches("html|markdown")) {
+        throw new UsageException("--output needs a file name, such as result.html");
+      }
+      html = name.endsWith(".html") || name.endsWith(".htm");
       if (!html && !name.endsWith(".json") && name.contains(".")) {
         throw new UsageException(
             "--output " + path + " names no format. Use a file name that ends in .html or .json");
@@ -92,10 +95,16 @@ html = name.endsWith(".html") || name.endsWith(".htm");
     }
   }
 
-/** Reads {@code -o json} as {@code --format json}, as kubectl does. */
- static final class FormatName implements IParameterPreprocessor {
- @Override public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
- boolean format = !words.isEmpty() && FormatOption.isName(words.peek());
- if (format) { words.push("--format"); }
- return format; } }
+  /** Reads {@code -o json} as {@code --format json}, as kubectl does. */
+  static final class FormatName implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(
+        Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+      boolean format = !words.isEmpty() && FormatOption.isName(words.peek());
+      if (format) {
+        words.push("--format");
+      }
+      return format;
+    }
+  }
 }

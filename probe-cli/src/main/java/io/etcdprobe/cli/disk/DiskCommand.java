@@ -91,6 +91,7 @@ public final class DiskCommand extends ProbeCommand {
       names = "--pattern",
       paramLabel = "NAME",
       converter = PatternText.class,
+      completionCandidates = PatternText.class,
       defaultValue = "etcd",
       description = {
         "how to write (default: ${DEFAULT-VALUE})",

@@ -1,7 +1,7 @@
 package io.etcdprobe.cli.fleet;
 
-import io.etcdprobe.cli.common.FleetJvm;
 import io.etcdprobe.cli.common.FaultsException;
+import io.etcdprobe.cli.common.FleetJvm;
 import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
@@ -104,7 +104,8 @@ public final class FleetWatch {
     }
   }
 
-  private FleetPlan plan() throws FaultsException, UsageException { FleetJvm.require();
+  private FleetPlan plan() throws FaultsException, UsageException {
+    FleetJvm.require();
     FleetPlan first = files.read();
     if (first.clusters().isEmpty() && !first.faults().isEmpty()) {
       throw new FaultsException(first.faults());

@@ -11,6 +11,6 @@ import picocli.CommandLine.Command;
     name = "ioping",
     description = {"Time single disk requests, with ioping's options and output."},
     customSynopsis = "etcd-probe ioping [OPTIONS] DIR|FILE|DEVICE",
-modelTransformer = IopingFlags.class)
+    modelTransformer = IopingFlags.class)
 @CommandHelp(examples = {"etcd-probe ioping -c 10 -W -Y . # time 10 synchronous writes"})
 public final class IopingHelp {}

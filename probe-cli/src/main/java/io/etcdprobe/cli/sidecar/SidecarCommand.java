@@ -1,9 +1,9 @@
 package io.etcdprobe.cli.sidecar;
 
-import io.etcdprobe.cli.common.FleetJvm;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FaultsException;
+import io.etcdprobe.cli.common.FleetJvm;
 import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.UsageException;
@@ -99,7 +99,8 @@ public final class SidecarCommand extends ProbeCommand {
           sidecar.run();
         }
       } else {
-        FleetJvm.require(); try (FleetSidecar fleet = FleetSidecar.open(source)) {
+        FleetJvm.require();
+        try (FleetSidecar fleet = FleetSidecar.open(source)) {
           fleet.run();
         }
       }
@@ -123,7 +124,11 @@ public final class SidecarCommand extends ProbeCommand {
   private int check(Sidecar.Configuration source) {
     try {
       Settings read = LocalSettings.forSidecar(source.read(), null);
-      SidecarOptions options = SidecarOptions.of(read); if (options.fleet().clusters() != null) { FleetJvm.require(); } SidecarComponents.check(options);
+      SidecarOptions options = SidecarOptions.of(read);
+      if (options.fleet().clusters() != null) {
+        FleetJvm.require();
+      }
+      SidecarComponents.check(options);
       spec.commandLine().getOut().print(read.effective());
       spec.commandLine().getOut().flush();
       return ExitStatus.OK;

@@ -1,20 +1,20 @@
 package io.etcdprobe.cli.usage;
 
-import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.DurationText;
-import org.jspecify.annotations.Nullable;
-import java.util.function.BiConsumer;
-import java.util.Optional;
-import java.util.Stack;
+import io.etcdprobe.cli.common.FormatOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import picocli.CommandLine.TypeConversionException;
-import picocli.CommandLine.IParameterPreprocessor;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.CommandSpec;
+import java.util.Stack;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
 
 /**
  * Lets users write options as they do for etcdctl and kubectl. Each alias is a hidden option that
@@ -44,9 +44,13 @@ public final class Aliases {
   private void add(List<String> inherited) {
     command.preprocessor((words, _, _, _) -> {
       if (!inherited.isEmpty() && MUST_BE_FIRST.contains(command.name())) {
-        throw mistake("%1$s must come first. Put the options after it: etcd-probe %1$s OPTIONS".formatted(command.name()));
+        throw mistake(
+            "%1$s must come first. Put the options after it: etcd-probe %1$s OPTIONS"
+                .formatted(command.name()));
       }
-      if (!command.subcommands().isEmpty() && !words.isEmpty() && Set.of("help", "version").contains(words.peek())) {
+      if (!command.subcommands().isEmpty()
+          && !words.isEmpty()
+          && Set.of("help", "version").contains(words.peek())) {
         words.push("--" + words.pop());
       }
       words.addAll(inherited.reversed());
@@ -77,7 +81,15 @@ public final class Aliases {
         shorthand("-o" + name, "--format=" + name);
       }
       for (String name : List.of("-o", "--output")) {
-        alias(name, format, (value, words) -> words.push("--format=" + value.filter(FormatOption::isName).orElseThrow(() -> mistake(Mistakes.unknownOption(command, name)))));
+        alias(
+            name,
+            format,
+            (value, words) ->
+                words.push(
+                    "--format="
+                        + value
+                            .filter(FormatOption::isName)
+                            .orElseThrow(() -> mistake(Mistakes.unknownOption(command, name)))));
       }
     }
     OptionSpec endpoints = command.optionsMap().get("--endpoints");
@@ -92,7 +104,11 @@ public final class Aliases {
     }
     // These commands find all members by default.
     if (command.optionsMap().containsKey("--no-discover") || command.name().equals("can-stop")) {
-      alias("--cluster", null, (value, words) -> value.filter("false"::equals).ifPresent(_ -> words.push("--no-discover")));
+      alias(
+          "--cluster",
+          null,
+          (value, words) ->
+              value.filter("false"::equals).ifPresent(_ -> words.push("--no-discover")));
     }
   }
 
@@ -111,16 +127,22 @@ public final class Aliases {
   }
 
   private void rename(String name, OptionSpec option) {
-    alias(name, option, (value, words) -> words.push(option.longestName() + "=" + value.orElseThrow()));
+    alias(
+        name,
+        option,
+        (value, words) -> words.push(option.longestName() + "=" + value.orElseThrow()));
   }
 
   private void shorthand(String name, String replacement) {
-    alias(name, null, (value, words) -> {
-      if (value.isPresent()) {
-        throw mistake(name + " takes no value.");
-      }
-      words.push(replacement);
-    });
+    alias(
+        name,
+        null,
+        (value, words) -> {
+          if (value.isPresent()) {
+            throw mistake(name + " takes no value.");
+          }
+          words.push(replacement);
+        });
   }
 
   /**
@@ -129,20 +151,29 @@ public final class Aliases {
    * @param like the option whose kind of value it takes, or null if it needs no value
    * @param action gets the value and the arguments that picocli has not read yet
    */
-  private void alias(String name, @Nullable OptionSpec like, BiConsumer<Optional<String>, Stack<String>> action) {
+  private void alias(
+      String name, @Nullable OptionSpec like, BiConsumer<Optional<String>, Stack<String>> action) {
     if (command.optionsMap().containsKey(name)) {
       return;
     }
     boolean needsValue = like != null && like.arity().min() > 0;
-    IParameterPreprocessor replace = (words, _, option, info) -> {
-      boolean attached = "=".equals(info.get("separator"));
-      if (needsValue && !attached && (words.isEmpty() || words.peek().startsWith("--"))) {
-        throw mistake(Mistakes.missingValue(option));
-      }
-      action.accept(needsValue || attached ? Optional.of(words.pop()) : Optional.empty(), words);
-      return true;
-    };
-    command.addOption(OptionSpec.builder(name).hidden(true).arity(needsValue ? "1" : "0").paramLabel(like == null ? "" : like.paramLabel()).preprocessor(replace).build());
+    IParameterPreprocessor replace =
+        (words, _, option, info) -> {
+          boolean attached = "=".equals(info.get("separator"));
+          if (needsValue && !attached && (words.isEmpty() || words.peek().startsWith("--"))) {
+            throw mistake(Mistakes.missingValue(option));
+          }
+          action.accept(
+              needsValue || attached ? Optional.of(words.pop()) : Optional.empty(), words);
+          return true;
+        };
+    command.addOption(
+        OptionSpec.builder(name)
+            .hidden(true)
+            .arity(needsValue ? "1" : "0")
+            .paramLabel(like == null ? "" : like.paramLabel())
+            .preprocessor(replace)
+            .build());
   }
 
   private ParameterException mistake(String message) {

@@ -1,9 +1,9 @@
 package io.etcdprobe.cli.usage;
 
-import picocli.AutoComplete;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.ExitStatus;
 import java.util.concurrent.Callable;
+import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -15,21 +15,28 @@ import picocli.CommandLine.Spec;
     description = {"Print a completion script for bash or zsh."})
 @CommandHelp(
     examples = {
-      "source <(etcd-probe completion bash) # in ~/.bashrc", "source <(etcd-probe completion zsh) # in ~/.zshrc"
+      "source <(etcd-probe completion bash) # in ~/.bashrc",
+      "source <(etcd-probe completion zsh) # in ~/.zshrc"
     })
 public final class CompletionCommand implements Callable<Integer> {
 
-  enum Shell { bash, zsh }
+  enum Shell {
+    bash,
+    zsh
+  }
 
-/** Only validated, because picocli writes one script for both shells. */
-@Parameters(paramLabel = "SHELL", description = "bash or zsh")
+  /** Only validated, because picocli writes one script for both shells. */
+  @Parameters(paramLabel = "SHELL", description = "bash or zsh")
   Shell shell;
 
   @Spec private CommandSpec command;
 
   @Override
   public Integer call() {
-    command.commandLine().getOut().print(AutoComplete.bash("etcd-probe", command.root().commandLine()));
+    command
+        .commandLine()
+        .getOut()
+        .print(AutoComplete.bash("etcd-probe", command.root().commandLine()));
     command.commandLine().getOut().flush();
     return ExitStatus.OK;
   }

@@ -1,24 +1,25 @@
 package io.etcdprobe.cli.usage;
 
-import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.joining;
-import io.etcdprobe.cli.settings.AccessOptions;
-import io.etcdprobe.cli.common.ExitStatus;
+import static java.util.stream.Collectors.partitioningBy;
+
 import io.etcdprobe.cli.common.CommandHelp;
-import java.util.stream.Stream;
-import java.util.Objects;
+import io.etcdprobe.cli.common.ExitStatus;
+import io.etcdprobe.cli.settings.AccessOptions;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import picocli.CommandLine.Help.TextTable;
-import picocli.CommandLine.Help.Column;
+import java.util.Objects;
+import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Help.Column;
+import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Arranges the sections of picocli's help. The short form fits a screen of 80 by 24. */
 public final class Help {
@@ -30,12 +31,29 @@ public final class Help {
 
   /** Declares the help and version options of a command and its subcommands. */
   public static void addOptionsTo(CommandSpec command) {
-    command.usageMessage().abbreviateSynopsis(true).sortOptions(false).synopsisSubcommandLabel("COMMAND");
+    command
+        .usageMessage()
+        .abbreviateSynopsis(true)
+        .sortOptions(false)
+        .synopsisSubcommandLabel("COMMAND");
     // They cannot be inherited, because ioping has its own options with these names.
     if (!command.name().equals("ioping")) {
-      command.addOption(OptionSpec.builder("-h", "--help").usageHelp(true).description("print examples and the common options").build());
-      command.addOption(OptionSpec.builder("--help-all").help(true).description("print all options and details").build());
-      command.addOption(OptionSpec.builder("-V", "--version").versionHelp(true).hidden(command.parent() != null).description("print the version").build());
+      command.addOption(
+          OptionSpec.builder("-h", "--help")
+              .usageHelp(true)
+              .description("print examples and the common options")
+              .build());
+      command.addOption(
+          OptionSpec.builder("--help-all")
+              .help(true)
+              .description("print all options and details")
+              .build());
+      command.addOption(
+          OptionSpec.builder("-V", "--version")
+              .versionHelp(true)
+              .hidden(command.parent() != null)
+              .description("print the version")
+              .build());
     }
     command.subcommands().values().forEach(below -> addOptionsTo(below.getCommandSpec()));
   }
@@ -72,10 +90,11 @@ public final class Help {
         command.userObject().getClass().getAnnotation(CommandHelp.class), command.name());
   }
 
-
   private static String render(CommandSpec command, boolean full) {
     Map<String, IHelpSectionRenderer> sections = new LinkedHashMap<>();
-    sections.put("description", help -> full ? help.description() : help.description().replaceFirst("(?s)\\n\\n.*", "\n"));
+    sections.put(
+        "description",
+        help -> full ? help.description() : help.description().replaceFirst("(?s)\\n\\n.*", "\n"));
     sections.put("examples", _ -> alignedExamples(command));
     if (command.subcommands().isEmpty()) {
       sections.put("synopsis", help -> "\nUsage: " + help.synopsis(0));
@@ -84,12 +103,21 @@ public final class Help {
       sections.put("commands", help -> commands(help, full));
     }
     if (full) {
-      sections.put("notes", help -> notes(command).stream().map(note -> help.createHeading("%n%s%n", note)).collect(joining()));
+      sections.put(
+          "notes",
+          help ->
+              notes(command).stream()
+                  .map(note -> help.createHeading("%n%s%n", note))
+                  .collect(joining()));
       sections.put("statuses", help -> section("\nExit status", help.exitCodeList()));
     } else {
       sections.put("more", _ -> lastLines(command));
     }
-    return command.commandLine().setHelpSectionMap(sections).setHelpSectionKeys(List.copyOf(sections.keySet())).getUsageMessage(Ansi.OFF);
+    return command
+        .commandLine()
+        .setHelpSectionMap(sections)
+        .setHelpSectionKeys(List.copyOf(sections.keySet()))
+        .getUsageMessage(Ansi.OFF);
   }
 
   private static String alignedExamples(CommandSpec command) {
@@ -118,23 +146,37 @@ public final class Help {
     CommandSpec command = help.commandSpec();
     List<ArgSpec> common = new ArrayList<>(command.positionalParameters());
     Stream.of(usage(command).options()).map(command::findOption).forEach(common::add);
-    Map<Boolean, List<OptionSpec>> rest = command.options().stream()
-        .filter(option -> full && !option.hidden() && !common.contains(option))
-        .collect(partitioningBy(AccessOptions::contains));
+    Map<Boolean, List<OptionSpec>> rest =
+        command.options().stream()
+            .filter(option -> full && !option.hidden() && !common.contains(option))
+            .collect(partitioningBy(AccessOptions::contains));
     return table(help, common, full)
         + section("\nConnection options", table(help, rest.getOrDefault(true, List.of()), full))
         + section("\nMore options", table(help, rest.getOrDefault(false, List.of()), full));
   }
 
   /** Uses two columns, because picocli's default of five leaves less room for descriptions. */
-  private static String table(CommandLine.Help help, List<? extends ArgSpec> arguments, boolean full) {
-    int width = 2 + arguments.stream().mapToInt(argument -> label(argument).length()).filter(length -> length <= WIDEST_LABEL).max().orElse(0);
-    TextTable table = TextTable.forColumns(help.colorScheme(), new Column(width + 1, 2, Column.Overflow.SPAN),
-        new Column(help.commandSpec().usageMessage().width() - width, 1, Column.Overflow.WRAP));
+  private static String table(
+      CommandLine.Help help, List<? extends ArgSpec> arguments, boolean full) {
+    int width =
+        2
+            + arguments.stream()
+                .mapToInt(argument -> label(argument).length())
+                .filter(length -> length <= WIDEST_LABEL)
+                .max()
+                .orElse(0);
+    TextTable table =
+        TextTable.forColumns(
+            help.colorScheme(),
+            new Column(width + 1, 2, Column.Overflow.SPAN),
+            new Column(
+                help.commandSpec().usageMessage().width() - width - 1, 1, Column.Overflow.WRAP));
     table.indentWrappedLines = 0;
     for (ArgSpec argument : arguments) {
       String[] lines = argument.description();
- if (argument.isOption() && argument.required()) { lines[0] += " (required)"; }
+      if (argument.isOption() && argument.required()) {
+        lines[0] += " (required)";
+      }
       for (int i = 0; i < (full ? lines.length : 1); i++) {
         table.addRowValues(i == 0 ? label(argument) : "", lines[i]);
       }
@@ -144,7 +186,8 @@ public final class Help {
 
   private static String label(ArgSpec argument) {
     return argument instanceof OptionSpec option
-        ? String.join(", ", option.names()) + (option.arity().min() == 0 ? "" : " " + option.paramLabel())
+        ? String.join(", ", option.names())
+            + (option.arity().min() == 0 ? "" : " " + option.paramLabel())
         : argument.paramLabel();
   }
 
@@ -154,13 +197,19 @@ public final class Help {
 
   private static String lastLines(CommandSpec command) {
     if (!command.subcommands().isEmpty()) {
-      return "\nHelp for a command: " + command.qualifiedName() + " COMMAND --help" + (command.parent() == null ? ". More commands: --help-all\n" : "\n");
+      return "\nHelp for a command: "
+          + command.qualifiedName()
+          + " COMMAND --help"
+          + (command.parent() == null ? ". More commands: --help-all\n" : "\n");
     }
     Map<String, String> statuses = command.usageMessage().exitCodeList();
-    String summary = statuses.entrySet().stream()
-        .map(status -> status.getKey() + " " + status.getValue().replaceFirst(":.*", ""))
-        .collect(joining(", ", "\nExit status: ", ""));
+    String summary =
+        statuses.entrySet().stream()
+            .map(status -> status.getKey() + " " + status.getValue().replaceFirst(":.*", ""))
+            .collect(joining(", ", "\nExit status: ", ""));
     return (statuses.containsKey(String.valueOf(ExitStatus.CRITICAL)) ? summary : "")
-        + "\nAll options and details: " + command.qualifiedName() + " --help-all\n";
+        + "\nAll options and details: "
+        + command.qualifiedName()
+        + " --help-all\n";
   }
 }

@@ -13,7 +13,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Explains a mistake in the command line in one line, with the likely correction. */
 public final class Mistakes {
@@ -62,10 +61,8 @@ public final class Mistakes {
 
   private Mistakes() {}
 
-
-
   /** Returns the message for options without a command. */
- public static String missingCommand(CommandSpec parent) {
+  public static String missingCommand(CommandSpec parent) {
     return "missing command. Example: " + firstExample(parent);
   }
 
@@ -82,15 +79,16 @@ public final class Mistakes {
   }
 
   private static Stream<String> optionNames(CommandSpec command) {
-    return Stream.concat(command.options().stream().filter(option -> !option.hidden()).map(OptionSpec::longestName),
-      command.subcommands().values().stream().filter(below -> !below.getCommandName().equals("ioping")).flatMap(below -> optionNames(below.getCommandSpec())));
+    return Stream.concat(
+        command.options().stream().filter(option -> !option.hidden()).map(OptionSpec::longestName),
+        command.subcommands().values().stream()
+            .filter(below -> !below.getCommandName().equals("ioping"))
+            .flatMap(below -> optionNames(below.getCommandSpec())));
   }
 
   static String missingValue(ArgSpec option) {
     return "%1$s needs a value: %1$s %2$s".formatted(name(option), option.paramLabel());
   }
-
-
 
   private static String correction(CommandSpec command, String word, List<String> names) {
     // Ignores dashes and case. This finds a suggestion for mistakes such as "canstop" or "-output",
@@ -139,11 +137,15 @@ public final class Mistakes {
   public static String of(ParameterException error) {
     CommandSpec command = error.getCommandLine().getCommandSpec();
     List<String> unmatched = error.getCommandLine().getUnmatchedArguments();
- if (!unmatched.isEmpty()) {
- // Shows only the first word, because the next may be the password of a misspelled option.
- return unexpected(command, unmatched.getFirst()); }
- return switch (error) {
- case MissingParameterException missing when missing.getMissing().getFirst().isOption() && !String.valueOf(error.getMessage()).startsWith("Missing required option") -> missingValue(missing.getMissing().getFirst());
+    if (!unmatched.isEmpty()) {
+      // Shows only the first word, because the next may be the password of a misspelled option.
+      return unexpected(command, unmatched.getFirst());
+    }
+    return switch (error) {
+      case MissingParameterException missing
+          when missing.getMissing().getFirst().isOption()
+              && !String.valueOf(error.getMessage()).startsWith("Missing required option") ->
+          missingValue(missing.getMissing().getFirst());
       case OverwrittenOptionException twice ->
           name(twice.getOverwritten()) + " is given twice. Remove one.";
       case MissingParameterException missing ->
@@ -157,9 +159,16 @@ public final class Mistakes {
   }
 
   private static String unexpected(CommandSpec command, String word) {
-    if (word.length() > 1 && word.startsWith("-")) { return unknownOption(command, word.split("=", 2)[0]); }
- if (!command.subcommands().isEmpty()) { return "unknown command '" + word + "'" + correction(command, word, List.copyOf(command.subcommands().keySet())); }
- boolean endpoint =
+    if (word.length() > 1 && word.startsWith("-")) {
+      return unknownOption(command, word.split("=", 2)[0]);
+    }
+    if (!command.subcommands().isEmpty()) {
+      return "unknown command '"
+          + word
+          + "'"
+          + correction(command, word, List.copyOf(command.subcommands().keySet()));
+    }
+    boolean endpoint =
         command.optionsMap().containsKey("--endpoints") && word.matches("[^@]+:[0-9]+/?");
     return "unexpected argument '"
         + word

@@ -13,12 +13,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the completion script in real shells. */
 class CompletionIT {
@@ -56,7 +53,6 @@ class CompletionIT {
     "sidecar --fl, --fleet --fleet-interval",
     "ioping -D --per, --percentiles",
     "watch --fleet fl, fleet.yaml",
-    "explain fl, fleet.yaml",
     "completion z, zsh",
   })
   void completionScriptWorksInBash(String words, String expected) throws Exception {
@@ -83,23 +79,28 @@ class CompletionIT {
     assertThat(run(command.toArray(String[]::new)).strip()).startsWith(expected);
   }
 
-  @Test
- void completionScriptWorksInZsh() throws Exception {
- Require.programs("zsh");
- Files.writeString(directory.resolve("script"), printed("completion", "zsh"));
- // Types into an interactive zsh, because completion needs a terminal.
- String session = """
+  @ParameterizedTest
+  @CsvSource({
+    "zsh -f, disk --patt, --pattern",
+    "zsh -f, explain scr, script",
+    "bash --norc, explain scr, script"
+  })
+  void tabKeyCompletesInInteractiveShell(String shell, String typed, String expected)
+      throws Exception {
+    Require.programs("zsh");
+    Files.writeString(directory.resolve("script"), printed("completion", "zsh"));
+    // zsh's zpty module provides the terminal.
+    String session =
+        """
         zmodload zsh/zpty
-        zpty shell HOME=$PWD zsh -f -i
-        zpty -w shell 'autoload compinit; compinit -u; source ./script; echo ready$?'
+        zpty shell HOME=$PWD $1 -i
+        zpty -w shell 'source ./script; echo ready$?'
         zpty -r shell screen '*ready0*'
-        zpty -w -n shell $'etcd-probe disk --patt\\t END'
+        zpty -w -n shell "etcd-probe $2"$'\\t END'
         zpty -r shell screen '*END*'
         print -r $screen
         """;
 
- assertThat(run("zsh", "-c", session)).contains("--pattern");
- }
-
-
+    assertThat(run("zsh", "-c", session, "zsh", shell, typed)).contains(expected);
+  }
 }
