@@ -484,11 +484,11 @@
       </build>
     </profile>
     <profile>
-      <!-- Builds for another CPU architecture, using a JDK for it: -Dpackage.jdk=DIR -Dpackage.processor=aarch64 -->
+      <!-- Builds for another CPU architecture, using a JDK for it: -Dpackage.jdk=DIR -Dpackage.architecture=aarch64 -->
       <id>aarch64</id>
       <activation>
         <property>
-          <name>package.processor</name>
+          <name>package.architecture</name>
           <value>aarch64</value>
         </property>
       </activation>

@@ -32,7 +32,7 @@ final class Distribution {
   private static final String LOG = "distribution.log";
 
   /** Matches the CPU architecture in the JDK's "release" file. */
-  private static final Pattern PROCESSOR = Pattern.compile("(?m)^OS_ARCH=\"(.+)\"$");
+  private static final Pattern ARCHITECTURE = Pattern.compile("(?m)^OS_ARCH=\"(.+)\"$");
 
   /** The text in the launcher script that starts the JVM. */
   private static final String START = "exec \"$java\"";
@@ -53,8 +53,8 @@ final class Distribution {
       throws IOException {
     this.module = module;
     this.jdk = jdk;
-    String processor = processor(jdk);
-    this.foreign = !processor.equals(processor(OWN_JDK));
+    String architecture = architecture(jdk);
+    this.foreign = !architecture.equals(architecture(OWN_JDK));
     this.target = module.resolve("target");
     this.programs = new Program(target.resolve(LOG));
     this.home =
@@ -62,7 +62,7 @@ final class Distribution {
             "dist/staging/etcd-probe-"
                 + version
                 + "-linux-"
-                + processor.replace("x86_64", "x86-64"));
+                + architecture.replace("x86_64", "x86-64"));
     this.released = FileTime.from(released);
     this.buildStart = FileTime.from(buildStart);
   }
@@ -83,13 +83,13 @@ final class Distribution {
         .build();
   }
 
-  private static String processor(Path jdk) throws IOException {
+  private static String architecture(Path jdk) throws IOException {
     Path release = jdk.resolve("release");
-    Matcher processor = PROCESSOR.matcher(Files.readString(release));
-    if (!processor.find()) {
-      throw new IOException(release + " does not name a processor");
+    Matcher architecture = ARCHITECTURE.matcher(Files.readString(release));
+    if (!architecture.find()) {
+      throw new IOException(release + " does not name a CPU architecture");
     }
-    return processor.group(1);
+    return architecture.group(1);
   }
 
   private void build() throws IOException, InterruptedException {

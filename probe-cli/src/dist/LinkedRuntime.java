@@ -53,7 +53,7 @@ final class LinkedRuntime {
       Path modules = jdk.resolve("jmods");
       if (!Files.isDirectory(modules)) {
         throw new IOException(
-            modules + " is missing: a runtime for another processor is made of it");
+            modules + " is missing. It is needed to build for another architecture.");
       }
       link.add("--module-path=" + modules);
     }
