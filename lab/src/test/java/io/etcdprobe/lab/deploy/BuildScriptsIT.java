@@ -62,9 +62,9 @@ class BuildScriptsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "ETCD_PROBE_ETCD_DIRS, /nowhere/at/all, '/nowhere/at/all has no etcd, nor has its bin/'",
-    "ETCD_PROBE_PROMETHEUS_DIRS, /nowhere/at/all, has no prometheus",
-    "ETCD_PROBE_ETCD_DIRS, target/peers, 'write the whole path, from /'"
+    "ETCD_PROBE_ETCD_DIRS, /nowhere/at/all, 'etcd not found in /nowhere/at/all'",
+    "ETCD_PROBE_PROMETHEUS_DIRS, /nowhere/at/all, prometheus not found",
+    "ETCD_PROBE_ETCD_DIRS, target/peers, 'Use an absolute path.'"
   })
   void verifyRejectsInvalidEtcdOrPrometheusDirectoryBeforeBuilding(
       String variable, String directories, String reason) throws Exception {

@@ -70,7 +70,7 @@ class VerifyIT {
   @ParameterizedTest
   @CsvSource({"--nosuch", "--full now", "more"})
   void rejectsUnknownArguments(String arguments) throws Exception {
-    refused(arguments + ": not known; ./verify builds and tests", arguments.split(" ", -1));
+    refused("unknown arguments '" + arguments + "'. Usage: ", arguments.split(" ", -1));
   }
 
   @Test
@@ -78,7 +78,7 @@ class VerifyIT {
     Files.delete(path.resolve("df"));
     script(path.resolve("df"), "printf 'Filesystem\\nx 9 9 1048576 1%% /\\n'");
 
-    refused(clone + " has 1024 MB left, and this takes 2000 MB; make room there");
+    refused(clone + " has 1024 MB free, but the build needs 2000 MB.");
   }
 
   @Test
@@ -96,7 +96,7 @@ class VerifyIT {
     assertThat(result.output().lines().toList())
         .last()
         .isEqualTo(
-            "verify: Maven cannot fetch what the build needs the first time: Could not transfer"
+            "verify: Maven cannot download a dependency: Could not transfer"
                 + " artifact a:b:pom:1 from/to central: no route");
     assertThat(result.output()).doesNotContain("Re-run");
     assertThat(result.status()).isEqualTo(3);
@@ -111,7 +111,7 @@ class VerifyIT {
         .singleElement()
         .asString()
         .startsWith("verify: missing prometheus ")
-        .endsWith("some tests need them. Run: sudo build/install-test-tools");
+        .endsWith("Some tests need them. Run: sudo build/install-test-tools");
     assertThat(result.output()).contains("BUILD SUCCESS");
     assertThat(result.status()).isZero();
   }
