@@ -23,7 +23,7 @@ import java.util.List;
  * etcd itself reports few network problems, and reports them late. The reason is that its peer
  * connections have no timeouts in versions 3.5.0 to 3.7.1. etcd notices a partitioned peer only
  * after minutes. It never notices a path that drops large packets (see
- * docs/decisions/0025-peer-connections.md).
+ * docs/decisions/0025-kernel-statistics-for-peer-connections.md).
  */
 public final class PathRule implements Rule {
 
