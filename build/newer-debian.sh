@@ -4,12 +4,12 @@
 # REASON". It can also set "architecture" and "seconds" (the time limit).
 umask 022
 for each in apt-get apt-config dpkg-deb awk timeout; do
-  command -v "$each" >/dev/null 2>&1 || give_up "this machine has no $each"
+  command -v "$each" >/dev/null 2>&1 || give_up "$each is not installed"
 done
 field() { sed -n "s/^$1=//p" /etc/os-release 2>/dev/null | tr -d '"'; }
 [ "$(field ID)" = debian ] || give_up "this is not Debian"
 
-mkdir -p "$dir" 2>/dev/null && [ -w "$dir" ] || give_up "$dir cannot be written"
+mkdir -p "$dir" 2>/dev/null && [ -w "$dir" ] || give_up "$dir is not writable"
 dir=$(cd "$dir" && pwd -P)
 # Removes what a killed download left behind.
 find "$dir" -maxdepth 1 -name '.fetch.*' -mmin +60 -exec rm -rf {} +
@@ -88,7 +88,7 @@ log=$work/log
 end=$(($(date +%s) + ${seconds:-300}))
 apt() {
   left=$((end - $(date +%s)))
-  [ "$left" -gt 0 ] || { echo "E: it took too long" >>"$log"; return 1; }
+  [ "$left" -gt 0 ] || { echo "E: timed out" >>"$log"; return 1; }
   (cd "$work" && timeout -k 5 "$left" apt-get -c apt.conf -o Dir::Etc::SourceParts="$sources" -q -y "$@") \
     </dev/null >>"$log" 2>&1
 }

@@ -16,7 +16,7 @@ java_homes() {
 # tools CLONE: sets JAVA_HOME and PATH, and sets $jdk to the JDK's path. On failure, it prints the reason and returns 1.
 tools() {
   if [ -n "${JAVA_HOME:-}" ] && [ ! -x "$JAVA_HOME/bin/java" ]; then
-    echo "${0##*/}: JAVA_HOME is $JAVA_HOME, which has no bin/java; correct it or unset it" >&2
+    echo "${0##*/}: JAVA_HOME is $JAVA_HOME, which has no bin/java. Correct it or unset it." >&2
     return 1
   fi
   jdk=$(java_homes | while read -r each; do

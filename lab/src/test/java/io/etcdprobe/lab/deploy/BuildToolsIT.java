@@ -159,7 +159,7 @@ class BuildToolsIT {
         .hasSize(2)
         .last()
         .asString()
-        .contains("no Maven can be fetched", content.isEmpty() ? "FileNotFound" : "checksum");
+        .contains("cannot download Maven", content.isEmpty() ? "FileNotFound" : "checksum");
     assertThat(result.status()).isNotZero();
     try (Stream<Path> left = Files.list(target)) {
       assertThat(left).isEmpty();
