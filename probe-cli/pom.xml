@@ -264,7 +264,8 @@
           <plugin>
             <groupId>org.asciidoctor</groupId>
             <artifactId>asciidoctor-maven-plugin</artifactId>
-            <version>3.2.0</version>
+            <!-- Version 3.2 needs a newer Maven than Debian 12 has. -->
+            <version>2.2.6</version>
             <executions>
               <execution>
                 <id>man-pages</id>

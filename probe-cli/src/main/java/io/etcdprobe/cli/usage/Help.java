@@ -24,7 +24,9 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Arranges the sections of picocli's help. The short form fits a screen of 80 by 24. */
 public final class Help {
 
-  /** The maximum width of the label column. A longer label gets its own line. */
+  private static final int WIDTH = 80;
+
+/** The maximum width of the label column. A longer label gets its own line. */
   private static final int WIDEST_LABEL = 25;
 
   private Help() {}
@@ -105,9 +107,8 @@ public final class Help {
     if (full) {
       sections.put(
           "notes",
-          help ->
-              notes(command).stream()
-                  .map(note -> help.createHeading("%n%s%n", note))
+          _ -> notes(command).stream()
+                  .map(note -> "\n" + wrap(note, WIDTH) + "\n")
                   .collect(joining()));
       sections.put("statuses", help -> section("\nExit status", help.exitCodeList()));
     } else {
@@ -170,7 +171,7 @@ public final class Help {
             help.colorScheme(),
             new Column(width + 1, 2, Column.Overflow.SPAN),
             new Column(
-                help.commandSpec().usageMessage().width() - width - 1, 1, Column.Overflow.WRAP));
+                WIDTH - width, 1, Column.Overflow.WRAP));
     table.indentWrappedLines = 0;
     for (ArgSpec argument : arguments) {
       String[] lines = argument.description();
@@ -178,13 +179,16 @@ public final class Help {
         lines[0] += " (required)";
       }
       for (int i = 0; i < (full ? lines.length : 1); i++) {
-        table.addRowValues(i == 0 ? label(argument) : "", lines[i]);
+        table.addRowValues(i == 0 ? label(argument) : "", wrap(lines[i], WIDTH - width - 2));
       }
     }
     return table.toString();
   }
 
-  private static String label(ArgSpec argument) {
+  /** Wraps only at spaces, because picocli would also split values such as {@code host:port}. */
+private static String wrap(String text, int width) { return text.replaceAll("(.{1," + width + "})(?: |$)", "$1\n").stripTrailing(); }
+
+private static String label(ArgSpec argument) {
     return argument instanceof OptionSpec option
         ? String.join(", ", option.names())
             + (option.arity().min() == 0 ? "" : " " + option.paramLabel())

@@ -93,12 +93,11 @@ class CompletionIT {
     String session =
         """
         zmodload zsh/zpty
-        zpty shell HOME=$PWD $1 -i
-        zpty -w shell 'source ./script; echo ready$?'
-        zpty -r shell screen '*ready0*'
-        zpty -w -n shell "etcd-probe $2"$'\\t END'
-        zpty -r shell screen '*END*'
-        print -r $screen
+        zpty shell HOME=$PWD TERM=vt100 $1 -i
+        zpty -w shell 'source ./script; etcd-probe() { echo "$@" >completed; exit; }'
+        zpty -w shell "etcd-probe $2"$'\\t'
+        zpty -r shell >/dev/null
+        cat completed
         """;
 
     assertThat(run("zsh", "-c", session, "zsh", shell, typed)).contains(expected);
