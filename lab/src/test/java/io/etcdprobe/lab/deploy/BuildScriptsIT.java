@@ -43,7 +43,7 @@ class BuildScriptsIT {
 
     assertThat(result.output())
         .hasLineCount(2)
-        .contains("actionlint is missing", "cannot download etcd etcdctl", "has no apt-get");
+        .contains("actionlint is missing", "cannot download etcd etcdctl", "apt-get is not installed");
     assertThat(result.status()).isZero();
     assertThat(directory).isEmptyDirectory();
   }
