@@ -43,7 +43,8 @@ class BuildScriptsIT {
 
     assertThat(result.output())
         .hasLineCount(2)
-        .contains("actionlint is missing", "cannot download etcd etcdctl", "apt-get is not installed");
+        .contains(
+            "actionlint is missing", "cannot download etcd etcdctl", "apt-get is not installed");
     assertThat(result.status()).isZero();
     assertThat(directory).isEmptyDirectory();
   }

@@ -129,7 +129,7 @@ class BuildToolsIT {
     Tool.Result result = Tool.run(command);
 
     assertThat(result.output())
-        .contains("no JDK 25", "has no apt-get", "set JAVA_HOME to it")
+        .contains("cannot download JDK 25", "apt-get is not installed", "set JAVA_HOME to it")
         .hasLineCount(1);
     assertThat(result.status()).isNotZero();
     assertThat(directory.resolve("jdk")).doesNotExist();

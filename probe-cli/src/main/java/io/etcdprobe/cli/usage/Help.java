@@ -26,7 +26,7 @@ public final class Help {
 
   private static final int WIDTH = 80;
 
-/** The maximum width of the label column. A longer label gets its own line. */
+  /** The maximum width of the label column. A longer label gets its own line. */
   private static final int WIDEST_LABEL = 25;
 
   private Help() {}
@@ -107,7 +107,8 @@ public final class Help {
     if (full) {
       sections.put(
           "notes",
-          _ -> notes(command).stream()
+          _ ->
+              notes(command).stream()
                   .map(note -> "\n" + wrap(note, WIDTH) + "\n")
                   .collect(joining()));
       sections.put("statuses", help -> section("\nExit status", help.exitCodeList()));
@@ -170,8 +171,7 @@ public final class Help {
         TextTable.forColumns(
             help.colorScheme(),
             new Column(width + 1, 2, Column.Overflow.SPAN),
-            new Column(
-                WIDTH - width, 1, Column.Overflow.WRAP));
+            new Column(WIDTH - width, 1, Column.Overflow.WRAP));
     table.indentWrappedLines = 0;
     for (ArgSpec argument : arguments) {
       String[] lines = argument.description();
@@ -186,9 +186,11 @@ public final class Help {
   }
 
   /** Wraps only at spaces, because picocli would also split values such as {@code host:port}. */
-private static String wrap(String text, int width) { return text.replaceAll("(.{1," + width + "})(?: |$)", "$1\n").stripTrailing(); }
+  private static String wrap(String text, int width) {
+    return text.replaceAll("(.{1," + width + "})(?: |$)", "$1\n").stripTrailing();
+  }
 
-private static String label(ArgSpec argument) {
+  private static String label(ArgSpec argument) {
     return argument instanceof OptionSpec option
         ? String.join(", ", option.names())
             + (option.arity().min() == 0 ? "" : " " + option.paramLabel())

@@ -37,9 +37,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Half of the measurements open a new connection, which takes extra time. So the value
  * approaches 1.5 times the real round-trip time, or 2 times with TLS
- * (docs/decisions/0025-kernel-statistics-for-peer-connections.md). A value below two heartbeat intervals therefore has
- * only INFO severity. If the kernel's TCP statistics are available, they are used instead ({@link
- * PathState}).
+ * (docs/decisions/0025-kernel-statistics-for-peer-connections.md). A value below two heartbeat
+ * intervals therefore has only INFO severity. If the kernel's TCP statistics are available, they
+ * are used instead ({@link PathState}).
  */
 public final class RoundTripRule implements Rule {
 
