@@ -33,10 +33,13 @@ public final class CompletionCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    String script = AutoComplete.bash("etcd-probe", command.root().commandLine());
+    // picocli completes file names only for Path options, but settings such as --cacert are
+    // strings.
     command
         .commandLine()
         .getOut()
-        .print(AutoComplete.bash("etcd-probe", command.root().commandLine()));
+        .print(script.replace("compopt +o default", "compopt -o default"));
     command.commandLine().getOut().flush();
     return ExitStatus.OK;
   }

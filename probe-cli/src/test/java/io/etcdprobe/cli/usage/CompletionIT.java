@@ -83,7 +83,8 @@ class CompletionIT {
   @CsvSource({
     "zsh -f, disk --patt, --pattern",
     "zsh -f, explain scr, script",
-    "bash --norc, explain scr, script"
+    "bash --norc, explain scr, script",
+    "bash --norc, check --cacert scr, script"
   })
   void tabKeyCompletesInInteractiveShell(String shell, String typed, String expected)
       throws Exception {
