@@ -1,3 +1,6 @@
-@param String advice
-!{String[] parts = advice.split("`", -1);}
-@for(int i = 0; i < parts.length; i++)@if(i % 2 == 1)<code>${parts[i]}</code>@else<bdi>${parts[i]}</bdi>@endif@endfor
+@import io.etcdprobe.core.common.text.Step
+@import io.etcdprobe.export.text.StepText
+@import java.util.List
+
+@param List<Step> steps
+@for(var step : StepText.paragraphs(steps))<bdi>${step.text()}</bdi>@if(!step.command().isEmpty()) <code>${StepText.command(step.command())}</code> @endif@endfor

@@ -5,8 +5,7 @@
 @param CheckChapter chapter
 @param String id
 !{var result = chapter.result();}
-@template.report.footer("Impact", result.impact())
-@template.report.footer("Next", result.next())
+@template.report.footer(result.impact(), result.next())
 <section aria-labelledby="${id}-checks">
   <h3 id="${id}-checks">Checks</h3>
   <ul class="card overview checklist">

@@ -12,8 +12,7 @@
 @param DiskChapter chapter
 @param String id
 !{var report = chapter.report();}
-@template.report.footer("Impact", DiskAdvice.impact(report))
-@template.report.footer("Next", DiskAdvice.next(report))
+@template.report.footer(DiskAdvice.impact(report), DiskAdvice.next(report))
 <p class="lead">${chapter.workload()}</p>
 
 <section aria-labelledby="${id}-why">
@@ -30,7 +29,7 @@
     @endfor
     @for(var note : chapter.notes())
       <div class="reason info">
-        <p><span class="badge">i Note</span> @template.report.advice(note.text())</p>
+        <p><span class="badge">i Note</span> <bdi>${note.text()}</bdi>@if(!note.advice().isEmpty()). @template.report.advice(note.advice())@endif</p>
       </div>
     @endfor
   </div>

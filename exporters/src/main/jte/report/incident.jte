@@ -19,7 +19,7 @@
         <li><bdi>${event.member()} ${event.text()}</bdi> <span class="muted">(<bdi>${event.origin().text()}</bdi>)</span></li>
       @endfor
     </ul>
-    <p><strong>What to do: </strong><bdi>${culprit.advice()}</bdi></p>
+    <p><strong>What to do: </strong>@template.report.advice(culprit.advice())</p>
   @endif
   <p><strong>Impact: </strong><bdi>${card.impact()}</bdi></p>
   @for(var suspect : card.otherSuspects())

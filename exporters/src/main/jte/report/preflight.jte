@@ -7,8 +7,7 @@
 @param PreflightChapter chapter
 @param String id
 !{var result = chapter.result();}
-@template.report.footer("Impact", PreflightSummary.impact(result))
-@template.report.footer("Next", PreflightSummary.next(result))
+@template.report.footer(PreflightSummary.impact(result), PreflightSummary.next(result))
 @if(!result.pairs().isEmpty())
   <p class="lead">Each member sent UDP packets, small TCP messages and large requests to every other member.</p>
 
@@ -63,8 +62,8 @@
               <span class="badge ${look.style()}">${look.sign()} ${check.name().key()}</span>
               <bdi>${check.reason()}</bdi>@if(check.ignored()) (ignored)@endif.
             </p>
-            @if(check.advice() != null && !check.ignored())
-              @template.report.footer("Next", check.advice())
+            @if(!check.ignored())
+              @template.report.footer("", check.advice())
             @endif
           @endfor
         </div>

@@ -1,5 +1,4 @@
 @import io.etcdprobe.export.html.Formats
-@import io.etcdprobe.export.html.Span
 @import io.etcdprobe.export.text.ProtectionText
 
 @param ProtectionText text
@@ -19,7 +18,7 @@
     <span>
       <time class="age" datetime="${event.time().toString()}" title="${Formats.utc(event.time())}">${text.age(event)}</time>
       <span class="tag">${event.reason().key()}</span>
-      <bdi>@template.watch.spans(Span.ofAdvice(event.text()))</bdi>
+      <bdi>${event.text()}</bdi>
     </span>
     @if(!ProtectionText.latencies(event).isEmpty())
       <span class="muted">Median write: ${ProtectionText.latencies(event)}</span>

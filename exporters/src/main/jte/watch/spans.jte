@@ -3,4 +3,4 @@
 
 @param List<Span> spans
 <%-- This is one line, because whitespace between the spans would show. --%>
-@for(var span : spans)@if(span.kind() == Span.Kind.TEXT)${span.text()}@elseif(span.kind() == Span.Kind.LINK)<a href="${span.anchor()}">${span.text()}</a>@elseif(span.kind() == Span.Kind.CODE)<code>${span.text()}</code>@else<code class="command">${span.text()}</code>@endif@endfor
+@for(var span : spans)@if(span.kind() == Span.Kind.TEXT)${span.text()}@elseif(span.kind() == Span.Kind.LINK)<a href="${span.anchor()}">${span.text()}</a>@else<code>${span.text()}</code>@endif@endfor

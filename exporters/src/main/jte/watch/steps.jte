@@ -1,5 +1,5 @@
 @import io.etcdprobe.export.html.FindingCard
-@import io.etcdprobe.export.html.Span
+@import io.etcdprobe.export.text.StepText
 
 @param FindingCard card
 !{var finding = card.finding();}
@@ -11,7 +11,10 @@
   @endif
   <dt>Next</dt>
   <dd>
-    <bdi>@template.watch.spans(Span.ofAdvice(finding.advice()))</bdi>
+    @for(var step : StepText.paragraphs(finding.advice()))
+      <bdi>${step.text()}</bdi>
+      @if(!step.command().isEmpty())<code class="command">${StepText.command(step.command())}</code>@endif
+    @endfor
     <a href="${card.runbook()}">Runbook: ${finding.cause().text()}</a>
   </dd>
 </dl>

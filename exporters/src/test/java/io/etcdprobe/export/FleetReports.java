@@ -1,6 +1,7 @@
 package io.etcdprobe.export;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
@@ -91,7 +92,7 @@ public final class FleetReports {
                     NOW,
                     "an fdatasync took 1.2s",
                     List.of(),
-                    "look at its disk"))
+                    List.of(Step.of("look at its disk"))))
             : List.of(),
         null,
         null);

@@ -129,7 +129,7 @@ public final class Heatmaps {
   }
 
   private static Finding finding(String member, Cause cause, Severity severity, Instant since) {
-    return new Finding(member, cause, severity, since, "", List.of(), "");
+    return new Finding(member, cause, severity, since, "", List.of(), List.of());
   }
 
   private static Heatmap shown(HeatmapRecorder recorder, String name) {

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskEvidence;
@@ -56,8 +57,9 @@ public final class Reports {
         List.of(
             new TargetWarning(
                 "nobarrier",
-                "the file system is mounted with nobarrier. Remount it without that option.",
-                true)));
+                "the file system is mounted with nobarrier",
+                true,
+                Step.of("Remount it without that option."))));
   }
 
   /** Returns a report on a fast disk with one stall that is long enough to trigger an election. */
@@ -88,9 +90,9 @@ public final class Reports {
     TargetWarning busy =
         new TargetWarning(
             TargetWarning.CPU_CONTENTION,
-            "the writing thread waited 9s in total for a CPU. Find what"
-                + " keeps the CPUs busy: `top`",
-            false);
+            "the writing thread waited 9s in total for a CPU",
+            false,
+            Step.run("Find what keeps the CPUs busy", "top"));
     DiskReport run =
         report(
             nvme("Samsung SSD 990"),
@@ -220,7 +222,7 @@ public final class Reports {
             stalls,
             history(stalls, measured, fsync.count()),
             measured,
-            warnings.stream().filter(TargetWarning::judged).map(TargetWarning::problem).toList(),
+            warnings.stream().filter(TargetWarning::judged).map(TargetWarning::text).toList(),
             null,
             Map.of());
     WorkloadFacts workload =

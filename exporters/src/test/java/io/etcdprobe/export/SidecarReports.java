@@ -5,6 +5,7 @@ import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
@@ -128,7 +129,7 @@ public final class SidecarReports {
                 names[0] + " is slow",
                 "Writes through " + names[0] + " take 30ms at the moment.",
                 List.of(new Evidence("mean_seconds", 0.03, names[0])),
-                "look at " + names[0],
+                List.of(Step.of("look at " + names[0])),
                 new StallPeriod(WatchReports.NOW.minusSeconds(4), WatchReports.NOW),
                 List.of(
                     new Contributor(

@@ -4,6 +4,7 @@ import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability;
 import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
@@ -148,7 +149,7 @@ public final class WatchReports {
                   new Evidence(evil, 1, "again"),
                   new Evidence("infinite", Double.NEGATIVE_INFINITY, evil),
                   new Evidence("large", 1e300, evil)),
-              evil,
+              List.of(new Step(evil, List.of(evil))),
               null,
               List.of(
                   new Contributor(
@@ -314,7 +315,9 @@ public final class WatchReports {
         List.of(
             new Evidence("slowest_fsync_seconds", 1.02, "etcd_disk_wal_fsync_duration_seconds"),
             new Evidence("limit_seconds", 0.9, "timing")),
-        "On m2, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5`");
+        List.of(
+            Step.run(
+                "On m2, find what else uses the disk (needs sysstat)", "sudo pidstat -d 1 5")));
   }
 
   /** Returns a critical finding that m3 is down. */
@@ -327,7 +330,7 @@ public final class WatchReports {
         "nothing listens on m3.example:2379; 2 of 3 members are left, one more loss ends the"
             + " quorum",
         List.of(new Evidence("members_left", 2, "Maintenance.Status")),
-        "start etcd on m3 or find out why it stopped: journalctl -u etcd");
+        List.of(Step.of("start etcd on m3 or find out why it stopped: journalctl -u etcd")));
   }
 
   private static Finding quota() {
@@ -338,7 +341,7 @@ public final class WatchReports {
         NOW.minusSeconds(3 * 86_400 + 7200),
         "the database is 1.9 GB, 88.5% of its quota of 2.1 GB",
         List.of(new Evidence("quota_ratio", 0.885, "Maintenance.Status")),
-        "compact and defragment, or raise --quota-backend-bytes");
+        List.of(Step.of("compact and defragment, or raise --quota-backend-bytes")));
   }
 
   /** Returns a report on a three-member cluster with one leader change, dated {@code NOW}. */

@@ -34,7 +34,7 @@ record Layout(
    * The command that shows the kubelet's copy of the etcd log. The command works without crictl and
    * without an API server.
    */
-  private static final String POD_LOG = "tail -n 50 " + POD_LOGS + "/%s_etcd-*/etcd/*.log";
+  private static final String POD_LOG = "sh -c 'tail -n 50 " + POD_LOGS + "/%s_etcd-*/etcd/*.log'";
 
   private static final String UNIT_LOG = "journalctl -u etcd -n 50";
 

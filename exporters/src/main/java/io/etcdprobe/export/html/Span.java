@@ -16,34 +16,11 @@ public record Span(Kind kind, String text, String anchor) {
   public enum Kind {
     TEXT,
     CODE,
-    /** A command on a line of its own, ready to be pasted. */
-    COMMAND,
+
     LINK
   }
 
   private static final Pattern MARKUP = Pattern.compile("`([^`]+)`|\\[([^\\]]+)]\\(([^)]+)\\)");
-
-  /**
-   * Splits a finding's advice into pieces of plain text, code and commands. Text in backticks is a
-   * command if it follows a colon.
-   */
-  public static List<Span> ofAdvice(String advice) {
-    List<Span> spans = new ArrayList<>();
-    String[] parts = advice.split("`", -1);
-    boolean command = false;
-    for (int i = 0; i < parts.length; i++) {
-      if (i % 2 == 1) {
-        command = parts[i - 1].stripTrailing().endsWith(":") || (command && parts[i - 1].isBlank());
-        spans.add(new Span(command ? Kind.COMMAND : Kind.CODE, parts[i], ""));
-      } else {
-        // A command is shown on its own line. Drop the punctuation that follows the command,
-        // because it would appear at the start of the next line.
-        spans.add(
-            new Span(Kind.TEXT, command ? parts[i].replaceFirst("^[.,;]", "") : parts[i], ""));
-      }
-    }
-    return spans;
-  }
 
   /**
    * Splits a line of Markdown into pieces of plain text, code and links. A link to another file

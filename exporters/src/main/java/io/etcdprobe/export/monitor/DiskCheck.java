@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.Verdict;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.disk.DiskAdvice;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +24,9 @@ final class DiskCheck {
         verdict.status(),
         verdict.summary(),
         verdict.summary()
-            + (verdict.status() == Status.OK ? "" : ". Next: " + DiskAdvice.next(report)),
+            + (verdict.status() == Status.OK
+                ? ""
+                : ". Next: " + StepText.line(DiskAdvice.next(report))),
         performanceData(verdict.reasons()));
   }
 

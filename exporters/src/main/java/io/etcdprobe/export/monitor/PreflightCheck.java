@@ -3,6 +3,7 @@ package io.etcdprobe.export.monitor;
 import io.etcdprobe.core.preflight.DatagramResult;
 import io.etcdprobe.core.preflight.PathResult;
 import io.etcdprobe.core.preflight.PreflightReport;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.preflight.PreflightSummary;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -25,7 +26,7 @@ final class PreflightCheck {
         PreflightSummary.mainProblem(report)
             .map(problem -> "; " + problem.check().reason())
             .orElse("");
-    String next = PreflightSummary.next(report);
+    String next = StepText.line(PreflightSummary.next(report));
     return new CheckResult(
         report.status(),
         brief,

@@ -7,6 +7,7 @@ import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.Quantity;
+import io.etcdprobe.export.text.StepText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +34,7 @@ record WatchCheck(WatchReport report) {
     }
     String brief = headline.title() + " - " + lead.text();
     String text =
-        Stream.of(brief + ".", lead.impact(), lead.advice(), others(lead))
+        Stream.of(brief + ".", lead.impact(), StepText.line(lead.advice()), others(lead))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(" "));
     return new CheckResult(report.status(), brief, text, performanceData());

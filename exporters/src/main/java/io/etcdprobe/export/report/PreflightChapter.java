@@ -66,7 +66,7 @@ public record PreflightChapter(PreflightReport result) implements Chapter {
 
   /** Returns the command that repeats the measurement. */
   public String command() {
-    CommandText line = new CommandText("preflight run");
+    CommandText line = new CommandText("preflight", "run");
     line.add("token-file", "FILE");
     line.timing(result.timing());
     if (!result.ports().isEmpty() && !result.ports().equals(DEFAULT_PORTS)) {

@@ -1,26 +1,29 @@
 package io.etcdprobe.export.text;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Builds an etcd-probe command line that can be pasted into a shell. */
 public final class CommandText {
 
-  private final StringBuilder line;
+  private final List<String> words = new ArrayList<>(List.of("etcd-probe"));
 
   /** Starts a command line with a subcommand, such as {@code disk}. */
-  public CommandText(String command) {
-    line = new StringBuilder("etcd-probe ").append(command);
+  public CommandText(String... command) {
+    words.addAll(List.of(command));
   }
 
-  /** Appends a flag or an argument, in quotes if the shell needs them. */
+  /** Appends a flag or an argument. */
   public void add(String word) {
-    line.append(' ').append(quoted(word));
+    words.add(word);
   }
 
   /** Appends {@code --option=value}. */
   public void add(String option, String value) {
-    line.append(" --").append(option).append('=').append(quoted(value));
+    words.add("--" + option + "=" + value);
   }
 
   /** Appends the timing options, unless they have etcd's default values. */
@@ -46,20 +49,13 @@ public final class CommandText {
         + timing.election().toMillis();
   }
 
-  private static String quoted(String word) {
-    return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
-  }
-
-  /** Returns the command in backticks, for use in advice text. */
-  public String inBackticks() {
-    // Escape each backtick in a path, because it would be read as the end of the command. This
-    // escape works only inside single quotes, and a path with a backtick is always in single
-    // quotes.
-    return "`" + toString().replace("`", "'$'\\x60''") + "`";
+  /** Returns a step that runs this command. */
+  public Step step(String text) {
+    return new Step(text, words);
   }
 
   @Override
   public String toString() {
-    return line.toString();
+    return StepText.command(words);
   }
 }

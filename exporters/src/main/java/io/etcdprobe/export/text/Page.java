@@ -1,6 +1,7 @@
 package io.etcdprobe.export.text;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -49,22 +50,21 @@ public record Page(Appendable out, Style style) {
     beside(style.status(status, word), word.length(), 2, reason);
   }
 
-  /**
-   * Writes a labeled part of a result's footer, such as {@code Impact} or {@code Next}. Commands in
-   * backticks get lines of their own, so that they can be pasted.
-   */
+  /** Writes a labeled part of a result's footer, such as {@code Impact}, unless it is empty. */
   public void footer(String label, String text) {
+    footer(label, text.isBlank() ? List.of() : List.of(Step.of(text)));
+  }
+
+  /** Writes labeled steps. Commands get lines of their own, so that they can be pasted. */
+  public void footer(String label, List<Step> steps) {
     String margin = style.heading(label) + " ".repeat(Math.max(1, FOOTER_COLUMNS - label.length()));
     int width = style.width() - FOOTER_COLUMNS;
-    String[] parts = text.split("`", -1);
-    for (int i = 0; i < parts.length; i++) {
-      boolean command = i % 2 == 1;
-      String part =
-          command || i == 0 ? parts[i].strip() : parts[i].replaceFirst("^[.,;]?\\s*", "").strip();
-      if (part.isEmpty()) {
-        continue;
+    for (Step step : StepText.paragraphs(steps)) {
+      List<String> lines = wrap(clean(step.text()), width);
+      if (!step.command().isEmpty()) {
+        lines.addAll(command(step.command(), width));
       }
-      for (String line : command ? command(part, width) : wrap(clean(part), width)) {
+      for (String line : lines) {
         raw(margin + line);
         margin = " ".repeat(FOOTER_COLUMNS);
       }
@@ -72,12 +72,12 @@ public record Page(Appendable out, Style style) {
   }
 
   /** Wraps a long command with backslashes. A word is never split, even if it does not fit. */
-  private List<String> command(String command, int width) {
+  private List<String> command(List<String> command, int width) {
     List<String> lines = new ArrayList<>();
     String line = " ";
-    for (String word : style.plain(printable(command)).split(" ", -1)) {
-      boolean quoted = line.chars().filter(character -> character == '\'').count() % 2 == 1;
-      if (!line.isBlank() && !quoted && TextWidth.of(line + " " + word + " \\") > width) {
+    for (String quoted : StepText.quoted(command)) {
+      String word = style.plain(quoted);
+      if (!line.isBlank() && TextWidth.of(line + " " + word + " \\") > width) {
         lines.add(line + " \\");
         line = "   ";
       }

@@ -3,6 +3,7 @@ package io.etcdprobe.export.html;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.export.text.StepText;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,7 @@ class RunbookTest {
   @ParameterizedTest
   @EnumSource(Cause.class)
   void adviceRefersToAProcedureInsteadOfRepeatingPartsOfIt(Cause cause) {
-    String advice = cause.advice("m1");
+    String advice = StepText.line(cause.advice("m1"));
 
     assertThat(advice).doesNotContain("member add", "snapshot restore");
     Pattern.compile("\"([^\"]+)\" in docs/runbook.md")

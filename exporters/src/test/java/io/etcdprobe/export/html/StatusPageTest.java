@@ -42,6 +42,12 @@ class StatusPageTest {
         SidecarReports.named("</style><script>alert(1)</script>", "\" onload=\"x", "&lt;b&gt;"));
   }
 
+  @Test
+  void rendersCommandsInAdviceAsCode() throws Exception {
+    assertThat(render(SidecarReports.with(SidecarReports.healthy(), WatchReports.troubled())))
+        .contains("<code class=\"command\">sudo pidstat -d 1 5</code>");
+  }
+
   @ParameterizedTest
   @MethodSource("reports")
   void rendersWellFormedHtmlWithoutInjectedMarkup(SidecarReport report) throws Exception {
@@ -140,18 +146,6 @@ class StatusPageTest {
         .findFirst()
         .orElseThrow()
         .getTextContent();
-  }
-
-  @Test
-  void rendersCommandsInAdviceAsCode() {
-    assertThat(Span.ofAdvice("Check why: `journalctl -u etcd`. Then drop `--force`."))
-        .extracting(span -> span.kind() + ":" + span.text())
-        .containsExactly(
-            "TEXT:Check why: ",
-            "COMMAND:journalctl -u etcd",
-            "TEXT: Then drop ",
-            "CODE:--force",
-            "TEXT:.");
   }
 
   @Test

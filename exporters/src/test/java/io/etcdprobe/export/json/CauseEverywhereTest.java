@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.FindingEvent;
@@ -153,7 +154,8 @@ class CauseEverywhereTest {
 
   private static SidecarReport reported(Cause cause, Severity severity) {
     Finding finding =
-        new Finding("cluster", cause, severity, WatchReports.NOW, "t", List.of(), "a");
+        new Finding(
+            "cluster", cause, severity, WatchReports.NOW, "t", List.of(), List.of(Step.of("a")));
     WatchReport watch =
         WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding));
     return SidecarReports.with(SidecarReports.healthy(), watch);

@@ -115,7 +115,7 @@ class FindingEventTest {
               WatchReports.NOW.minusSeconds(10),
               "slow",
               List.of(),
-              ""));
+              List.of()));
     }
     return WatchReports.report(
         WatchReports.NOW.plusSeconds(second),

@@ -3,6 +3,7 @@ package io.etcdprobe.export.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.testing.Generated;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ class FindingsPageTest {
         PAGE,
         cause.key() + ", made by FindingsPageTest",
         bullet("Shown as: " + cause.text())
-            + bullet("What to do: " + cause.advice("the member"))
+            + bullet("What to do: " + StepText.line(cause.advice("the member")))
             + bullet("[Runbook](../runbook.md#" + cause.key() + ")"));
   }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchema;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
@@ -65,7 +66,7 @@ class WatchJsonTest {
             WatchReports.NOW,
             name,
             List.of(new Evidence(name, figure, name)),
-            name);
+            List.of(new Step(name, List.of(name))));
     WatchReport report =
         WatchReports.report(name, List.of(WatchReports.member(name)), List.of(finding));
 

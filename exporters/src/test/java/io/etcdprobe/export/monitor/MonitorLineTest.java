@@ -2,6 +2,7 @@ package io.etcdprobe.export.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
@@ -11,6 +12,7 @@ import io.etcdprobe.export.Explanations;
 import io.etcdprobe.export.Preflights;
 import io.etcdprobe.export.Reports;
 import io.etcdprobe.export.WatchReports;
+import io.etcdprobe.export.text.StepText;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +84,14 @@ class MonitorLineTest {
   @Property(tries = 300)
   void keepsValidFormatForAnyMemberName(@ForAll String name) {
     Finding finding =
-        new Finding(name, Cause.CLOCK, Severity.WARNING, WatchReports.NOW, name, List.of(), name);
+        new Finding(
+            name,
+            Cause.CLOCK,
+            Severity.WARNING,
+            WatchReports.NOW,
+            name,
+            List.of(),
+            List.of(new Step(name, List.of(name))));
     WatchReport report =
         WatchReports.report(name, List.of(WatchReports.member(name)), List.of(finding));
 
@@ -97,7 +106,13 @@ class MonitorLineTest {
   void lineStartsWithTheStatusTheMemberAndTheCause(Cause cause) {
     Finding finding =
         new Finding(
-            "m1", cause, Severity.CRITICAL, WatchReports.NOW, "so it is", List.of(), "Do that.");
+            "m1",
+            cause,
+            Severity.CRITICAL,
+            WatchReports.NOW,
+            "so it is",
+            List.of(),
+            List.of(Step.of("Do that.")));
     CheckResult result =
         CheckResult.of(
             WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding)));
@@ -114,7 +129,10 @@ class MonitorLineTest {
     Finding stalls = WatchReports.stalls();
     assertThat(line)
         .startsWith("CRITICAL: m2: disk stalls - " + stalls.text())
-        .contains(stalls.advice(), " Also m3: member down (critical), m2: ", " (warning) | ");
+        .contains(
+            StepText.line(stalls.advice()),
+            " Also m3: member down (critical), m2: ",
+            " (warning) | ");
     assertThat(brief(CheckResult.of(WatchReports.troubled())))
         .startsWith("CRITICAL: m2: disk stalls - " + stalls.text().substring(0, 20));
     assertThat(performanceData(line))

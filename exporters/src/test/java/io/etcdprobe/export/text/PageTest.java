@@ -2,13 +2,15 @@ package io.etcdprobe.export.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.text.Step;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PageTest {
 
   @Test
   void putsCommandsOnTheirOwnLines() {
-    assertThat(footer("Read the log: `journalctl -u etcd`. Then restart."))
+    assertThat(footer(Step.run("Read the log", "journalctl -u etcd"), Step.of("Then restart.")))
         .isEqualTo("Next    Read the log:\n          journalctl -u etcd\n        Then restart.\n");
   }
 
@@ -17,16 +19,21 @@ class PageTest {
     String command =
         "etcdctl --endpoints https://member-1.example.internal:2379 put 'a key with spaces' value";
 
-    String text = footer("`" + command + "`");
+    String text = footer(Step.run("Run", command));
 
-    assertThat(text.lines()).hasSizeGreaterThan(1);
+    assertThat(text.lines()).hasSizeGreaterThan(2);
     assertThat(text.replaceAll(" \\\\\n +", " ")).contains(command);
     assertThat(text).contains("'a key with spaces'");
   }
 
-  private static String footer(String text) {
+  @Test
+  void doesNotTurnTextIntoACommand() {
+    assertThat(footer(Step.of("Stop a: `reboot`."))).isEqualTo("Next    Stop a: `reboot`.\n");
+  }
+
+  private static String footer(Step... steps) {
     StringBuilder out = new StringBuilder();
-    new Page(out, new Style(false, true, 40)).footer("Next", text);
+    new Page(out, new Style(false, true, 40)).footer("Next", List.of(steps));
     return out.toString();
   }
 }

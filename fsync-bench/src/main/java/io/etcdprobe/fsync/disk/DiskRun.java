@@ -243,10 +243,10 @@ public final class DiskRun implements AutoCloseable {
         throw DiskFault.cannotMeasure(
             removal, options.directory(), running.loop.proposals(), atEnd);
       }
-      String shortage = space.shortage();
+      TargetWarning shortage = space.shortage();
       if (shortage != null) {
         removeFiles();
-        report.add(new TargetWarning(TargetWarning.SPACE_TAKEN, shortage, true));
+        report.add(shortage);
       }
       return report(running, ended, workload, report, atEnd);
     }

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskEvidence;
 import io.etcdprobe.core.disk.DiskJudge;
@@ -121,7 +122,7 @@ final class ReportBuilder {
             stalls,
             history(),
             ended.measuredNanos(),
-            warnings.stream().filter(TargetWarning::judged).map(TargetWarning::problem).toList(),
+            warnings.stream().filter(TargetWarning::judged).map(TargetWarning::text).toList(),
             failure == null ? null : DiskFault.result(failure),
             ended.check.certain() ? ended.check.measured.certain() : Map.of(),
             Map.of(
@@ -198,16 +199,16 @@ final class ReportBuilder {
               TargetWarning.CPU_LIMIT,
               "a CPU limit paused etcd-probe up to "
                   + Math.round(100 * throttled)
-                  + "% of the time. Raise the CPU limit of its container or cgroup (cpu.max).",
-              false));
+                  + "% of the time",
+              false,
+              Step.of("Raise the CPU limit of its container or cgroup (cpu.max).")));
     } else if (runDelayNanos > CPU_SHARE * busy) {
       warnings.add(
           new TargetWarning(
               TargetWarning.CPU_CONTENTION,
-              "the writing thread waited "
-                  + LatencyText.of(runDelayNanos)
-                  + " in total for a CPU. Find what keeps the CPUs busy: `top`",
-              false));
+              "the writing thread waited " + LatencyText.of(runDelayNanos) + " in total for a CPU",
+              false,
+              Step.run("Find what keeps the CPUs busy", "top")));
     }
   }
 
@@ -226,8 +227,9 @@ final class ReportBuilder {
                   + device.othersWrittenBytes() / 1_000_000
                   + " MB to "
                   + device.name()
-                  + " during the run. Run as root on the host to see which.",
-              false));
+                  + " during the run",
+              false,
+              Step.of("Run as root on the host to see which.")));
     }
   }
 

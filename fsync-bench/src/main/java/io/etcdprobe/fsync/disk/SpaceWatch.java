@@ -1,5 +1,7 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.fsync.posix.Errno;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.Volume;
@@ -20,7 +22,7 @@ final class SpaceWatch implements AutoCloseable {
   private final Workspace workspace;
   private final Runnable stop;
   private final Thread thread;
-  private volatile @Nullable String shortage;
+  private volatile @Nullable TargetWarning shortage;
   private volatile @Nullable PosixException removal;
 
   /**
@@ -43,11 +45,13 @@ final class SpaceWatch implements AutoCloseable {
         long kept = ReservedSpace.bytes(volume.sizeBytes());
         if (volume.isKnown() && volume.freeBytes() < kept) {
           shortage =
-              "the run ended early because other processes filled the volume ("
-                  + (volume.freeBytes() >> 20)
-                  + " MiB free). Free some space: etcd-probe leaves "
-                  + (kept >> 20)
-                  + " MiB for etcd.";
+              new TargetWarning(
+                  TargetWarning.SPACE_TAKEN,
+                  "the run ended early because other processes filled the volume ("
+                      + (volume.freeBytes() >> 20)
+                      + " MiB free)",
+                  true,
+                  Step.of("Free some space: etcd-probe leaves " + (kept >> 20) + " MiB for etcd."));
           stop.run();
         }
       }
@@ -71,7 +75,7 @@ final class SpaceWatch implements AutoCloseable {
   }
 
   /** Returns a message for the user if the run was stopped for lack of space, or null otherwise. */
-  @Nullable String shortage() {
+  @Nullable TargetWarning shortage() {
     return shortage;
   }
 

@@ -8,6 +8,7 @@ import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
@@ -90,7 +91,7 @@ final class SidecarPage implements AutoCloseable {
             "fdatasync took 1.2s",
             "",
             List.of(),
-            "move the leader",
+            List.of(Step.of("move the leader")),
             null,
             List.of(
                 new Contributor(

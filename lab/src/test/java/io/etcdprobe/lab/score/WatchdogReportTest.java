@@ -19,7 +19,7 @@ class WatchdogReportTest {
              "cluster":{"id":"1","term":2,"leader":"m1","size":3,"quorum":2},
              "members":[{"name":"m1","term":7}],
              "findings":[{"member":"m1","cause":"disk-slow","severity":"warning",
-                          "since":"2026-01-01T00:00:00Z","evidence":{"x":[1]},"advice":"a"}],
+                          "since":"2026-01-01T00:00:00Z","evidence":{"x":[1]},"advice":[]}],
              "later":{}}
             """);
 

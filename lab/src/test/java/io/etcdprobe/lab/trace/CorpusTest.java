@@ -7,6 +7,7 @@ import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.lab.scenario.Scenario;
 import io.etcdprobe.lab.scenario.ScenarioFile;
 import io.etcdprobe.watch.trace.Replay;
@@ -74,11 +75,11 @@ class CorpusTest {
               .hasSizeLessThanOrEqualTo(LONGEST_TEXT)
               .matches("[^A-Z`][^`]*[^.`]|CPU .*")
               .doesNotContain(";");
-          assertThat(found.advice())
+          assertThat(StepText.line(found.advice()))
               .as("sentences, with each command in backticks after a colon")
               .matches("[A-Z][^`]*(: `[^`]+`[^`]*)*")
               .matches(".*[.`]");
-          assertThat(found.text() + " " + found.impact() + " " + found.advice())
+          assertThat(found.text() + " " + found.impact() + " " + StepText.line(found.advice()))
               .doesNotContainPattern(JARGON);
         });
   }

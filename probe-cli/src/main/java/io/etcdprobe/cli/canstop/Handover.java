@@ -6,6 +6,8 @@ import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopJudge;
 import io.etcdprobe.core.canstop.StopReason;
+import io.etcdprobe.core.canstop.StopVerdict;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.member.ReadError;
@@ -86,14 +88,14 @@ final class Handover {
       return answer;
     }
     if (movedTo != null) {
-      return answer.with(StopReason.unknown("it is the leader again", null));
+      return answer.with(StopReason.unknown("it is the leader again"));
     }
     return answer.successor() != null
         ? answer
         : answer.with(
             StopReason.no(
                 "it is the leader, and no other voter is able to take over",
-                "To go ahead while it leads, remove --move-leader."));
+                Step.of("To go ahead while it leads, remove --move-leader.")));
   }
 
   /**
@@ -112,7 +114,7 @@ final class Handover {
                 Objects.requireNonNull(leader(yes, report))));
     String endpoint = endpoint(report, yes.id());
     if (endpoint == null) {
-      return fail(yes, successor, "its client URL is not reachable from here", null);
+      return fail(yes, successor, "its client URL is not reachable from here", List.of());
     }
     ReadError error = request.send(URI.create(endpoint), Objects.requireNonNull(successor.id()));
     if (error != null) {
@@ -120,7 +122,9 @@ final class Handover {
           yes,
           successor,
           error.textWithout(endpoint),
-          error.refusal() ? "Log in as a user with the root role, or remove --move-leader." : null);
+          error.refusal()
+              ? List.of(Step.of("Log in as a user with the root role, or remove --move-leader."))
+              : List.of());
     }
     movedTo = successor.name();
     return yes;
@@ -174,15 +178,17 @@ final class Handover {
         ? answer
         : answer.with(
             new StopReason(
-                answer.verdict(), "the leadership was moved to " + movedTo + back, null));
+                answer.verdict(), "the leadership was moved to " + movedTo + back, List.of()));
   }
 
   private StopAnswer fail(
-      StopAnswer yes, MemberAvailability successor, String why, @Nullable String advice) {
+      StopAnswer yes, MemberAvailability successor, String why, List<Step> advice) {
     failed = true;
     return yes.with(
-        StopReason.unknown(
-            "moving the leadership to " + successor.name() + " failed: " + why, advice));
+        new StopReason(
+            StopVerdict.UNKNOWN,
+            "moving the leadership to " + successor.name() + " failed: " + why,
+            advice));
   }
 
   /** Returns the member to be stopped if it is the leader, and null otherwise. */

@@ -6,6 +6,7 @@ import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopReason;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.fsync.ProbeException;
@@ -175,12 +176,12 @@ final class Holds implements AutoCloseable {
    */
   private static StopReason unwritten(HoldException failed, StopAnswer yes) {
     if (!failed.alarm) {
-      return StopReason.unknown(String.valueOf(failed.getMessage()), null);
+      return StopReason.unknown(String.valueOf(failed.getMessage()));
     }
     String text = "no hold can be taken while the alarm blocks writes";
     return yes.purpose() == StopPurpose.Kind.DEFRAG || yes.purpose() == StopPurpose.Kind.REMOVE
-        ? StopReason.note(text, "Work on one member at a time.")
-        : StopReason.unknown(text, "Remove --hold, and restart one member at a time.");
+        ? StopReason.note(text, Step.of("Work on one member at a time."))
+        : StopReason.unknown(text, Step.of("Remove --hold, and restart one member at a time."));
   }
 
   private boolean owns(StopHold hold, StopAnswer answer) {

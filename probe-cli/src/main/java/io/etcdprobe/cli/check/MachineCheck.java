@@ -9,6 +9,7 @@ import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskReport;
@@ -94,10 +95,11 @@ final class MachineCheck {
         etcd.summary(),
         items,
         "The cluster is missing one member. If that leaves no quorum, all writes fail.",
-        "Find out why etcd exited: `"
-            + etcd.logCommand()
-            + "` To check the other members, run this on one of their nodes: `sudo etcd-probe"
-            + " check`",
+        List.of(
+            Step.run("Find out why etcd exited", etcd.logCommand()),
+            Step.run(
+                "To check the other members, run this on one of their nodes",
+                "sudo etcd-probe check")),
         null,
         null);
   }

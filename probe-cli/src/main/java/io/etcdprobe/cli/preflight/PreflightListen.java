@@ -13,6 +13,7 @@ import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.fsync.host.facts.TargetInspector;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.preflight.PreflightListener;
@@ -138,7 +139,7 @@ final class PreflightListen extends ProbeCommand {
         return;
       }
       for (TargetWarning warning : inspector.warnings(target)) {
-        log("disk of " + future + ": " + warning.text());
+        log("disk of " + future + ": " + StepText.line(warning.text(), warning.advice()));
       }
     } catch (IOException unknown) {
       log("disk of " + future + ": cannot be checked: " + unknown.getMessage());

@@ -4,6 +4,7 @@ import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.ProbeState;
+import io.etcdprobe.export.text.StepText;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ final class ProbeLog {
       if (!warnings.contains(warning)) {
         log.write(
             "volume " + warning.code(),
-            "volume of " + (directory == null ? "etcd" : directory) + ": " + warning.text());
+            "volume of " + (directory == null ? "etcd" : directory) + ": " + StepText.line(warning.text(), warning.advice()));
       }
     }
     warnings = now;

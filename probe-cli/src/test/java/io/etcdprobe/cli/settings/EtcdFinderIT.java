@@ -236,7 +236,7 @@ class EtcdFinderIT {
         .isEqualTo("Found etcd (kubeadm), not running, data in " + at("/mnt/etcd"));
     assertThat(find().logCommand()).as("without a pod").isEqualTo("journalctl -u kubelet -n 50");
     write("/var/log/pods/kube-system_etcd-n1_5f3a/etcd/0.log", "");
-    assertThat(find().logCommand()).startsWith("tail -n 50 /var/log/pods/kube-system_etcd-");
+    assertThat(find().logCommand()).startsWith("sh -c 'tail -n 50 /var/log/pods/kube-system_etcd-");
   }
 
   @Test

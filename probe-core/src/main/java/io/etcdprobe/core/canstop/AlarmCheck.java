@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.watch.member.Alarm;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,11 +21,11 @@ final class AlarmCheck {
           switch (alarm.type()) {
             case Alarm.NOSPACE -> noSpace(cluster, member, purpose);
             case Alarm.CORRUPT -> corrupt(cluster, member);
-            default -> StopReason.no("the " + alarm.type() + " alarm is raised", null);
+            default -> StopReason.no("the " + alarm.type() + " alarm is raised");
           });
     }
     if (!cluster.alarmsSeen()) {
-      reasons.add(StopReason.unknown("the alarms could not be read from any member", null));
+      reasons.add(StopReason.unknown("the alarms could not be read from any member"));
     }
     return reasons.stream().distinct().toList();
   }
@@ -34,19 +35,21 @@ final class AlarmCheck {
     String text = "the NOSPACE alarm blocks writes";
     if (!purpose.stops()) {
       return StopReason.note(
-          text, "After the last defragmentation, disarm it" + cluster.etcdctl("alarm disarm"));
+          text, cluster.etcdctl("After the last defragmentation, disarm it", "alarm disarm"));
     }
     boolean raisedIt =
         cluster.alarms().contains(new Alarm(String.valueOf(member.id()), Alarm.NOSPACE));
     return !purpose.removes() && (raisedIt || member.quotaTooSmall())
         ? StopReason.note(
             text,
-            "Restart the member with a larger --quota-backend-bytes, then disarm the alarm"
-                + cluster.etcdctl("alarm disarm"))
+            cluster.etcdctl(
+                "Restart the member with a larger --quota-backend-bytes, then disarm the alarm",
+                "alarm disarm"))
         : StopReason.no(
             text,
-            "Compact, defragment and disarm the alarm first. To get the commands: `sudo etcd-probe"
-                + " check`");
+            Step.run(
+                "Compact, defragment and disarm the alarm first. To get the commands",
+                "sudo etcd-probe check"));
   }
 
   /**
@@ -58,9 +61,9 @@ final class AlarmCheck {
     String text = "the CORRUPT alarm blocks writes";
     return DataCheck.isOutlier(cluster, member)
         ? StopReason.note(
-            text, "After you remove the member, disarm the alarm" + cluster.etcdctl("alarm disarm"))
+            text, cluster.etcdctl("After you remove the member, disarm the alarm", "alarm disarm"))
         : StopReason.no(
             text + ", and this member is not proven to be the corrupt one",
-            "Compare the members" + cluster.etcdctl("endpoint hashkv --cluster"));
+            cluster.etcdctl("Compare the members", "endpoint hashkv --cluster"));
   }
 }

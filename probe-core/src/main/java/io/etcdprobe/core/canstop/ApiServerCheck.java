@@ -1,6 +1,7 @@
 package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.canstop.ClusterAvailability.KubernetesState;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.watch.member.ApiServer;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,8 +63,7 @@ final class ApiServerCheck {
           StopReason.unknown(
               error == null
                   ? "the keys of Kubernetes API servers have not been read yet"
-                  : "the keys of Kubernetes API servers could not be read: " + error,
-              null));
+                  : "the keys of Kubernetes API servers could not be read: " + error));
     }
     List<ApiServer> servers = kubernetes.apiServers();
     if (servers.stream().allMatch(server -> server.memberId() == null)) {
@@ -96,7 +96,7 @@ final class ApiServerCheck {
       return Optional.of(
           StopReason.no(
               "its node runs the only live Kubernetes API server",
-              "Start another API server first, or plan downtime."));
+              Step.of("Start another API server first, or plan downtime.")));
     }
     if (others.stream().allMatch(server -> before(server.renewed(), notBefore))) {
       String names = others.stream().map(ApiServer::displayName).collect(Collectors.joining(", "));
@@ -104,8 +104,7 @@ final class ApiServerCheck {
           StopReason.unknown(
               ("its node runs a Kubernetes API server, and no other one (%s) has renewed its lease"
                       + " since this check started")
-                  .formatted(names),
-              null));
+                  .formatted(names)));
     }
     return Optional.empty();
   }
@@ -122,7 +121,7 @@ final class ApiServerCheck {
     Instant started = kubernetes.started().get(String.valueOf(other.id()));
     boolean restarted = started != null && now.isBefore(started.plus(LONGEST_BACKOFF));
     ApiServer server = on(other, kubernetes.apiServers());
-    String advice = "Run this command again with --wait 3m.";
+    Step advice = Step.of("Run this command again with --wait 3m.");
     if (server == null) {
       // The node may still have an API server. Its key in etcd may have expired before etcd-probe
       // started to watch the keys.

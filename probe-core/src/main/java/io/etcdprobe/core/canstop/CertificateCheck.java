@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.watch.member.PeerCertificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,10 +45,11 @@ final class CertificateCheck {
     if (certificate == null) {
       return Optional.of(
           member.certificateError() == null
-              ? StopReason.unknown(subject + " has not been read yet", null)
+              ? StopReason.unknown(subject + " has not been read yet")
               : StopReason.unknown(
                   subject + " could not be read: " + member.certificateError(),
-                  "Run this command on a member's node, or ask its sidecar with --sidecar."));
+                  Step.of(
+                      "Run this command on a member's node, or ask its sidecar with --sidecar.")));
     }
     if (!certificate.verified()) {
       return Optional.empty();
@@ -57,13 +59,13 @@ final class CertificateCheck {
       return Optional.of(
           StopReason.no(
               subject + expires + certificate.notAfter(),
-              "Renew the certificate first, or the member cannot rejoin."));
+              Step.of("Renew the certificate first, or the member cannot rejoin.")));
     }
     return certificate.notBefore().isAfter(now)
         ? Optional.of(
             StopReason.no(
                 subject + " is not valid before " + certificate.notBefore(),
-                "Check the clock on each node: `timedatectl`"))
+                Step.run("Check the clock on each node", "timedatectl")))
         : Optional.empty();
   }
 }

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.member.ApiServer;
 import java.time.Instant;
@@ -129,17 +130,13 @@ public record ClusterAvailability(
     return url.toLowerCase(Locale.ROOT).replaceFirst("^[a-z]+://", "").replaceFirst("/$", "");
   }
 
-  /**
-   * Returns an etcdctl command to include in the advice to the user ({@link
-   * MemberAvailability#etcdctl}). The command connects to a serving member, or to the first member
-   * if none is serving.
-   */
-  String etcdctl(String arguments) {
+  /** Returns a step that runs etcdctl against a member that serves requests. */
+  Step etcdctl(String text, String arguments) {
     return members.stream()
         .filter(MemberAvailability::serves)
         .findFirst()
         .orElse(members.getFirst())
-        .etcdctl(arguments);
+        .etcdctl(text, arguments);
   }
 
   /** Returns whether keepalive messages prove that all followers can reach each other. */

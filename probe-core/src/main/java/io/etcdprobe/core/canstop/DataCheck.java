@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.text.Step;
 import java.util.List;
 
 /**
@@ -17,8 +18,9 @@ final class DataCheck {
           StopReason.note(
               "its data differs from that of "
                   + MemberAvailability.names(differing(cluster, member)),
-              "Save its data first, in case it is the right copy"
-                  + member.etcdctl("snapshot save diverged.db")));
+              member.etcdctl(
+                  "Save its data first, in case it is the right copy",
+                  "snapshot save diverged.db")));
     }
     List<MemberAvailability> outliers =
         cluster.members().stream().filter(each -> isOutlier(cluster, each)).toList();
@@ -27,23 +29,23 @@ final class DataCheck {
       return List.of(
           StopReason.no(
               "the data of " + names + " differs from that of the majority",
-              "Replace " + names + " first."));
+              Step.of("Replace " + names + " first.")));
     }
     if (cluster.members().stream().anyMatch(each -> !each.differsFrom().isEmpty())) {
       return List.of(
           StopReason.no(
               "the members hold different data, and no majority agrees",
-              "Compare the members" + cluster.etcdctl("endpoint hashkv --cluster")));
+              cluster.etcdctl("Compare the members", "endpoint hashkv --cluster")));
     }
     if (cluster.comparing()) {
-      return List.of(StopReason.unknown("the members' data is still being compared", null));
+      return List.of(StopReason.unknown("the members' data is still being compared"));
     }
     return cluster.notCompared() == null
         ? List.of()
         : List.of(
             StopReason.note(
-                "the members' keys and values were not compared, because " + cluster.notCompared(),
-                null));
+                "the members' keys and values were not compared, because "
+                    + cluster.notCompared()));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.canstop.MemberAvailability.Links;
+import io.etcdprobe.core.common.text.Step;
 import java.time.Instant;
 import java.util.List;
 
@@ -14,7 +15,7 @@ final class ElectionCheck {
   static final StopReason UNVERIFIED =
       StopReason.unknown(
           "it is the leader, and the links between the other members could not be verified",
-          "Move the leadership to another member first, for example with --move-leader.");
+          Step.of("Move the leadership to another member first, for example with --move-leader."));
 
   private final ClusterAvailability cluster;
   private final List<MemberAvailability> remaining;
@@ -47,8 +48,8 @@ final class ElectionCheck {
             ? UNVERIFIED
             : StopReason.no(
                 names + " cannot reach each other, so they could not elect a new leader",
-                "Check the firewalls and routes between their peer URLs"
-                    + cluster.etcdctl("member list")));
+                cluster.etcdctl(
+                    "Check the firewalls and routes between their peer URLs", "member list")));
   }
 
   /**

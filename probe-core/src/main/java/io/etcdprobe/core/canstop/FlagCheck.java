@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.watch.member.VersionedOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,15 +29,16 @@ final class FlagCheck {
       return List.of(
           StopReason.no(
               etcd + " refuses to start with --" + String.join(", --", refused),
-              "Remove or replace each flag, and restart the member on its current version."
-                  + " If your installer rewrites the flags and there is no other reason above,"
-                  + " use --purpose restart instead."));
+              Step.of(
+                  "Remove or replace each flag, and restart the member on its current version. If"
+                      + " your installer rewrites the flags and there is no other reason above, use"
+                      + " --purpose restart instead.")));
     }
     List<StopReason> reasons = new ArrayList<>();
     List<String> ignored = lacking(options.configured(), target);
     if (!ignored.isEmpty()) {
       String text = "its configuration sets " + String.join(", ", ignored) + ", which " + etcd;
-      String advice = "See etcd's upgrade notes for replacements.";
+      Step advice = Step.of("See etcd's upgrade notes for replacements.");
       // Without the command line, these options may be flags.
       reasons.add(
           options.flags() == null
@@ -44,14 +46,14 @@ final class FlagCheck {
               : StopReason.note(text + " ignores", advice));
     }
     if (!VersionedOptions.covers(target.major(), target.minor())) {
-      reasons.add(StopReason.note("the flags of " + etcd + " are unknown to etcd-probe", null));
+      reasons.add(StopReason.note("the flags of " + etcd + " are unknown to etcd-probe"));
     } else if (options.flags() == null || options.configured() == null) {
       reasons.add(
           StopReason.note(
               options.flags() == null
                   ? "its flags were not checked"
                   : "its ETCD_* variables and configuration file were not checked",
-              "Compare them with etcd's upgrade notes."));
+              Step.of("Compare them with etcd's upgrade notes.")));
     }
     return reasons;
   }

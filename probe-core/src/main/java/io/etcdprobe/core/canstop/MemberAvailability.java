@@ -1,7 +1,7 @@
 package io.etcdprobe.core.canstop;
 
-import io.etcdprobe.core.common.text.ShellWord;
-import io.etcdprobe.core.finding.EtcdctlTls;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.finding.Etcdctl;
 import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.V2Store;
 import io.etcdprobe.core.watch.member.VersionedOptions;
@@ -130,15 +130,11 @@ public record MemberAvailability(
     return service.state() == ServingState.SERVING;
   }
 
-  /** Returns a colon and an etcdctl command for this member, to append to a sentence of advice. */
-  String etcdctl(String arguments) {
+  /** Returns a step that runs etcdctl against this member. */
+  Step etcdctl(String text, String arguments) {
     return urls.isEmpty()
-        ? ": `etcdctl " + arguments + "`"
-        : "%s: `etcdctl --endpoints %s %s`"
-            .formatted(
-                urls.getFirst().startsWith("https") ? EtcdctlTls.REMINDER : "",
-                ShellWord.of(urls.getFirst()),
-                arguments);
+        ? Step.run(text, "etcdctl " + arguments)
+        : Etcdctl.step(text, urls.getFirst(), arguments);
   }
 
   /** Returns whether the member is a voter and is serving. */

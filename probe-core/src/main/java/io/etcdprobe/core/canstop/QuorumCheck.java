@@ -2,6 +2,7 @@ package io.etcdprobe.core.canstop;
 
 import static io.etcdprobe.core.canstop.MemberAvailability.names;
 
+import io.etcdprobe.core.common.text.Step;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,7 @@ final class QuorumCheck {
    */
   List<StopReason> check() {
     if (cluster.listError() != null) {
-      return List.of(StopReason.unknown(cluster.listError(), null));
+      return List.of(StopReason.unknown(cluster.listError()));
     }
     List<StopReason> broken = lacking(voters, needed, "the cluster has no proven quorum: ");
     if (!broken.isEmpty()) {
@@ -75,8 +76,8 @@ final class QuorumCheck {
       String text = "the cluster has no working leader";
       return List.of(
           voters.stream().anyMatch(QuorumCheck::unchecked)
-              ? StopReason.unknown(text, null)
-              : StopReason.no(text, null));
+              ? StopReason.unknown(text)
+              : StopReason.no(text));
     }
     return member.learner() ? List.of() : purpose.stops() ? stopped() : defragmented();
   }
@@ -87,7 +88,7 @@ final class QuorumCheck {
           StopReason.no(
               "it is the only voting member, so "
                   + (purpose.removes() ? "the data would be lost" : "etcd would be unavailable"),
-              "Add members first, or plan downtime."));
+              Step.of("Add members first, or plan downtime.")));
     }
     List<StopReason> lacking = lacking(others, neededThen, "");
     if (!lacking.isEmpty()) {
@@ -96,8 +97,7 @@ final class QuorumCheck {
     List<MemberAvailability> able = where(others, MemberAvailability::keepsUp);
     if (able.size() < neededThen) {
       List<MemberAvailability> slow = where(others, voter -> voter.votes() && !voter.keepsUp());
-      return List.of(
-          StopReason.no("the remaining members are too slow: " + impairments(slow), null));
+      return List.of(StopReason.no("the remaining members are too slow: " + impairments(slow)));
     }
     List<StopReason> reasons = new ArrayList<>(stale(able, neededThen));
     if (member.leader()) {
@@ -105,13 +105,13 @@ final class QuorumCheck {
     }
     List<MemberAvailability> impaired = where(able, voter -> voter.impairment() != null);
     if (able.size() - impaired.size() < neededThen) {
-      reasons.add(StopReason.note("writes will depend on " + impairments(impaired), null));
+      reasons.add(StopReason.note("writes will depend on " + impairments(impaired)));
     }
     if (purpose.removes() && member.votes() && serving(others) == neededThen) {
       reasons.add(
           StopReason.note(
               "the remaining cluster of " + others.size() + " tolerates no failure",
-              "Add the replacement soon, as a learner, and promote it."));
+              Step.of("Add the replacement soon, as a learner, and promote it.")));
     }
     return reasons;
   }
@@ -120,7 +120,7 @@ final class QuorumCheck {
     List<MemberAvailability> busy =
         where(others, voter -> voter.service().state() == ServingState.DEFRAGMENTING);
     if (!busy.isEmpty()) {
-      return List.of(StopReason.no(states(busy), null));
+      return List.of(StopReason.no(states(busy)));
     }
     List<StopReason> reasons =
         new ArrayList<>(stale(where(voters, MemberAvailability::votes), needed));
@@ -131,7 +131,7 @@ final class QuorumCheck {
                       ? "no other member"
                       : "only " + names(where(others, MemberAvailability::votes)))
                   + " serves requests meanwhile",
-              "Defragment at a quiet time."));
+              Step.of("Defragment at a quiet time.")));
     }
     return reasons;
   }
@@ -149,7 +149,7 @@ final class QuorumCheck {
                     .isBefore(notBefore));
     return candidates.size() - stale.size() >= quorum
         ? List.of()
-        : List.of(StopReason.unknown("there are no current readings of " + names(stale), null));
+        : List.of(StopReason.unknown("there are no current readings of " + names(stale)));
   }
 
   /** Returns a reason if too few of the given voters are serving to form a quorum. */
@@ -169,8 +169,8 @@ final class QuorumCheck {
             + (why.isEmpty() ? "" : ", because " + why);
     return List.of(
         serving + where(candidates, QuorumCheck::unchecked).size() >= quorum
-            ? StopReason.unknown(text, null)
-            : StopReason.no(text, null));
+            ? StopReason.unknown(text)
+            : StopReason.no(text));
   }
 
   /** Explains why the cluster keeps its quorum if the member is stopped. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.text.Step;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,7 +51,7 @@ public record StopAnswer(
         purpose.kind(),
         purpose.versionText(),
         StopVerdict.UNKNOWN,
-        List.of(new StopReason(StopVerdict.UNKNOWN, why, null)),
+        List.of(new StopReason(StopVerdict.UNKNOWN, why, List.of())),
         null,
         null);
   }
@@ -91,9 +92,12 @@ public record StopAnswer(
    * ({@link StopHold}) to stop a different member.
    */
   public StopAnswer refused(StopHold other) {
-    return with(StopReason.no(
+    return with(new StopReason(
+            StopVerdict.NO,
             other.text(),
-            other.member().isEmpty() ? "Delete the key: `etcdctl del etcd-probe/hold`" : null))
+            other.member().isEmpty()
+                ? List.of(Step.run("Delete the key", "etcdctl del etcd-probe/hold"))
+                : List.of()))
         .held(other);
   }
 

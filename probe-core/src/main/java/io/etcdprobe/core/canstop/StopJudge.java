@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.text.Step;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -59,11 +60,11 @@ public final class StopJudge {
       return answer.held(hold);
     }
     if (reading == null || reading.time().isBefore(requestTime)) {
-      return answer.with(StopReason.unknown("the hold has not been read yet", null));
+      return answer.with(StopReason.unknown("the hold has not been read yet"));
     }
     return reading.error() == null
         ? answer.held(hold)
-        : answer.with(StopReason.unknown(reading.error(), null));
+        : answer.with(StopReason.unknown(reading.error()));
   }
 
   private static StopAnswer judge(
@@ -88,9 +89,10 @@ public final class StopJudge {
       reasons.add(
           StopReason.note(
               "it is the leader",
-              "To move the leadership to "
-                  + successor.name()
-                  + " before the stop, add --move-leader."));
+              Step.of(
+                  "To move the leadership to "
+                      + successor.name()
+                      + " before the stop, add --move-leader.")));
     }
     StopVerdict verdict =
         reasons.stream()
@@ -98,7 +100,7 @@ public final class StopJudge {
             .max(Comparator.naturalOrder())
             .orElse(StopVerdict.YES);
     if (verdict == StopVerdict.YES) {
-      reasons.addFirst(StopReason.note(quorum.margin(), null));
+      reasons.addFirst(StopReason.note(quorum.margin()));
     }
     return new StopAnswer(
         time,

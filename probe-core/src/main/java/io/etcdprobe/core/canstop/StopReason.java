@@ -1,28 +1,33 @@
 package io.etcdprobe.core.canstop;
 
-import org.jspecify.annotations.Nullable;
+import io.etcdprobe.core.common.text.Step;
+import java.util.List;
 
 /**
  * One reason for the decision whether a member may be stopped.
  *
  * @param verdict the verdict that this reason alone leads to
  * @param text one sentence, in lowercase and without a final period
- * @param advice the action to take first; null if the only option is to wait
+ * @param advice the steps to take first; empty if the only option is to wait
  */
-public record StopReason(StopVerdict verdict, String text, @Nullable String advice) {
+public record StopReason(StopVerdict verdict, String text, List<Step> advice) {
+
+  public StopReason {
+    advice = List.copyOf(advice);
+  }
 
   /** Returns a reason that does not prevent the stop. */
-  public static StopReason note(String text, @Nullable String advice) {
-    return new StopReason(StopVerdict.YES, text, advice);
+  public static StopReason note(String text, Step... advice) {
+    return new StopReason(StopVerdict.YES, text, List.of(advice));
   }
 
   /** Returns a reason why the stop cannot be proven safe. */
-  public static StopReason unknown(String text, @Nullable String advice) {
-    return new StopReason(StopVerdict.UNKNOWN, text, advice);
+  public static StopReason unknown(String text, Step... advice) {
+    return new StopReason(StopVerdict.UNKNOWN, text, List.of(advice));
   }
 
   /** Returns a reason against the stop. */
-  public static StopReason no(String text, @Nullable String advice) {
-    return new StopReason(StopVerdict.NO, text, advice);
+  public static StopReason no(String text, Step... advice) {
+    return new StopReason(StopVerdict.NO, text, List.of(advice));
   }
 }

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.watch.member.V2Store;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -55,9 +56,9 @@ final class VersionCheck {
       return List.of(
           StopReason.no(
               "its data still has the format of " + storage.series(),
-              "Wait until its storage version is "
-                  + target.series()
-                  + member.etcdctl("endpoint status -w table")));
+              member.etcdctl(
+                  "Wait until its storage version is " + target.series(),
+                  "endpoint status -w table")));
     }
     List<StopReason> reasons =
         new ArrayList<>(series.equals(agreed) ? List.of() : upgrade(cluster, member, target));
@@ -69,14 +70,16 @@ final class VersionCheck {
               "the cluster version is "
                   + agreed.series()
                   + ", and an upgrade cannot skip a minor version",
-              "Wait until the cluster version rises. If a downgrade is enabled, cancel it first."));
+              Step.of(
+                  "Wait until the cluster version rises. If a downgrade is enabled, cancel it"
+                      + " first.")));
     }
     reasons.add(
         StopReason.note(
             "it was not checked that your build of "
                 + target
                 + " starts with this data and these option values, or works with your clients",
-            "Save a snapshot first" + cluster.etcdctl("snapshot save before-upgrade.db")));
+            cluster.etcdctl("Save a snapshot first", "snapshot save before-upgrade.db")));
     return reasons;
   }
 
@@ -87,7 +90,7 @@ final class VersionCheck {
     for (MemberAvailability each : cluster.members()) {
       EtcdVersion version = parse(each.version());
       if (version == null) {
-        reasons.add(StopReason.unknown("the version of " + each.name() + " is unknown", null));
+        reasons.add(StopReason.unknown("the version of " + each.name() + " is unknown"));
       } else {
         versions.computeIfAbsent(version, first -> new ArrayList<>()).add(each);
       }
@@ -99,7 +102,7 @@ final class VersionCheck {
           StopReason.unknown(
               (target.compareTo(own) < 0 ? "a rollback" : "an upgrade")
                   + " depends on the cluster version, which only /metrics shows",
-              "Pass --metrics-endpoints."));
+              Step.of("Pass --metrics-endpoints.")));
     }
     if (own != null && own.compareTo(WITHOUT_V2) < 0 && target.compareTo(WITHOUT_V2) >= 0) {
       reasons.addAll(v2Store(cluster, member));
@@ -122,15 +125,19 @@ final class VersionCheck {
       return List.of(
           StopReason.no(
               run + ", and an upgrade cannot skip a minor version",
-              "Upgrade all members to %d.%d first."
-                  .formatted(version.major(), version.minor() + 1)));
+              Step.of(
+                  "Upgrade all members to "
+                      + version.major()
+                      + "."
+                      + (version.minor() + 1)
+                      + " first.")));
     }
     EtcdVersion required = REQUIRED_BEFORE.get(target.series());
     return required != null && version.compareTo(required) < 0
         ? List.of(
             StopReason.no(
                 run + ", from which etcd does not support an upgrade to " + target.series(),
-                "Upgrade all members to " + required + " or later first."))
+                Step.of("Upgrade all members to " + required + " or later first.")))
         : List.of();
   }
 
@@ -145,13 +152,13 @@ final class VersionCheck {
     if (previous && target.series().equals(JOINS_35.series()) && target.compareTo(JOINS_35) >= 0) {
       return StopReason.unknown(
           version + ", so " + target + " starts only with --next-cluster-version-compatible",
-          "Follow etcd's guide for the downgrade from 3.5 to 3.4.");
+          Step.of("Follow etcd's guide for the downgrade from 3.5 to 3.4."));
     }
     return StopReason.no(
         version + ", so " + target + " refuses to start",
         previous && agreed.minor() >= 6
-            ? "Enable the downgrade first" + cluster.etcdctl("downgrade enable " + target.series())
-            : "Restore a snapshot from before the upgrade instead.");
+            ? cluster.etcdctl("Enable the downgrade first", "downgrade enable " + target.series())
+            : Step.of("Restore a snapshot from before the upgrade instead."));
   }
 
   /**
@@ -163,19 +170,23 @@ final class VersionCheck {
     cluster.members().stream()
         .flatMap(each -> Stream.ofNullable(each.v2Store()))
         .forEach(seen::add);
-    String check = ", with the etcdutl of 3.5: `etcdutl check v2store --data-dir DIR`";
+    String check = "etcdutl check v2store --data-dir DIR";
     if (seen.contains(V2Store.IN_USE)) {
       return List.of(
           StopReason.no(
               "the v2 store is in use, and etcd 3.6 refuses to start on it",
-              "Move its clients to the v3 API and delete its keys. Then check each stopped member"
-                  + check));
+              Step.run(
+                  "Move its clients to the v3 API and delete its keys. Then check each stopped"
+                      + " member, with the etcdutl of 3.5",
+                  check)));
     }
     return seen.contains(V2Store.EMPTY)
         ? List.of()
         : List.of(
             StopReason.note(
                 "old keys in the v2 store would keep 3.6 from starting, and no v2 API shows them",
-                "Check once " + member.name() + " is stopped" + check));
+                Step.run(
+                    "Check once " + member.name() + " is stopped, with the etcdutl of 3.5",
+                    check)));
   }
 }

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,23 +36,25 @@ final class VolumeSpaceCheck {
     if (data != null && data < needed) {
       reasons.add(tooFull(volume, data, needed, purpose));
     } else if (!purpose.stops() && inUse == null) {
-      reasons.add(StopReason.unknown("the size of its database is unknown", null));
+      reasons.add(StopReason.unknown("the size of its database is unknown"));
     } else if (data == null) {
-      String advice =
+      List<Step> advice =
           member.service().state() == ServingState.DOWN
-              ? null
-              : "To check it, run this command with sudo on " + member.name() + ".";
+              ? List.of()
+              : List.of(
+                  Step.of("To check it, run this command with sudo on " + member.name() + "."));
       // The free space is unknown. This matters only if a defragmentation has to copy a large
       // database. Otherwise, the member needs room for about one WAL segment, and a running member
       // normally has that.
       reasons.add(
           copied > SEGMENT_BYTES
-              ? StopReason.unknown(
+              ? new StopReason(
+                  StopVerdict.UNKNOWN,
                   "the defragmentation needs "
                       + megabytes(needed)
                       + ", and its free disk space cannot be seen from here",
                   advice)
-              : StopReason.note("its free disk space was not checked", advice));
+              : new StopReason(StopVerdict.YES, "its free disk space was not checked", advice));
     }
     return reasons;
   }
@@ -65,7 +68,7 @@ final class VolumeSpaceCheck {
                 megabytes(free),
                 purpose.stops() ? "the start" : "the defragmentation",
                 megabytes(needed)),
-        "Free some space first.");
+        List.of(Step.of("Free some space first.")));
   }
 
   private static String megabytes(long bytes) {

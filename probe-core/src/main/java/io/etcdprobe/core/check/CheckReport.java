@@ -3,6 +3,7 @@ package io.etcdprobe.core.check;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.WatchReport;
 import java.time.Instant;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param subject a sentence that describes what was checked
  * @param items the checklist
  * @param impact the effect on clients, now or if the problem continues; null if there is none
- * @param next the recommended action, with commands in backticks; null if there is nothing to do
+ * @param next the recommended steps; empty if there is nothing to do
  * @param watch the cluster's state, as the watch command prints it; null on a machine without etcd
  * @param disk the disk test, as the disk command prints it. It is present only on a machine without
  *     etcd; otherwise null
@@ -33,7 +34,7 @@ public record CheckReport(
     String subject,
     List<Item> items,
     @MaybeUnknown String impact,
-    @MaybeUnknown String next,
+    List<Step> next,
     @Nullable WatchReport watch,
     @Nullable DiskReport disk) {
 
@@ -44,6 +45,7 @@ public record CheckReport(
             .flatMap(item -> Stream.ofNullable(item.status()))
             .reduce(status, Status::worse);
     items = List.copyOf(items);
+    next = List.copyOf(next);
   }
 
   /**

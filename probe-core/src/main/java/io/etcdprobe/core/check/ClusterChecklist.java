@@ -11,6 +11,7 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Plural;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
@@ -160,22 +161,24 @@ public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machi
         : "No problem found. No data for: " + String.join(", ", unknown);
   }
 
-  private String nextWithoutProblem() {
+  private List<Step> nextWithoutProblem() {
     if (doubts(Doubt.Kind.PROXY)) {
-      return "Pass the members' own client URLs with --endpoints.";
+      return List.of(Step.of("Pass the members' own client URLs with --endpoints."));
     }
     if (watch.status() == UNKNOWN) {
-      return "Run the same command with --duration 1m, to check for longer.";
+      return List.of(Step.of("Run the same command with --duration 1m, to check for longer."));
     }
     if (responding().anyMatch(MemberReport::diskUnseen)) {
-      return "To see the disks, pass --metrics-endpoints, or run on each member: `sudo etcd-probe"
-          + " check`";
+      return List.of(
+          Step.run(
+              "To see the disks, pass --metrics-endpoints, or run on each member",
+              "sudo etcd-probe check"));
     }
     return watch.findings().stream()
         .filter(found -> found.cause().permanent())
         .findFirst()
         .map(Finding::advice)
-        .orElse("");
+        .orElse(List.of());
   }
 
   private String subject(String place) {

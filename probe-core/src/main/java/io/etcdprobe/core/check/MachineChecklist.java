@@ -9,6 +9,7 @@ import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
@@ -38,9 +39,9 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
    * The impact of a result and the recommended action.
    *
    * @param impact the effect on clients; may be empty
-   * @param next the recommended action, with commands in backticks
+   * @param next the recommended steps
    */
-  public record Advice(String impact, String next) {}
+  public record Advice(String impact, List<Step> next) {}
 
   private record Row(Item item, String headline, Advice advice) {}
 
@@ -55,10 +56,11 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
     Advice qualify =
         new Advice(
             "",
-            "A short test misses rare stalls and IOPS limits. Before you install etcd, run the full"
-                + " test: `"
-                + fullTest
-                + "`");
+            List.of(
+                Step.run(
+                    "A short test misses rare stalls and IOPS limits. Before you install etcd, run"
+                        + " the full test",
+                    fullTest)));
     Row speed = speed(ofDisk, qualify);
     List<Row> rows = List.of(speed, fileSystem(), cpu(), clock());
     Row lead = first(rows, CRITICAL).or(() -> first(rows, WARNING)).orElse(speed);
@@ -70,8 +72,9 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
         subject,
         rows.stream().map(Row::item).toList(),
         lead.advice().impact(),
-        lead.advice().next()
-            + (speed.item().status() == UNKNOWN && !lead.equals(speed) ? " " + qualify.next() : ""),
+        Step.concat(
+            lead.advice().next(),
+            speed.item().status() == UNKNOWN && !lead.equals(speed) ? qualify.next() : List.of()),
         null,
         disk);
   }
@@ -140,7 +143,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
         disk.warnings().stream().filter(TargetWarning::judged).findFirst();
     if (problem.isPresent()) {
       return new Row(
-          new Item(Topic.FILESYSTEM, WARNING, problem.get().problem()),
+          new Item(Topic.FILESYSTEM, WARNING, problem.get().text()),
           "The file system is not suitable for etcd",
           new Advice("", problem.get().advice()));
     }
@@ -150,9 +153,11 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
         "There is too little free space for etcd",
         new Advice(
             "etcd exits when its volume is full.",
-            "Free "
-                + ValueText.bytes((double) NEEDED_BYTES)
-                + " for the default quota and the WAL, or use a larger volume."));
+            List.of(
+                Step.of(
+                    "Free "
+                        + ValueText.bytes((double) NEEDED_BYTES)
+                        + " for the default quota and the WAL, or use a larger volume."))));
   }
 
   private Row cpu() {
@@ -168,7 +173,10 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
         "The hypervisor takes CPU time from this machine",
         new Advice(
             "A leader that waits for a CPU sends its heartbeats late, which causes elections.",
-            "Move this VM to a host that is not overcommitted, or give it dedicated CPUs."));
+            List.of(
+                Step.of(
+                    "Move this VM to a host that is not overcommitted, or give it dedicated"
+                        + " CPUs."))));
   }
 
   private Row clock() {
@@ -184,6 +192,6 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
         new Advice(
             "If clocks drift apart, members can reject new certificates, and their logs can't be"
                 + " compared.",
-            "Turn on a time service: `sudo timedatectl set-ntp true`"));
+            List.of(Step.run("Turn on a time service", "sudo timedatectl set-ntp true"))));
   }
 }

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.disk;
 
+import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,9 +53,9 @@ public record FileSystemState(
       warnings.add(
           new TargetWarning(
               "btrfs-discard",
-              "btrfs is mounted with discard, so deleting a large file can stall fsync for 30s."
-                  + " Remount it with discard=async.",
-              true));
+              "btrfs is mounted with discard, so deleting a large file can stall fsync for 30s",
+              true,
+              Step.of("Remount it with discard=async.")));
     }
     if (!limitedGroups.isEmpty()) {
       warnings.add(
@@ -65,9 +66,9 @@ public record FileSystemState(
                   + (limitedGroups.size() == 1
                       ? ""
                       : " and " + (limitedGroups.size() - 1) + " more")
-                  + " also slows etcd's writes. Remove the limit, or give etcd its own file"
-                  + " system.",
-              true));
+                  + " also slows etcd's writes",
+              true,
+              Step.of("Remove the limit, or give etcd its own file system.")));
     }
   }
 
@@ -76,17 +77,19 @@ public record FileSystemState(
       warnings.add(
           new TargetWarning(
               "ext4-segment",
-              "less than one WAL segment (64 MB) is free, so etcd will soon exit. Free some space.",
-              true));
+              "less than one WAL segment (64 MB) is free, so etcd will soon exit",
+              true,
+              Step.of("Free some space.")));
     }
     if (fastCommits) {
       warnings.add(
           new TargetWarning(
               "ext4-fast-commit",
-              "ext4's fast_commit makes fsync 1.8 times slower for writes of up to 512 B. If etcd's"
-                  + " values are that small, unmount the device and run tune2fs -O ^fast_commit on"
-                  + " it.",
-              false));
+              "ext4's fast_commit makes fsync 1.8 times slower for writes of up to 512 B",
+              false,
+              Step.of(
+                  "If etcd's values are that small, unmount the device and run tune2fs -O"
+                      + " ^fast_commit on it.")));
     }
   }
 }

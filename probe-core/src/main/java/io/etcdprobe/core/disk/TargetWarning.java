@@ -1,15 +1,25 @@
 package io.etcdprobe.core.disk;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.etcdprobe.core.common.text.Step;
+import java.util.List;
+
 /**
  * A property of a directory that makes it unsuitable for etcd, or that distorts a measurement.
  *
  * @param code a stable identifier, such as {@code tmpfs}, {@code overlay}, {@code
  *     network-file-system}, {@code nobarrier}, {@code not-durable}, {@code ftruncate-preallocation}
  *     or {@code loop}
- * @param text the problem in one sentence, optionally followed by advice in a second sentence
+ * @param text the problem in one sentence, without a final period
  * @param judged true if it raises the status to warning, false if it is only a note
+ * @param advice the steps that fix the problem, if there are any
  */
-public record TargetWarning(String code, String text, boolean judged) {
+public record TargetWarning(
+    String code,
+    String text,
+    boolean judged,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Step> advice) {
 
   /** The warning code for a run that stopped because other processes filled the volume. */
   public static final String SPACE_TAKEN = "space-taken";
@@ -26,15 +36,11 @@ public record TargetWarning(String code, String text, boolean judged) {
   /** The warning code for a RAID array that is degraded, or that is being checked or rebuilt. */
   public static final String RAID = "raid";
 
-  /** Returns the first sentence, without its period. */
-  public String problem() {
-    int end = text.indexOf(". ");
-    return end < 0 ? text : text.substring(0, end);
+  public TargetWarning {
+    advice = List.copyOf(advice);
   }
 
-  /** Returns the second sentence, or an empty string if there is no advice. */
-  public String advice() {
-    int end = text.indexOf(". ");
-    return end < 0 ? "" : text.substring(end + 2);
+  public TargetWarning(String code, String text, boolean judged, Step... advice) {
+    this(code, text, judged, List.of(advice));
   }
 }

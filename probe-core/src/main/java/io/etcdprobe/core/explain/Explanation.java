@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.json.Tool;
-import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Incident.Culprit;
@@ -230,7 +230,7 @@ public record Explanation(
    *
    * @param words a function that takes the log's name and the error, and returns the text
    */
-  private Optional<String> client(BiFunction<String, ClientLogError, String> words) {
+  private <T> Optional<T> client(BiFunction<String, ClientLogError, T> words) {
     return sources.stream().anyMatch(SourceFacts::useful)
         ? Optional.empty()
         : sources.stream()
@@ -243,49 +243,50 @@ public record Explanation(
    * Returns advice on which logs or metrics the user should add. The result is usually empty if
    * there are incidents or if all members have metrics.
    */
-  public Optional<String> unseen() {
-    Optional<String> advice =
+  public List<Step> unseen() {
+    List<Step> advice =
         client((log, client) -> incidents.isEmpty() ? client.advice() : connection(log, client))
-            .filter(text -> !text.isEmpty());
-    if (advice.isPresent()) {
+            .orElse(List.of());
+    if (!advice.isEmpty()) {
       return advice;
     }
     if (incidents.isEmpty() && working == Working.INCOMPLETE) {
-      return Optional.of("Pass complete logs of one cluster at a time.");
+      return List.of(Step.of("Pass complete logs of one cluster at a time."));
     }
     if (incidents.isEmpty() && working == Working.WITH_ERRORS) {
-      return Optional.of("Read the log around that error, because its cause is unknown.");
+      return List.of(Step.of("Read the log around that error, because its cause is unknown."));
     }
     if (incidents.isEmpty() && working == Working.ONLY_STARTUP) {
-      return Optional.of("Add the log from before this start, and the logs of any other members.");
+      return List.of(
+          Step.of("Add the log from before this start, and the logs of any other members."));
     }
     if (incidents.isEmpty() && members.isEmpty() && totals.isEmpty()) {
-      return Optional.of(
-          "Pass etcd's logs or metrics, and check --from and --to if you used them. The log is in"
-              + " /var/log/pods, or in the journal: `journalctl -u etcd`");
+      return List.of(
+          Step.run(
+              "Pass etcd's logs or metrics, and check --from and --to if you used them. The log is"
+                  + " in /var/log/pods, or in the journal",
+              "journalctl -u etcd"));
     }
     boolean measured =
         others.isEmpty() && members.stream().allMatch(member -> member.metrics() != null);
     if (!incidents.isEmpty() || members.isEmpty() || measured) {
-      return Optional.empty();
+      return List.of();
     }
     String names = WordList.of(others.stream().map(UnreadMember::name).toList());
-    return Optional.of(
-        (names.isEmpty() ? "" : "Add the logs of " + OneLine.prose(names) + ". ")
-            + "Logs do not show fsync delays under 1s. Add the metrics of all members.");
+    return List.of(
+        Step.of(
+            (names.isEmpty() ? "" : "Add the logs of " + names + ". ")
+                + "Logs do not show fsync delays under 1s. Add the metrics of all members."));
   }
 
   /**
    * Describes a connection error from a client's log and adds advice. This is needed because the
-   * text about the incident's impact includes neither the error nor advice. Returns an empty string
-   * for other errors.
+   * text about the incident's impact includes neither the error nor advice. Returns no steps for
+   * other errors.
    */
-  private static String connection(String log, ClientLogError client) {
-    return client.ofConnection()
-        ? "In %s:%d, %s. %s"
-            .formatted(
-                OneLine.prose(log), client.line(), OneLine.prose(client.text()), client.advice())
-        : "";
+  private static List<Step> connection(String log, ClientLogError client) {
+    Step error = Step.of("In %s:%d, %s.".formatted(log, client.line(), client.text()));
+    return client.ofConnection() ? Step.concat(List.of(error), client.advice()) : List.of();
   }
 
   /** Explains why the status is {@link Status#UNKNOWN}. */

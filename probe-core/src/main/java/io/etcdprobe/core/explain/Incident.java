@@ -5,6 +5,7 @@ import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
@@ -216,10 +217,10 @@ public record Incident(
       @Nullable Cause alternative,
       List<Event> evidence) {
 
-    /** Returns advice for fixing the cause, in full sentences. */
+    /** Returns the steps that fix the cause. */
     @JsonProperty(access = READ_ONLY)
-    public String advice() {
-      String first =
+    public List<Step> advice() {
+      List<Step> first =
           evidence.stream()
               .flatMap(event -> event.error().stream())
               .filter(error -> error.explains(cause))
@@ -227,17 +228,18 @@ public record Incident(
               .map(error -> error.advice(member))
               .orElse(cause.advice(member));
       if (mayBeClient()) {
-        return "%s is a client or a peer; the log does not say which. If it is a client, %s. If it is a peer: %s"
-            .formatted(
-                member,
-                cause == Cause.ONE_SIDED_TLS
-                    ? "change its endpoint to https://, and leave etcd as it is"
-                    : "replace its client certificate, not etcd's",
-                first);
+        String client =
+            "%s is a client or a peer; the log does not say which. If it is a client, %s. If it is a peer:"
+                .formatted(
+                    member,
+                    cause == Cause.ONE_SIDED_TLS
+                        ? "change its endpoint to https://, and leave etcd as it is"
+                        : "replace its client certificate, not etcd's");
+        return Step.concat(List.of(Step.of(client)), first);
       }
       return alternative == null || alternative.advice(member).equals(first)
           ? first
-          : first + (first.endsWith(".") ? " " : ". ") + alternative.advice(member);
+          : Step.concat(first, alternative.advice(member));
     }
 
     /**

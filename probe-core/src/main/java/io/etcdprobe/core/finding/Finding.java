@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param impact the effect on clients, either now or if the problem continues
  * @param evidence the measured values that support the finding. Each key is a name that includes
  *     the unit
- * @param advice the next steps, in full sentences with commands in backticks
+ * @param advice the next steps, in order
  * @param latestStall when the member last stalled because of its disk or a lack of CPU. It is null
  *     for other causes, or if the stall was more than 25s ago
  * @param contributors the processes, cgroups or container runtime actions that caused disk, CPU or
@@ -39,7 +40,7 @@ public record Finding(
         @JsonDeserialize(converter = Evidence.FromMap.class)
         @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<Evidence> evidence,
-    String advice,
+    List<Step> advice,
     @Nullable StallPeriod latestStall,
     List<Contributor> contributors) {
 
@@ -49,6 +50,7 @@ public record Finding(
   /** Copies the lists. */
   public Finding {
     evidence = List.copyOf(evidence);
+    advice = List.copyOf(advice);
     contributors = List.copyOf(contributors);
   }
 
@@ -60,7 +62,7 @@ public record Finding(
       Instant since,
       String text,
       List<Evidence> evidence,
-      String advice) {
+      List<Step> advice) {
     this(member, cause, severity, since, text, "", evidence, advice, null, List.of());
   }
 
@@ -84,7 +86,7 @@ public record Finding(
   }
 
   /** Returns a copy with different advice. */
-  public Finding withAdvice(String steps) {
+  public Finding withAdvice(List<Step> steps) {
     return new Finding(
         member, cause, severity, since, text, impact, evidence, steps, latestStall, contributors);
   }

@@ -11,6 +11,7 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Limits;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stat.Binomial;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.preflight.PathCheck.Name;
 import java.util.ArrayList;
@@ -82,12 +83,12 @@ final class DatagramChecks {
         String.join("; ", reasons),
         status == UNKNOWN
             ? PathCheck.RUN_LONGER
-            : status == OK
-                ? ""
-                : hostDrops(path)
-                    ? "Check the packets that the hosts themselves dropped: `cat"
-                        + " /proc/net/softnet_stat`"
-                    : "Check the NICs, switches and tunnels on this link for errors: `ip -s link`");
+            : hostDrops(path)
+                ? Step.run(
+                    "Check the packets that the hosts themselves dropped",
+                    "cat /proc/net/softnet_stat")
+                : Step.run(
+                    "Check the NICs, switches and tunnels on this link for errors", "ip -s link"));
   }
 
   PathCheck burst(PathMeasurement path) {
@@ -108,9 +109,7 @@ final class DatagramChecks {
         Name.BURST,
         status,
         text,
-        status == OK
-            ? ""
-            : "Check for a flapping link or a changing route: `ip monitor link route`");
+        Step.run("Check for a flapping link or a changing route", "ip monitor link route"));
   }
 
   PathCheck roundTrip(PathMeasurement path) {
@@ -161,8 +160,8 @@ final class DatagramChecks {
             + " with a heartbeat interval of "
             + LatencyText.of(timing.heartbeatNanos()),
         status == CRITICAL
-            ? "Move the members closer together, or raise etcd's heartbeat interval."
-            : "Raise etcd's heartbeat interval if the latency grows any further.");
+            ? Step.of("Move the members closer together, or raise etcd's heartbeat interval.")
+            : Step.of("Raise etcd's heartbeat interval if the latency grows any further."));
   }
 
   /** Returns whether the p99 is below the limit with 95% confidence. */
@@ -193,9 +192,7 @@ final class DatagramChecks {
         Name.CLOCK,
         status,
         text,
-        status == OK
-            ? ""
-            : "Turn on time synchronization on both hosts: `sudo timedatectl set-ntp true`");
+        Step.run("Turn on time synchronization on both hosts", "sudo timedatectl set-ntp true"));
   }
 
   private static PathCheck noDatagrams(Name name, PathMeasurement path) {
@@ -204,7 +201,7 @@ final class DatagramChecks {
           name,
           UNKNOWN,
           "the results from " + path.to() + " were lost: " + path.notesLost(),
-          "Check why the listener exited or the connection closed, then run again.");
+          Step.of("Check why the listener exited or the connection closed, then run again."));
     }
     return PathCheck.of(
         name,

@@ -3,7 +3,8 @@ package io.etcdprobe.core.preflight;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
-import org.jspecify.annotations.Nullable;
+import io.etcdprobe.core.common.text.Step;
+import java.util.List;
 
 /**
  * The result of checking one property of a network link.
@@ -11,16 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param name the property that was checked
  * @param status the outcome
  * @param reason the reason for the status, as a sentence without a final period
- * @param advice the recommended action, in sentences with commands in backticks; null if there is
- *     nothing to do
+ * @param advice the recommended steps; empty if there is nothing to do
  * @param ignored whether the user chose to ignore this check
  */
 public record PathCheck(
-    Name name, Status status, String reason, @Nullable String advice, boolean ignored) {
+    Name name, Status status, String reason, List<Step> advice, boolean ignored) {
 
-  /** Converts empty advice to null. */
   public PathCheck {
-    advice = advice == null || advice.isEmpty() ? null : advice;
+    advice = List.copyOf(advice);
   }
 
   /** The checked properties, in output order. */
@@ -52,19 +51,22 @@ public record PathCheck(
   }
 
   /** The advice to give when a busy host delayed the probe. */
-  static final String FREE_CPU = "Find what keeps that host's CPUs busy, then run again: `top`";
+  static final Step FREE_CPU =
+      Step.run("Find what keeps that host's CPUs busy, then run again", "top");
 
-  static final String RUN_LONGER = "Run again with a longer --duration.";
+  static final Step RUN_LONGER = Step.of("Run again with a longer --duration.");
 
-  static final String ALLOW_UDP =
-      "Allow UDP on the peer port during the test. etcd itself needs only TCP.";
+  static final Step ALLOW_UDP =
+      Step.of("Allow UDP on the peer port during the test. etcd itself needs only TCP.");
 
-  static PathCheck of(Name name, Status status, String reason, String advice) {
-    return new PathCheck(name, status, reason, advice, false);
+  /** Creates a result. The advice is dropped if the check passed. */
+  static PathCheck of(Name name, Status status, String reason, Step... advice) {
+    return new PathCheck(
+        name, status, reason, status == Status.OK ? List.of() : List.of(advice), false);
   }
 
   static PathCheck pass(Name name, String reason) {
-    return of(name, Status.OK, reason, "");
+    return of(name, Status.OK, reason);
   }
 
   /** Formats a fraction from 0 to 1 as a percentage. */

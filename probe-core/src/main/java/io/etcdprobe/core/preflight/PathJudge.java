@@ -8,6 +8,7 @@ import static io.etcdprobe.core.common.limit.Status.WARNING;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Plural;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.preflight.PathCheck.Name;
 import java.util.ArrayList;
@@ -52,8 +53,9 @@ public final class PathJudge {
               Name.PROBE,
               UNKNOWN,
               path.reachability().failure(),
-              "Start a listener on every member, with the same token: `etcd-probe preflight listen"
-                  + " --token-file FILE`"));
+              Step.run(
+                  "Start a listener on every member, with the same token",
+                  "etcd-probe preflight listen --token-file FILE")));
       return List.copyOf(checks);
     }
     checks.add(TransferChecks.mtu(path));
@@ -71,7 +73,7 @@ public final class PathJudge {
   private PathCheck names(Lookup lookup) {
     if (!lookup.failure().isEmpty()) {
       return PathCheck.of(
-          Name.NAMES, CRITICAL, lookup.failure(), "Add the name to DNS or to /etc/hosts.");
+          Name.NAMES, CRITICAL, lookup.failure(), Step.of("Add the name to DNS or to /etc/hosts."));
     }
     long slowest = Math.max(lookup.forwardNanos(), lookup.reverseNanos());
     String lookedUp = lookup.forwardNanos() >= slowest ? "the name" : "the address";
@@ -86,7 +88,7 @@ public final class PathJudge {
         Name.NAMES,
         status,
         text,
-        status == OK ? "" : "Fix DNS, because etcd may query it for every new TLS connection.");
+        Step.of("Fix DNS, because etcd may query it for every new TLS connection."));
   }
 
   private static PathCheck ports(PathMeasurement path) {
@@ -107,8 +109,9 @@ public final class PathJudge {
             .map(port -> "port " + port.port() + ": " + port.failure())
             .reduce((a, b) -> a + "; " + b)
             .orElse(""),
-        "Open the port in firewalls and security groups, and check that the listener runs: `ss"
-            + " -ltn`");
+        Step.run(
+            "Open the port in firewalls and security groups, and check that the listener runs",
+            "ss -ltn"));
   }
 
   private PathCheck stream(PathMeasurement path) {
@@ -141,11 +144,9 @@ public final class PathJudge {
         Name.STREAM,
         status,
         text,
-        status == OK
-            ? ""
-            : limits.silence().judge(beats.longestSilenceNanos()) == OK && !broken
-                ? "Check the MTU and the bandwidth, because only large messages are late."
-                : "Find what drops or delays packets on this link: `ss -ti`");
+        limits.silence().judge(beats.longestSilenceNanos()) == OK && !broken
+            ? Step.of("Check the MTU and the bandwidth, because only large messages are late.")
+            : Step.run("Find what drops or delays packets on this link", "ss -ti"));
   }
 
   private static long silence(PathMeasurement path) {
@@ -188,7 +189,7 @@ public final class PathJudge {
             Name.HOST,
             WARNING,
             String.join("; ", reasons),
-            "Reduce the load on the host, then run again. The link itself may be fine.");
+            Step.of("Reduce the load on the host, then run again. The link itself may be fine."));
   }
 
   private static void host(String where, HostLoad host, List<String> reasons) {

@@ -9,6 +9,7 @@ import static io.etcdprobe.core.common.limit.Status.WARNING;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Plural;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.preflight.PathCheck.Name;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,19 +87,20 @@ final class TransferChecks {
         path.capacity().mtuUp().kind() == PathMtu.Kind.UNKNOWN
             || path.capacity().mtuDown().kind() == PathMtu.Kind.UNKNOWN;
     Status status = blackHole ? CRITICAL : narrow ? WARNING : unknown ? UNKNOWN : OK;
-    return PathCheck.of(
-        Name.MTU,
-        status,
-        String.join("; ", reasons),
-        advised > 0
-            ? "Set the MTU of the interfaces to "
-                + advised
-                + ". Until then, run this on both hosts: `sudo sysctl net.ipv4.tcp_mtu_probing=1`"
-                + (reported
-                    ? " If you just changed the MTU, clear the cached one: `sudo ip route flush"
-                        + " cache`"
-                    : "")
-            : unknown ? PathCheck.ALLOW_UDP : "");
+    List<Step> advice = new ArrayList<>();
+    if (advised > 0) {
+      advice.add(Step.of("Set the MTU of the interfaces to " + advised + "."));
+      advice.add(
+          Step.run("Until then, run this on both hosts", "sudo sysctl net.ipv4.tcp_mtu_probing=1"));
+      if (reported) {
+        advice.add(
+            Step.run(
+                "If you just changed the MTU, clear the cached one", "sudo ip route flush cache"));
+      }
+    } else if (unknown) {
+      advice.add(PathCheck.ALLOW_UDP);
+    }
+    return new PathCheck(Name.MTU, status, String.join("; ", reasons), advice, false);
   }
 
   private static int smaller(int advised, int bytes) {
@@ -114,10 +116,12 @@ final class TransferChecks {
             Name.BANDWIDTH,
             CRITICAL,
             direction.name() + ": a request of 1.5 MB did not get through within 5s",
-            "Check this link for low bandwidth, packet loss, or a NIC that drops large segments."
-                + (direction.mtu().kind() == PathMtu.Kind.UNKNOWN
-                    ? " Also try a smaller MTU."
-                    : ""));
+            Step.of(
+                "Check this link for low bandwidth, packet loss, or a NIC that drops large"
+                    + " segments."
+                    + (direction.mtu().kind() == PathMtu.Kind.UNKNOWN
+                        ? " Also try a smaller MTU."
+                        : "")));
       }
     }
     if (up.equals(Transfer.SKIPPED) && down.equals(Transfer.SKIPPED)) {
@@ -126,7 +130,7 @@ final class TransferChecks {
     }
     if (up.nanos() == 0 || down.nanos() == 0) {
       return PathCheck.of(
-          Name.BANDWIDTH, UNKNOWN, "not measured, because no bulk transfer completed", "");
+          Name.BANDWIDTH, UNKNOWN, "not measured, because no bulk transfer completed");
     }
     double least = Math.min(up.bytesPerSecond(), down.bytesPerSecond());
     Status status =
@@ -144,7 +148,7 @@ final class TransferChecks {
         Name.BANDWIDTH,
         status,
         rates + "; " + snapshot(2, least) + ", " + snapshot(8, least),
-        status == OK ? "" : "Use a faster link, or keep the database small.");
+        Step.of("Use a faster link, or keep the database small."));
   }
 
   private static String snapshot(int gibibytes, double bytesPerSecond) {
@@ -181,7 +185,8 @@ final class TransferChecks {
             Name.INTEGRITY,
             CRITICAL,
             String.join("; ", reasons),
-            "Turn off the NIC's offloads with ethtool -K, and update its driver or the"
-                + " hypervisor.");
+            Step.of(
+                "Turn off the NIC's offloads with ethtool -K, and update its driver or the"
+                    + " hypervisor."));
   }
 }

@@ -20,6 +20,7 @@ import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.V2Store;
 import io.etcdprobe.core.watch.member.VersionedOptions;
+import io.etcdprobe.testing.Steps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,8 +48,8 @@ class StopJudgeTest {
     StringBuilder text = new StringBuilder(answer.verdict().key());
     for (StopReason reason : answer.reasons()) {
       text.append("; ").append(reason.text());
-      if (reason.advice() != null) {
-        text.append(" -> ").append(reason.advice());
+      if (!reason.advice().isEmpty()) {
+        text.append(" -> ").append(Steps.flat(reason.advice()));
       }
     }
     return text.toString();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.preflight.PathCheck.Name;
+import io.etcdprobe.testing.Steps;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ class PathJudgeTest {
     PathCheck mtu = check(path, Name.MTU);
     assertThat(mtu.status()).isEqualTo(Status.CRITICAL);
     assertThat(mtu.reason()).startsWith("b to a: packets over 1450 bytes are dropped");
-    assertThat(mtu.advice())
+    assertThat(Steps.flat(mtu.advice()))
         .contains("to 1450", "tcp_mtu_probing=1")
         .doesNotContain("ip route flush cache");
   }
@@ -57,7 +58,7 @@ class PathJudgeTest {
         .isEqualTo(
             "a to b: the interface MTU is 1500, the path MTU 1400, reported by a router or set in a"
                 + " route");
-    assertThat(mtu.advice()).contains("`sudo ip route flush cache`");
+    assertThat(Steps.flat(mtu.advice())).contains("`sudo ip route flush cache`");
   }
 
   @Test
@@ -70,7 +71,7 @@ class PathJudgeTest {
     assertThat(bandwidth.status()).isEqualTo(Status.CRITICAL);
     assertThat(bandwidth.reason())
         .isEqualTo("a to b: a request of 1.5 MB did not get through within 5s");
-    assertThat(bandwidth.advice()).doesNotContain("MTU");
+    assertThat(Steps.flat(bandwidth.advice())).doesNotContain("MTU");
   }
 
   @Test
@@ -80,7 +81,8 @@ class PathJudgeTest {
     path.requestUp = Transfer.NONE;
 
     assertThat(check(path, Name.MTU).status()).isEqualTo(Status.UNKNOWN);
-    assertThat(check(path, Name.BANDWIDTH).advice()).endsWith("Also try a smaller MTU.");
+    assertThat(Steps.flat(check(path, Name.BANDWIDTH).advice()))
+        .endsWith("Also try a smaller MTU.");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.explain.errors;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.KnownError;
@@ -30,7 +31,7 @@ public final class KnownErrors {
   private static final int LONGEST_BEGINNING = 16;
 
   private static final Set<String> KEYS =
-      Set.of("writer", "pattern", "cause", "meaning", "fix", "source", "example");
+      Set.of("writer", "pattern", "cause", "meaning", "fix", "run", "source", "example");
 
   /**
    * The event types that quote an error message from the log. That message may identify the cause
@@ -143,12 +144,22 @@ public final class KnownErrors {
     String title = lines.getFirst();
     try {
       Map<String, List<String>> values = new HashMap<>();
+      List<Step> fix = new ArrayList<>();
       for (String line : lines.subList(1, lines.size())) {
         String[] parts = line.split(": ", 2);
         if (parts.length < 2 || !KEYS.contains(parts[0])) {
           throw new IllegalArgumentException("unknown key in: " + line);
         }
-        values.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
+        switch (parts[0]) {
+          case "fix" -> fix.add(Step.of(parts[1]));
+          case "run" -> {
+            if (fix.isEmpty() || !fix.getLast().command().isEmpty()) {
+              throw new IllegalArgumentException("run must follow a fix");
+            }
+            fix.add(fix.removeLast().words(parts[1]));
+          }
+          default -> values.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
+        }
       }
       String cause = required(values, "cause").getFirst();
       List<String> examples = required(values, "example");
@@ -160,7 +171,7 @@ public final class KnownErrors {
               Cause.of(cause)
                   .orElseThrow(() -> new IllegalArgumentException("unknown cause " + cause)),
               required(values, "meaning").getFirst(),
-              String.join(" ", values.getOrDefault("fix", List.of()))),
+              fix),
           required(values, "source").getFirst(),
           examples,
           examples.stream().map(KnownErrors::beginning).toList());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
@@ -42,7 +43,7 @@ public class VerdictParserTest {
       "timing":{"heartbeat_ns":100000000,"election_ns":1000000000,"origin":"assumed"}}],
     "unwatched":[{"name":"m3","id":null,"learner":false,"kind":"never-started","reason":"it never came"}],
     "findings":[{"member":"m1","cause":"disk-slow","severity":"warning","since":"2026-12-18T18:00:00Z",
-      "text":"slow","evidence":{"p99_seconds":{"value":0.02,"source":"metrics"}},"advice":"look",
+      "text":"slow","evidence":{"p99_seconds":{"value":0.02,"source":"metrics"}},"advice":[{"text":"look","command":[]}],
       "contributors":[]}],
     "peers":{"unknown":null,"paths":[{"name":"m2","connections":5,"round_trip_ns":310000,
       "queued_bytes":0,"sent_segments":86400,"retransmitted_segments":17,
@@ -91,7 +92,7 @@ public class VerdictParserTest {
                             Instant.parse("2026-12-18T18:00:00Z"),
                             "slow",
                             List.of(new Evidence("p99_seconds", 0.02, "metrics")),
-                            "look")),
+                            List.of(Step.of("look")))),
                     new PeersReport(
                         "",
                         List.of(

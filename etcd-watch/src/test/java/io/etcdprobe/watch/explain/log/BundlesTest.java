@@ -7,6 +7,7 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.testing.Steps;
 import io.etcdprobe.watch.compress.TestData;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -246,7 +247,14 @@ class BundlesTest {
     files.put("case7/etcd.log", stall("30:00"));
     files.put("case7/dmesg.txt", KILLED);
 
-    assertThat(assertMembers("this member").incidents().getFirst().culprit().orElseThrow().advice())
+    assertThat(
+            Steps.flat(
+                assertMembers("this member")
+                    .incidents()
+                    .getFirst()
+                    .culprit()
+                    .orElseThrow()
+                    .advice()))
         .contains("this member");
   }
 
@@ -399,9 +407,9 @@ class BundlesTest {
   @Test
   void givesQuotaAdviceForClientErrorWithoutTimestamp() {
     assertThat(
-            Answer.explained("Error from server: etcdserver: mvcc: database space exceeded\n")
-                .unseen()
-                .orElseThrow())
+            Steps.flat(
+                Answer.explained("Error from server: etcdserver: mvcc: database space exceeded\n")
+                    .unseen()))
         .contains("--quota-backend-bytes");
   }
 

@@ -298,8 +298,8 @@ class HistoryReaderTest {
         Files.writeString(
             directory.resolve("events.jsonl"),
             """
-            {"schema":"etcd-probe/event/v1","time":"2026-12-18T19:32:32Z","event":"began","member":"m2","cause":"cpu-starved","severity":"critical","since":"2026-12-18T19:32:31Z","text":"t","evidence":{},"advice":"a"}
-            {"schema":"etcd-probe/event/v1","time":"2026-12-18T19:32:40Z","event":"ended","member":"m2","cause":"cpu-starved","severity":"critical","since":"2026-12-18T19:32:31Z","text":"t","evidence":{},"advice":"a"}
+            {"schema":"etcd-probe/event/v1","time":"2026-12-18T19:32:32Z","event":"began","member":"m2","cause":"cpu-starved","severity":"critical","since":"2026-12-18T19:32:31Z","text":"t","evidence":{},"advice":[]}
+            {"schema":"etcd-probe/event/v1","time":"2026-12-18T19:32:40Z","event":"ended","member":"m2","cause":"cpu-starved","severity":"critical","since":"2026-12-18T19:32:31Z","text":"t","evidence":{},"advice":[]}
             """);
 
     Culprit culprit = culprit(explained(events));

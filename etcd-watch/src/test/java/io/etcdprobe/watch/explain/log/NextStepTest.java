@@ -3,6 +3,7 @@ package io.etcdprobe.watch.explain.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.testing.Steps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,7 @@ class NextStepTest {
             "2026-12-01 06:30:00.000000 I | embed: rejected connection from \"192.0.2.9:4000\" (error \"%s\", ServerName \"\")\n"
                 .formatted(error));
 
-    assertThat(explanation.incidents().getFirst().culprit().orElseThrow().advice())
+    assertThat(Steps.flat(explanation.incidents().getFirst().culprit().orElseThrow().advice()))
         .startsWith("192.0.2.9 is a client or a peer")
         .contains(advice);
   }
@@ -46,6 +47,6 @@ class NextStepTest {
     Explanation explanation = Answer.explained("");
 
     assertThat(explanation.unknown()).doesNotContain("time range");
-    assertThat(explanation.unseen().orElseThrow()).contains("journalctl");
+    assertThat(Steps.flat(explanation.unseen())).contains("journalctl");
   }
 }

@@ -6,6 +6,7 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Status;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
+import io.etcdprobe.testing.Steps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,8 +74,7 @@ class OtherProgramsTest {
             "no etcd log lines; a client could not reach 10.0.0.1:2379: no route to host"
                 + " (kube-system_kube-apiserver-cp1_%s/kube-apiserver/0.log:1)"
                     .formatted("0f".repeat(16)));
-    assertThat(explanation.unseen())
-        .hasValueSatisfying(next -> assertThat(next).contains("nc -vz"));
+    assertThat(Steps.flat(explanation.unseen())).contains("nc -vz");
   }
 
   /**

@@ -195,7 +195,7 @@ class FleetTest {
             "it stalls",
             "",
             List.of(),
-            "",
+            List.of(),
             null,
             List.of(backup));
     sidecarReport = WatchReport.unknown(clock.instant()).withFindings(List.of(stalls));

@@ -68,7 +68,7 @@ class SidecarsTest {
   }
 
   private static Finding finding(String member, Cause cause, Severity severity, Instant since) {
-    return new Finding(member, cause, severity, since, "it is slow", List.of(), "");
+    return new Finding(member, cause, severity, since, "it is slow", List.of(), List.of());
   }
 
   private static MemberReport member(String name) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.attribution.keys.KeyActivity;
 import io.etcdprobe.core.attribution.keys.KeyCounter;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
@@ -11,6 +12,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.fact.QuotaForecast;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.testing.Steps;
 import io.etcdprobe.watch.live.timer.ScriptedClock;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -57,13 +59,19 @@ class KeysOnDemandTest {
         Instant.EPOCH,
         text,
         List.of(new Evidence(metric, 1, "metric")),
-        "advice");
+        List.of(Step.of("advice")));
   }
 
   private static Finding growing(Instant since, double bytesPerSecond) {
     Evidence growth = new Evidence(QuotaForecast.GROWTH_KEY, bytesPerSecond, "metric");
     return new Finding(
-        "m1", Cause.QUOTA, Severity.WARNING, since, "it grows", List.of(growth), "advice");
+        "m1",
+        Cause.QUOTA,
+        Severity.WARNING,
+        since,
+        "it grows",
+        List.of(growth),
+        List.of(Step.of("advice")));
   }
 
   private static final Finding QUOTA = growing(Instant.EPOCH, 1.6e6);
@@ -99,7 +107,7 @@ class KeysOnDemandTest {
   void delaysNewNonCriticalFindingUntilWrittenKeysAreSampled() {
     Finding fresh = growing(now(), 1.6e6);
     Finding critical =
-        new Finding("m2", Cause.QUOTA, Severity.CRITICAL, now(), "full", List.of(), "");
+        new Finding("m2", Cause.QUOTA, Severity.CRITICAL, now(), "full", List.of(), List.of());
     keys.look(Set.of(Cause.QUOTA), MEMBER);
     clock.run(SECOND);
 
@@ -114,7 +122,7 @@ class KeysOnDemandTest {
   void reportsFindingWithoutMostWrittenKeysWhenKeyWatchHangs() {
     hangs = true;
     Finding fresh =
-        new Finding("m1", Cause.QUOTA, Severity.WARNING, now(), "it grows", List.of(), "");
+        new Finding("m1", Cause.QUOTA, Severity.WARNING, now(), "it grows", List.of(), List.of());
     keys.look(Set.of(Cause.QUOTA), MEMBER);
     clock.run(5 * SECOND);
     assertThat(texts(fresh)).isEmpty();
@@ -200,10 +208,12 @@ class KeysOnDemandTest {
 
   @Test
   void doesNotNameKeysThatWereSampledBeforeOverloadStarted() {
-    Finding first = new Finding("m1", Cause.OVERLOAD, Severity.WARNING, now(), "a", List.of(), "");
+    Finding first =
+        new Finding("m1", Cause.OVERLOAD, Severity.WARNING, now(), "a", List.of(), List.of());
     keys.look(Set.of(Cause.OVERLOAD), MEMBER);
     clock.run(100 * SECOND);
-    Finding later = new Finding("m2", Cause.OVERLOAD, Severity.WARNING, now(), "b", List.of(), "");
+    Finding later =
+        new Finding("m2", Cause.OVERLOAD, Severity.WARNING, now(), "b", List.of(), List.of());
 
     assertThat(texts(first).getFirst()).contains("Most written");
     assertThat(texts(later)).containsExactly("b");
@@ -215,7 +225,7 @@ class KeysOnDemandTest {
     keys.look(Set.of(Cause.QUOTA), MEMBER);
     clock.run(SECOND);
 
-    assertThat(keys.addTo(List.of(QUOTA), now()).getFirst().advice())
-        .isEqualTo("advice. To see the most written keys, let etcd-probe's user read all keys.");
+    assertThat(Steps.flat(keys.addTo(List.of(QUOTA), now()).getFirst().advice()))
+        .isEqualTo("advice To see the most written keys, let etcd-probe's user read all keys.");
   }
 }

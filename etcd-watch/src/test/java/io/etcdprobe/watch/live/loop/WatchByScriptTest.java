@@ -10,6 +10,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.testing.Steps;
 import io.etcdprobe.watch.live.timer.ScriptedClock;
 import java.io.IOException;
 import java.net.URI;
@@ -333,7 +334,7 @@ class WatchByScriptTest {
     assertThat(watch.judge().findings())
         .filteredOn(found -> found.cause() == Cause.OTHER_CLUSTER)
         .singleElement()
-        .satisfies(found -> assertThat(found.advice()).startsWith("If you restored"));
+        .satisfies(found -> assertThat(Steps.flat(found.advice())).startsWith("If you restored"));
   }
 
   @Test

@@ -82,6 +82,6 @@ class QuietPeriodTest {
   }
 
   private static Finding finding(String member, Severity severity) {
-    return new Finding(member, Cause.DISK_SLOW, severity, Instant.EPOCH, "", List.of(), "");
+    return new Finding(member, Cause.DISK_SLOW, severity, Instant.EPOCH, "", List.of(), List.of());
   }
 }

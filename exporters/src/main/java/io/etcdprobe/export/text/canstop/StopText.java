@@ -5,7 +5,9 @@ import io.etcdprobe.core.canstop.StopReason;
 import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.export.text.Page;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
 import java.util.List;
@@ -29,12 +31,9 @@ public final class StopText {
   /** Returns the verdict, its reasons and their advice on one line, for logs. */
   public static String line(StopAnswer answer) {
     return OneLine.of(
-        answer.verdict().key()
-            + headline(answer)
-            + advice(answer)
-                .map(advice -> ". " + advice)
-                .collect(Collectors.joining())
-                .replace(".. ", ". "));
+        StepText.line(
+            answer.verdict().key() + headline(answer),
+            advice(answer).flatMap(List::stream).toList()));
   }
 
   /** Returns the verdict and its reasons, followed by notes or the next step. */
@@ -51,25 +50,22 @@ public final class StopText {
       page.blank();
     }
     for (StopReason note : notes) {
-      page.footer(
-          "Note",
-          sentence(OneLine.prose(note.text()))
-              + (note.advice() == null ? "" : " " + note.advice()));
+      page.footer("Note", Step.concat(List.of(Step.of(sentence(note.text()))), note.advice()));
     }
     if (!answer.allowed()) {
-      List<String> advice = advice(answer).toList();
+      List<List<Step>> advice = advice(answer).toList();
       (advice.isEmpty() ? List.of(generalAdvice(answer)) : advice)
           .forEach(each -> page.footer("Next", each));
     }
     return text.toString();
   }
 
-  private static String generalAdvice(StopAnswer answer) {
-    String wait = "To wait for a yes, add --wait 5m.";
-    String check = "To see what is wrong: `sudo etcd-probe check`";
+  private static List<Step> generalAdvice(StopAnswer answer) {
+    Step wait = Step.of("To wait for a yes, add --wait 5m.");
+    Step check = Step.run("To see what is wrong", "sudo etcd-probe check");
     return answer.verdict() == StopVerdict.UNKNOWN
-        ? check
-        : answer.hold() != null ? wait : wait + " " + check;
+        ? List.of(check)
+        : answer.hold() != null ? List.of(wait) : List.of(wait, check);
   }
 
   /**
@@ -149,9 +145,10 @@ public final class StopText {
     return reasons.stream().map(StopReason::text).collect(Collectors.joining("; "));
   }
 
-  private static Stream<String> advice(StopAnswer answer) {
+  private static Stream<List<Step>> advice(StopAnswer answer) {
     return decisive(answer).stream()
-        .flatMap(reason -> Stream.ofNullable(reason.advice()))
+        .map(StopReason::advice)
+        .filter(steps -> !steps.isEmpty())
         .distinct();
   }
 

@@ -5,7 +5,7 @@ import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
-import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.Bound;
@@ -21,11 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Explains the impact of a disk result on a cluster and recommends the next step. The texts are
- * full sentences with commands in backticks, as {@link io.etcdprobe.export.text.Page#footer}
- * expects.
- */
+/** Explains the impact of a disk result on a cluster and recommends the next step. */
 public final class DiskAdvice {
 
   /**
@@ -81,52 +77,57 @@ public final class DiskAdvice {
    * Returns what the user should do next. If something other than the disk explains the latency,
    * the advice is to fix that cause instead of replacing the disk.
    */
-  public static String next(DiskReport report) {
-    return report.verdict().reasons().isEmpty() ? "" : new DiskAdvice(report).next();
+  public static List<Step> next(DiskReport report) {
+    return report.verdict().reasons().isEmpty() ? List.of() : new DiskAdvice(report).next();
   }
 
-  private String next() {
+  private List<Step> next() {
     if (main.status() == Status.OK) {
       return confirm();
     }
     return switch (main.bound()) {
       case IO_ERROR ->
-          "Replace the disk. The kernel log shows its errors: `sudo dmesg -l err,warn`";
+          List.of(
+              Step.run(
+                  "Replace the disk. The kernel log shows its errors", "sudo dmesg -l err,warn"));
       case TARGET -> fixTarget();
       case STALL, WAL_FSYNC_P99, BACKEND_COMMIT_P99, SEQUENTIAL_IOPS ->
           otherCause().map(this::thenAgain).orElseGet(this::aboutTheDisk);
     };
   }
 
-  private String confirm() {
+  private List<Step> confirm() {
     return report.workload().pattern() == WritePattern.FIO
             || report.workload().measuredNanos() >= ForecastText.MIN_NANOS
-        ? ""
-        : "A short run misses rare stalls. To look for them, measure for longer: "
-            + again("--full", "--duration=10m");
+        ? List.of()
+        : again(
+            "A short run misses rare stalls. To look for them, measure for longer",
+            "--full",
+            "--duration=10m");
   }
 
-  private String fixTarget() {
+  private List<Step> fixTarget() {
     return thenAgain(
         report.warnings().stream()
-            .filter(warning -> warning.problem().equals(main.text()))
+            .filter(warning -> warning.text().equals(main.text()))
             .map(TargetWarning::advice)
             .filter(advice -> !advice.isEmpty())
             .findFirst()
-            .orElse("Use another volume."));
+            .orElse(List.of(Step.of("Use another volume."))));
   }
 
   /**
    * Returns advice if the slowness has a cause outside the disk, such as a CPU limit or writes by
    * another process. A better disk would not help in that case.
    */
-  private Optional<String> otherCause() {
+  private Optional<List<Step>> otherCause() {
     boolean stalled = main.bound() == Bound.STALL && main.status() != Status.UNKNOWN;
     if (!stalled && !main.slow()) {
       return Optional.empty();
     }
     if (stalled && longestStall().filter(stall -> stall.origin() == StallOrigin.HOST).isPresent()) {
-      return Optional.of("Check the host for CPU steal, overload and swapping: `vmstat 1 10`");
+      return Optional.of(
+          List.of(Step.run("Check the host for CPU steal, overload and swapping", "vmstat 1 10")));
     }
     return advice(TargetWarning.CPU_LIMIT)
         .filter(limit -> main.status() == Status.UNKNOWN)
@@ -140,12 +141,12 @@ public final class DiskAdvice {
    * Returns the advice for a run with busy CPUs. If the run also had an I/O limit, returns the
    * advice about that limit instead. The limit would slow the next run even with idle CPUs.
    */
-  private Optional<String> busyCpus() {
+  private Optional<List<Step>> busyCpus() {
     return advice(TargetWarning.CPU_CONTENTION)
         .map(cpus -> advice(TargetWarning.IO_LIMIT).orElse(cpus));
   }
 
-  private Optional<String> advice(String code) {
+  private Optional<List<Step>> advice(String code) {
     return report.warnings().stream()
         .filter(warning -> warning.code().equals(code))
         .map(TargetWarning::advice)
@@ -158,57 +159,70 @@ public final class DiskAdvice {
         .max(Comparator.comparingLong(Stall::nanos));
   }
 
-  private Optional<String> neighbor() {
+  private Optional<List<Step>> neighbor() {
     List<HostNoise.OtherWriter> writers = report.neighbours();
     if (writers.isEmpty()) {
       return Optional.empty();
     }
     HostNoise.OtherWriter writer = writers.getFirst();
     return Optional.of(
-        "Stop %s (pid %s) or move it to another disk. It wrote %s here during the run."
-            .formatted(
-                OneLine.prose(writer.command()), writer.pid(), Quantity.bytes(writer.bytes())));
+        List.of(
+            Step.of(
+                "Stop "
+                    + writer.command()
+                    + " (pid "
+                    + writer.pid()
+                    + ") or move it to another disk. It wrote "
+                    + Quantity.bytes(writer.bytes())
+                    + " here during the run.")));
   }
 
-  private String aboutTheDisk() {
+  private List<Step> aboutTheDisk() {
     if (main.status() == Status.UNKNOWN) {
       return measureLonger();
     }
     if (main.status() == Status.WARNING) {
-      return thenAgain("Give etcd a faster disk that nothing else writes to.");
+      return thenAgain(List.of(Step.of("Give etcd a faster disk that nothing else writes to.")));
     }
-    return thenAgain("Replace this disk with a local SSD or a volume with more IOPS.") + timing();
+    return Step.concat(
+        thenAgain(
+            List.of(Step.of("Replace this disk with a local SSD or a volume with more IOPS."))),
+        timing());
   }
 
   /**
    * Suggests a longer heartbeat interval and election timeout as a temporary workaround. Suggests
    * this only if the disk is fast between its stalls.
    */
-  private String timing() {
+  private List<Step> timing() {
     Forecast forecast = report.forecast();
     ElectionTiming advised = forecast == null ? null : forecast.advice().timing();
     if (advised == null
         || advised.equals(report.workload().timing())
         || main.bound() != Bound.STALL
         || report.latency(Phase.WAL_FSYNC).quantileNanos(0.5) >= SLOW_MEDIAN_NANOS) {
-      return "";
+      return List.of();
     }
-    return " Until then, these etcd flags on all members avoid elections: `"
-        + CommandText.etcdFlags(advised)
-        + "`";
+    return List.of(
+        Step.run(
+            "Until then, these etcd flags on all members avoid elections",
+            CommandText.etcdFlags(advised)));
   }
 
-  private String measureLonger() {
+  private List<Step> measureLonger() {
     Reason.Decision decision = main.decision();
     if (decision != null && !decision.decidable()) {
-      return thenAgain("A longer run won't settle this, so give etcd a faster disk.");
+      return thenAgain(
+          List.of(Step.of("A longer run won't settle this, so give etcd a faster disk.")));
     }
     if (decision == null || decision.runLongerNanos() == null) {
-      return "Measure again, and let the run finish: " + again();
+      return again("Measure again, and let the run finish");
     }
     if (main.bound() == Bound.SEQUENTIAL_IOPS) {
-      return "Measure the write rate for longer: "
-          + again("--rate=max", "--duration=" + roundedUp(decision.runLongerNanos()));
+      return again(
+          "Measure the write rate for longer",
+          "--rate=max",
+          "--duration=" + roundedUp(decision.runLongerNanos()));
     }
     long nanos = decision.runLongerNanos();
     for (Reason other : report.verdict().reasons()) {
@@ -218,7 +232,7 @@ public final class DiskAdvice {
               ? nanos
               : Math.max(nanos, needed);
     }
-    return "Measure for longer: " + again("--duration=" + roundedUp(nanos));
+    return again("Measure for longer", "--duration=" + roundedUp(nanos));
   }
 
   private static String roundedUp(long nanos) {
@@ -230,11 +244,11 @@ public final class DiskAdvice {
     return minutes <= 120 ? minutes + "m" : Math.ceilDiv(minutes, 60) + "h";
   }
 
-  private String thenAgain(String advice) {
-    return advice + " Then measure again: " + again();
+  private List<Step> thenAgain(List<Step> steps) {
+    return Step.concat(steps, again("Then measure again"));
   }
 
-  private String again(String... options) {
-    return DiskCommandText.again(report, options).inBackticks();
+  private List<Step> again(String text, String... options) {
+    return List.of(DiskCommandText.again(report, options).step(text));
   }
 }

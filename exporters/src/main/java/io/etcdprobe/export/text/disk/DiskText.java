@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.text.Plural;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskReport;
@@ -17,6 +18,7 @@ import io.etcdprobe.core.disk.forecast.Forecast;
 import io.etcdprobe.export.text.LatencyChart;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -72,8 +74,8 @@ public final class DiskText {
       details();
     }
     String impact = DiskAdvice.impact(report);
-    String next = DiskAdvice.next(report);
-    if (!(impact + next).isEmpty()) {
+    List<Step> next = DiskAdvice.next(report);
+    if (!impact.isEmpty() || !next.isEmpty()) {
       page.blank();
     }
     page.footer("Impact", impact);
@@ -124,7 +126,7 @@ public final class DiskText {
       page.labelled(
           page.style().faint("note"),
           "note".length(),
-          verbose ? note.text() : note.problem(),
+          verbose ? StepText.line(note.text(), note.advice()) : note.text(),
           STATUS_COLUMNS);
     }
   }

@@ -3,6 +3,7 @@ package io.etcdprobe.export.text.explain;
 import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
@@ -130,14 +131,11 @@ public final class ExplainText {
       layout.required(Priority.INPUT, ELECTIONS_UNKNOWN, 1, 1, row("note"));
     }
     input();
-    explanation
-        .unseen()
-        .ifPresent(advice -> {
-          layout.blank();
-
-          layout.required(
-              Priority.NEXT_STEP, advice, 8, 8, (page, text) -> page.footer("Next", text));
-        });
+    List<Step> next = explanation.unseen();
+    if (!next.isEmpty()) {
+      layout.blank();
+      layout.next(next);
+    }
   }
 
   private void planned(Event event) {

@@ -2,7 +2,7 @@ package io.etcdprobe.export.text.explain;
 
 import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
-import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
@@ -14,13 +14,13 @@ import io.etcdprobe.core.explain.event.EventText;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.export.text.Page;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.explain.ScreenLayout.Priority;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,17 +42,13 @@ record IncidentText(
    */
   private static final int LOCATION_COLUMNS = 64;
 
-  /**
-   * Matches the places where advice can be cut off. These are a command in backticks with the
-   * punctuation after it, and the period that ends a sentence.
-   */
-  private static final Pattern END_OF_STEP = Pattern.compile("`[^`]*`[.,;]?|\\.(?= |$)");
-
   private static final Pattern MISSING_LOG = Pattern.compile("the log of (.*) from that minute");
 
-  private static final String WHERE_LOGS_ARE =
-      " The log is in /var/log/pods, or in the journal (unit etcd, k3s or rke2-server):"
-          + " `journalctl -u etcd`";
+  private static final List<Step> WHERE_LOGS_ARE =
+      List.of(
+          Step.run(
+              "The log is in /var/log/pods, or in the journal (unit etcd, k3s or rke2-server)",
+              "journalctl -u etcd"));
 
   /**
    * Returns the verdict line with the member, the cause and the confidence. A lost quorum is
@@ -104,7 +100,9 @@ record IncidentText(
               ? IncidentSummary.course(Event.joined(incident.course()), EVIDENCE)
               : signs.stream().distinct().toList());
     }
-    explanation.unseen().ifPresent(error -> optional(Priority.CONTEXT, "client", error));
+    if (!explanation.unseen().isEmpty()) {
+      optional(Priority.CONTEXT, "client", StepText.line(explanation.unseen()));
+    }
     // If no culprit is known, the "Next" row already asks the user for the first entries in this
     // list of missing input. Skip those entries here.
     incident.missing().stream()
@@ -158,24 +156,22 @@ record IncidentText(
     List<Consumer<Page>> impact = new ArrayList<>();
     for (int count = sentences.size(); count > 0; count--) {
       String text = String.join(" ", sentences.subList(0, count));
-      impact.add(layout.limited(text, 6, prose("Impact", "")));
+      impact.add(layout.limited(text, 6, footer("Impact", List.of())));
     }
-    impact.add(layout.limited(sentences.getFirst(), 2, prose("Impact", "")));
+    impact.add(layout.limited(sentences.getFirst(), 2, footer("Impact", List.of())));
     layout.add(Priority.IMPACT, impact);
     incident
         .culprit()
         .ifPresentOrElse(
-            culprit -> advice(restoreQuorum() + renamed(culprit).advice()), this::missing);
+            culprit -> layout.next(Step.concat(restoreQuorum(), renamed(culprit).advice())),
+            this::missing);
   }
 
-  /**
-   * If the quorum is still lost, returns advice to start the members that are down. Otherwise
-   * returns an empty string.
-   */
-  private String restoreQuorum() {
+  /** If the quorum is still lost, returns advice to start the members that are down. */
+  private List<Step> restoreQuorum() {
     LeaderOutage outage = incident.outage();
     if (outage == null || !outage.quorumLost() || outage.ended()) {
-      return "";
+      return List.of();
     }
     List<String> down =
         incident.suspects().stream()
@@ -184,24 +180,11 @@ record IncidentText(
             .map(Suspect::member)
             .toList();
     return down.containsAll(outage.out())
-        ? "Start %s first, to restore the quorum. "
-            .formatted(OneLine.prose(layout.name(WordList.of(outage.out()))))
-        : "";
-  }
-
-  /**
-   * Adds advice to the output. If the advice does not fit, whole sentences and commands are removed
-   * from the end. A sentence or command is never cut in the middle.
-   */
-  private void advice(String advice) {
-    List<Consumer<Page>> forms = new ArrayList<>();
-    END_OF_STEP
-        .matcher(advice)
-        .results()
-        .map(MatchResult::end)
-        .forEach(end -> forms.addFirst(page -> page.footer("Next", advice.substring(0, end))));
-    forms.addFirst(page -> page.footer("Next", advice));
-    layout.add(Priority.NEXT_STEP, forms);
+        ? List.of(
+            Step.of(
+                "Start %s first, to restore the quorum."
+                    .formatted(layout.name(WordList.of(outage.out())))))
+        : List.of();
   }
 
   /**
@@ -227,14 +210,10 @@ record IncidentText(
         "Get " + first + ".",
         7,
         5,
-        prose("Next", first.matches("the logs? of .*") ? WHERE_LOGS_ARE : ""));
+        footer("Next", first.matches("the logs? of .*") ? WHERE_LOGS_ARE : List.of()));
   }
 
-  /**
-   * Returns a function that writes a footer row with text from the logs or metrics. It replaces
-   * backticks, because text in backticks would be formatted as a command.
-   */
-  static BiConsumer<Page, String> prose(String label, String advice) {
-    return (page, text) -> page.footer(label, OneLine.prose(text) + advice);
+  private static BiConsumer<Page, String> footer(String label, List<Step> after) {
+    return (page, text) -> page.footer(label, Step.concat(List.of(Step.of(text)), after));
   }
 }

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.explain;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
@@ -85,6 +86,25 @@ final class ScreenLayout {
   /** Adds a part that is shown completely or not at all. */
   void optional(Priority priority, Consumer<Page> form) {
     add(priority, List.of(form, _ -> {}));
+  }
+
+  /**
+   * Adds the next steps. If space is short, whole steps are dropped from the end, and then the text
+   * of the first one is shortened. A command is never cut.
+   */
+  void next(List<Step> steps) {
+    List<Consumer<Page>> variants = new ArrayList<>();
+    for (int count = steps.size(); count > 0; count--) {
+      List<Step> kept = steps.subList(0, count);
+      variants.add(to -> to.footer("Next", kept));
+    }
+    Step first = steps.getFirst();
+    variants.add(
+        limited(
+            first.text(),
+            5,
+            (to, text) -> to.footer("Next", List.of(new Step(text, first.command())))));
+    add(Priority.NEXT_STEP, variants);
   }
 
   void blank() {

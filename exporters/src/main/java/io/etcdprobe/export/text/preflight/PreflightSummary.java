@@ -1,11 +1,13 @@
 package io.etcdprobe.export.text.preflight;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.preflight.PathCheck;
 import io.etcdprobe.core.preflight.PathResult;
 import io.etcdprobe.core.preflight.PreflightReport;
 import io.etcdprobe.export.text.CommandText;
+import java.util.List;
 import java.util.Optional;
 
 /** Summarizes a preflight result: its main problem, the impact, and the next step. */
@@ -99,29 +101,28 @@ public final class PreflightSummary {
     };
   }
 
-  /**
-   * Returns the next step for the user, or an empty string if there is none. The text has full
-   * sentences, and commands are in backticks.
-   */
-  public static String next(PreflightReport report) {
+  /** Returns the next steps for the user, if there are any. */
+  public static List<Step> next(PreflightReport report) {
     Optional<PathCheck> main = mainProblem(report).map(Problem::check);
-    String advice =
-        main.flatMap(check -> Optional.ofNullable(check.advice()))
-            .orElse(report.complete() ? "" : "Run again, and let it finish.");
+    List<Step> advice =
+        main.map(PathCheck::advice)
+            .filter(steps -> !steps.isEmpty())
+            .orElse(
+                report.complete() ? List.of() : List.of(Step.of("Run again, and let it finish.")));
     // Advise longer timeouts only if the problem is latency. For any other problem, longer timeouts
     // would only hide the cause.
     boolean latency = main.map(check -> check.name() == PathCheck.Name.RTT).orElse(true);
-    return latency && report.advice().changes() ? (advice + " " + timing(report)).strip() : advice;
+    return latency && report.advice().changes()
+        ? Step.concat(advice, List.of(timing(report)))
+        : advice;
   }
 
-  private static String timing(PreflightReport report) {
+  private static Step timing(PreflightReport report) {
     ElectionTiming advised = report.advice().timing();
     return advised == null
-        ? "Changing etcd's timing won't help: " + report.advice().reason() + "."
-        : "Because "
-            + report.advice().reason()
-            + ", set these etcd flags on all members: `"
-            + CommandText.etcdFlags(advised)
-            + "`";
+        ? Step.of("Changing etcd's timing won't help: " + report.advice().reason() + ".")
+        : Step.run(
+            "Because " + report.advice().reason() + ", set these etcd flags on all members",
+            CommandText.etcdFlags(advised));
   }
 }

@@ -2,6 +2,7 @@ package io.etcdprobe.export.text.preflight;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.preflight.MeshGroups;
 import io.etcdprobe.core.preflight.PairedDifference;
@@ -10,6 +11,7 @@ import io.etcdprobe.core.preflight.PathResult;
 import io.etcdprobe.core.preflight.PreflightReport;
 import io.etcdprobe.export.text.CommandText;
 import io.etcdprobe.export.text.Page;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
 import io.etcdprobe.export.text.preflight.PreflightSummary.Problem;
@@ -67,8 +69,8 @@ public final class PreflightText {
       worstProblems();
     }
     String impact = PreflightSummary.impact(report);
-    String next = PreflightSummary.next(report);
-    if (!(impact + next).isEmpty()) {
+    List<Step> next = PreflightSummary.next(report);
+    if (!impact.isEmpty() || !next.isEmpty()) {
       page.blank();
     }
     page.footer("Impact", impact);
@@ -261,8 +263,8 @@ public final class PreflightText {
       page.heading(shown(String.join(", ", links)));
       for (PathCheck check : checks) {
         check("", check);
-        if (check.advice() != null && !check.ignored()) {
-          page.indented(STATUS_COLUMNS + GAP, check.advice());
+        if (!check.advice().isEmpty() && !check.ignored()) {
+          page.indented(STATUS_COLUMNS + GAP, StepText.line(check.advice()));
         }
       }
     });

@@ -13,6 +13,7 @@ import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -207,7 +208,7 @@ public final class WatchLine {
     String title = Headline.title(finding);
     String text = " - " + finding.text() + ".";
     String impact = sentence("Impact", finding.impact());
-    String next = sentence("Next", finding.advice());
+    String next = sentence("Next", StepText.line(finding.advice()));
     String key = " [" + finding.cause().key() + "]";
     boolean notable = finding.severity() != Severity.INFO;
     return switch (event.event()) {

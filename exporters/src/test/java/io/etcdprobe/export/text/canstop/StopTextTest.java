@@ -6,6 +6,7 @@ import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopReason;
 import io.etcdprobe.core.canstop.StopVerdict;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.text.Style;
 import java.time.Instant;
@@ -40,9 +41,10 @@ class StopTextTest {
         answer(
             "m1",
             StopVerdict.NO,
-            new StopReason(StopVerdict.YES, "it leads", "Move the leadership first."),
-            new StopReason(StopVerdict.NO, "m3 is being defragmented", null),
-            new StopReason(StopVerdict.NO, "an alarm is raised", "Disarm it."));
+            new StopReason(
+                StopVerdict.YES, "it leads", List.of(Step.of("Move the leadership first."))),
+            new StopReason(StopVerdict.NO, "m3 is being defragmented", List.of()),
+            new StopReason(StopVerdict.NO, "an alarm is raised", List.of(Step.of("Disarm it."))));
 
     assertThat(StopText.line(no))
         .isEqualTo("no: m1: m3 is being defragmented; an alarm is raised. Disarm it.");
@@ -57,13 +59,13 @@ class StopTextTest {
         answer(
             "m1",
             StopVerdict.YES,
-            StopReason.note("2 of 3 voters remain (quorum is 2)", null),
+            StopReason.note("2 of 3 voters remain (quorum is 2)"),
             StopReason.note(
                 "its free disk space was not checked",
-                "To check it, run this command with sudo on m1."),
+                Step.of("To check it, run this command with sudo on m1.")),
             StopReason.note(
                 "it is the leader",
-                "To move the leadership to m2 before the stop, add --move-leader.")));
+                Step.of("To move the leadership to m2 before the stop, add --move-leader."))));
   }
 
   @Test
@@ -74,7 +76,7 @@ class StopTextTest {
             "m2",
             StopVerdict.NO,
             StopReason.no(
-                "1 of 3 voters would remain (quorum is 2), because m3 is not responding", null)));
+                "1 of 3 voters would remain (quorum is 2), because m3 is not responding")));
   }
 
   @Test
@@ -86,21 +88,22 @@ class StopTextTest {
             StopVerdict.UNKNOWN,
             StopReason.unknown(
                 "the peer certificate of m3 could not be read: connection refused",
-                "Run this command on a member's node, or ask its sidecar with --sidecar.")));
+                Step.of(
+                    "Run this command on a member's node, or ask its sidecar with --sidecar."))));
   }
 
   @Test
   void putsTheReasonsOnTheNextLineIfNamesAreLong() {
     StopAnswer yes =
-        answer("m1", StopVerdict.YES, StopReason.note("it does not vote", null)).of("c".repeat(50));
+        answer("m1", StopVerdict.YES, StopReason.note("it does not vote")).of("c".repeat(50));
 
     assertThat(StopText.table(List.of(yes), PLAIN)).endsWith("m1      yes\n  it does not vote\n");
   }
 
   @Test
   void listsMembersOfSeveralClusters() {
-    StopReason leads = new StopReason(StopVerdict.YES, "it leads", null);
-    StopReason nobody = new StopReason(StopVerdict.UNKNOWN, "no member\nanswers", null);
+    StopReason leads = new StopReason(StopVerdict.YES, "it leads", List.of());
+    StopReason nobody = new StopReason(StopVerdict.UNKNOWN, "no member\nanswers", List.of());
 
     String table =
         StopText.table(

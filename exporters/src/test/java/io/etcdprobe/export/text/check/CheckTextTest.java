@@ -10,11 +10,12 @@ import io.etcdprobe.core.check.MachineReading;
 import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Doubt;
-import io.etcdprobe.core.finding.EtcdctlTls;
+import io.etcdprobe.core.finding.Etcdctl;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
@@ -27,6 +28,7 @@ import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultObject;
 import io.etcdprobe.export.report.CheckChapter;
 import io.etcdprobe.export.report.Report;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.disk.DiskAdvice;
 import io.etcdprobe.testing.RecordBuilder;
@@ -130,7 +132,7 @@ class CheckTextTest {
                 Topic.DISK, Status.UNKNOWN, "not confirmed: m2: " + WatchReports.stalls().text()));
     assertThat(report.headline()).isEqualTo("m2: disk stalls (not confirmed yet)");
     assertThat(report.status()).isEqualTo(Status.UNKNOWN);
-    assertThat(report.next()).contains("--duration 1m");
+    assertThat(StepText.line(report.next())).contains("--duration 1m");
   }
 
   @Test
@@ -154,7 +156,7 @@ class CheckTextTest {
             WatchReports.NOW,
             "no response for 4s",
             List.of(new Evidence("silent_seconds", 4, "/debug/vars")),
-            "");
+            List.of());
 
     assertThat(
             cluster(WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(silent)))
@@ -193,12 +195,11 @@ class CheckTextTest {
             "/etc/kubernetes/pki/etcd/client.crt",
             "ETCDCTL_KEY",
             "/etc/my keys/client.key");
-    String advice =
-        EtcdctlTls.complete(
-            "Compact"
-                + EtcdctlTls.REMINDER
-                + ": `etcdctl compact 7` "
-                + "Then: `etcdctl defrag` ".repeat(3),
+    Step defrag = Step.run("Then", "etcdctl defrag");
+    List<Step> advice =
+        Etcdctl.withCertificates(
+            List.of(
+                Etcdctl.step("Compact", "https://m1:2379", "compact 7"), defrag, defrag, defrag),
             files);
     Finding finding =
         new Finding(
@@ -221,7 +222,13 @@ class CheckTextTest {
     String text = "word ".repeat(200) + "end";
     Finding finding =
         new Finding(
-            "m1", Cause.QUOTA, Severity.WARNING, WatchReports.NOW, text, List.of(), "Compact.");
+            "m1",
+            Cause.QUOTA,
+            Severity.WARNING,
+            WatchReports.NOW,
+            text,
+            List.of(),
+            List.of(Step.of("Compact.")));
     CheckReport report =
         cluster(WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding)));
 

@@ -3,6 +3,7 @@ package io.etcdprobe.export.text.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.DiskProgress;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.HostNoise.OtherWriter;
@@ -11,6 +12,7 @@ import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.Reports;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.testing.RecordBuilder;
 import java.time.ZoneOffset;
@@ -61,18 +63,22 @@ class DiskTextTest {
     OtherWriter little = new OtherWriter(28, "little", 1000, 2);
 
     assertThat(
-            DiskAdvice.next(Reports.withOtherWriters(Reports.stalling(), before, backup, little)))
+            StepText.line(
+                DiskAdvice.next(
+                    Reports.withOtherWriters(Reports.stalling(), before, backup, little))))
         .startsWith("Stop backup (pid 26)")
         .doesNotContain("Replace", "before", "little");
-    assertThat(DiskAdvice.next(Reports.withOtherWriters(Reports.healthy(), backup)))
+    assertThat(StepText.line(DiskAdvice.next(Reports.withOtherWriters(Reports.healthy(), backup))))
         .doesNotContain("backup");
   }
 
   @Test
   void suggestsLongerEtcdTimeoutsOnlyForADiskThatIsUsuallyFast() {
-    assertThat(DiskAdvice.next(Reports.stallsOnce()))
+    assertThat(StepText.line(DiskAdvice.next(Reports.stallsOnce())))
         .containsSubsequence("Replace", "--election-timeout=");
-    assertThat(DiskAdvice.next(Reports.hopeless())).startsWith("Replace").doesNotContain("timeout");
+    assertThat(StepText.line(DiskAdvice.next(Reports.hopeless())))
+        .startsWith("Replace")
+        .doesNotContain("timeout");
   }
 
   @Test
@@ -88,7 +94,8 @@ class DiskTextTest {
 
   @Test
   void quotesThePathInACommand() {
-    assertThat(DiskAdvice.next(Reports.named("/a b/`c"))).endsWith(" '/a b/'$'\\x60''c'`");
+    assertThat(StepText.line(DiskAdvice.next(Reports.named("/a b/`c"))))
+        .endsWith(" '/a b/'$'\\x60''c'`");
   }
 
   @Test
@@ -185,7 +192,8 @@ class DiskTextTest {
   void advisesRemovingAnIoLimitBeforeBlamingBusyCpus() {
     DiskReport busy = Reports.slowedByCpus();
     TargetWarning limit =
-        new TargetWarning(TargetWarning.IO_LIMIT, "it is limited. Remove the limit.", false);
+        new TargetWarning(
+            TargetWarning.IO_LIMIT, "it is limited", false, Step.of("Remove the limit."));
     DiskReport both =
         RecordBuilder.from(busy)
             .with("warnings", List.of(busy.warnings().getFirst(), limit))

@@ -20,6 +20,7 @@ import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
 import java.time.ZoneId;
@@ -80,7 +81,8 @@ class OneScreenTest {
     if (incidents > 0 && confidence != null) {
       assertThat(joined(text)).contains(cause.text(), "(" + confidence.key() + " confidence)");
       // Check that no command is truncated.
-      String advice = explanation.incidents().getFirst().culprit().orElseThrow().advice();
+      String advice =
+          StepText.line(explanation.incidents().getFirst().culprit().orElseThrow().advice());
       assertThat(text.substring(text.indexOf("\nNext ")).lines())
           .filteredOn(line -> line.matches(" {10}\\S.*[^\\\\]"))
           .allSatisfy(command -> assertThat(advice).contains("`" + command.strip() + "`"));
@@ -97,7 +99,8 @@ class OneScreenTest {
     String text = text(explanation, true);
 
     assertFits(text);
-    String advice = explanation.incidents().getFirst().culprit().orElseThrow().advice();
+    String advice =
+        StepText.line(explanation.incidents().getFirst().culprit().orElseThrow().advice());
     assertThat(joined(text))
         .contains(ERROR, "previous.log:4711)")
         .contains(joined(advice.replaceAll("`[.,;]?", " ")).strip());

@@ -2,6 +2,7 @@ package io.etcdprobe.export.text.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
@@ -187,7 +188,8 @@ class WatchLineTest {
   }
 
   private static Finding finding(String member, Cause cause, Severity severity, String text) {
-    return new Finding(member, cause, severity, WatchReports.NOW, text, List.of(), "Act.");
+    return new Finding(
+        member, cause, severity, WatchReports.NOW, text, List.of(), List.of(Step.of("Act.")));
   }
 
   private static WatchReport found(Finding... findings) {

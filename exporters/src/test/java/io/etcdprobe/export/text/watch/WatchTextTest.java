@@ -3,6 +3,7 @@ package io.etcdprobe.export.text.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.PeersReport;
@@ -91,7 +92,9 @@ class WatchTextTest {
                     "fsync took 1.02s, long enough to trigger an election (900ms)",
                     "Writes through m2 take over 2s.",
                     List.of(),
-                    "Find what else writes to the disk of m2: `sudo etcd-probe check`",
+                    List.of(
+                        Step.run(
+                            "Find what else writes to the disk of m2", "sudo etcd-probe check")),
                     null,
                     List.of()),
                 new Finding(
@@ -102,7 +105,7 @@ class WatchTextTest {
                     "nothing listens on m3.example:2379",
                     "One more failure loses the quorum.",
                     List.of(),
-                    "Check why etcd exited on m3: `journalctl -u etcd -n 50`",
+                    List.of(Step.run("Check why etcd exited on m3", "journalctl -u etcd -n 50")),
                     null,
                     List.of())));
   }
@@ -120,7 +123,7 @@ class WatchTextTest {
                         WatchReports.NOW,
                         "its text",
                         List.of(),
-                        "Wait.")));
+                        List.of(Step.of("Wait.")))));
 
     assertThat(text(report, PLAIN))
         .contains("m1: " + Cause.DISK_SLOW.text())
@@ -226,7 +229,7 @@ class WatchTextTest {
             WatchReports.NOW,
             name,
             List.of(),
-            "Wait.");
+            List.of(Step.of("Wait.")));
 
     assertFits(
         WatchReports.report(

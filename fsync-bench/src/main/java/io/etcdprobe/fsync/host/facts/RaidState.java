@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.facts;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.TargetWarning;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -39,17 +40,13 @@ final class RaidState {
     if (action != null && BUSY.contains(action)) {
       notes.add(
           note(
-              name
-                  + " is busy ("
-                  + action
-                  + "), which slows writes. Wait for it to finish: `cat /proc/mdstat`"));
+              name + " is busy (" + action + "), which slows writes",
+              Step.run("Wait for it to finish", "cat /proc/mdstat")));
     } else if (missing != null && missing > 0) {
       notes.add(
           note(
-              name
-                  + " is missing "
-                  + missing
-                  + " of its disks. Replace the failed disks: `cat /proc/mdstat`"));
+              name + " is missing " + missing + " of its disks",
+              Step.run("Replace the failed disks", "cat /proc/mdstat")));
     }
     Path slaves = device.resolve("slaves");
     if (Files.isDirectory(slaves)) {
@@ -64,7 +61,7 @@ final class RaidState {
     }
   }
 
-  private static TargetWarning note(String text) {
-    return new TargetWarning(TargetWarning.RAID, text, false);
+  private static TargetWarning note(String text, Step advice) {
+    return new TargetWarning(TargetWarning.RAID, text, false, advice);
   }
 }

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.facts;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.FileSystemState;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetFacts.BlockDevice;
@@ -130,12 +131,9 @@ public final class TargetInspector {
         return List.of(
             new TargetWarning(
                 TargetWarning.IO_LIMIT,
-                "etcd-probe's cgroup is limited to "
-                    + limit
-                    + " per second on "
-                    + disk
-                    + ". Measure without that limit, unless etcd has it too.",
-                false));
+                "etcd-probe's cgroup is limited to " + limit + " per second on " + disk,
+                false,
+                Step.of("Measure without that limit, unless etcd has it too.")));
       }
     }
     return List.of();

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.facts;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetWarning;
 import java.util.ArrayList;
@@ -72,34 +73,32 @@ final class TargetWarnings {
       warnings.add(
           judged(
               "tmpfs",
-              type + " is in memory, so a reboot erases etcd's data. Put etcd on a disk."));
+              type + " is in memory, so a reboot erases etcd's data",
+              Step.of("Put etcd on a disk.")));
     } else if (type.equals("overlay")) {
       warnings.add(
           judged(
               "overlay",
-              "overlay is a container's own layer, which is deleted with the container. Mount a"
-                  + " volume for etcd's data."));
+              "overlay is a container's own layer, which is deleted with the container",
+              Step.of("Mount a volume for etcd's data.")));
     } else if (NETWORK.contains(type)) {
       warnings.add(
           judged(
               "network-file-system",
-              type
-                  + " is a network file system, so any network fault stalls etcd. Use a local"
-                  + " disk."));
+              type + " is a network file system, so any network fault stalls etcd",
+              Step.of("Use a local disk.")));
     } else if (SHARED.contains(type)) {
       warnings.add(
           judged(
               "host-directory",
-              type
-                  + " is shared with the hypervisor's host, so writes may not be durable. Put etcd"
-                  + " on a disk of this machine."));
+              type + " is shared with the hypervisor's host, so writes may not be durable",
+              Step.of("Put etcd on a disk of this machine.")));
     } else if (type.startsWith("fuse")) {
       warnings.add(
           judged(
               "fuse",
-              type
-                  + " is a FUSE file system, so writes may not be durable. Put etcd on ext4 or"
-                  + " XFS."));
+              type + " is a FUSE file system, so writes may not be durable",
+              Step.of("Put etcd on ext4 or XFS.")));
     } else if (COPY_ON_WRITE.contains(type)) {
       warnings.add(
           info(
@@ -116,9 +115,8 @@ final class TargetWarnings {
         warnings.add(
             judged(
                 "nobarrier",
-                "the file system is mounted with "
-                    + option
-                    + ", so a power cut can lose data. Remount it without that option."));
+                "the file system is mounted with " + option + ", so a power cut can lose data",
+                Step.of("Remount it without that option.")));
       }
     }
   }
@@ -132,8 +130,8 @@ final class TargetWarnings {
       warnings.add(
           judged(
               "memory-device",
-              device.name()
-                  + " is in memory, so a reboot erases etcd's data. Put etcd on a disk."));
+              device.name() + " is in memory, so a reboot erases etcd's data",
+              Step.of("Put etcd on a disk.")));
     }
     if (device.name().startsWith("loop")) {
       warnings.add(
@@ -179,15 +177,15 @@ final class TargetWarnings {
       warnings.add(
           judged(
               "small-volume",
-              "the volume is too small for etcd. Give it 384 MB for the WAL, plus the database"
-                  + " quota (2 GB by default)."));
+              "the volume is too small for etcd",
+              Step.of("Give it 384 MB for the WAL, plus the database quota (2 GB by default).")));
     }
     if (target.totalBytes() > 0 && target.freeBytes() < target.totalBytes() / 10) {
       warnings.add(
           info(
               "nearly-full",
-              "the file system is over 90% full, and etcd exits when it fills up. Free some"
-                  + " space."));
+              "the file system is over 90% full, and etcd exits when it fills up",
+              Step.of("Free some space.")));
     }
   }
 
@@ -205,11 +203,12 @@ final class TargetWarnings {
     return Optional.of(
         judged(
             "not-durable",
-            "fsync is so fast that it may not be durable. "
-                + (target.fileSystem().equals("zfs")
-                    ? "Check that sync is not disabled: `zfs get sync`"
-                    : "Check that the drive has power-loss protection, or that the hypervisor's"
-                        + " disk cache honors flushes.")));
+            "fsync is so fast that it may not be durable",
+            target.fileSystem().equals("zfs")
+                ? Step.run("Check that sync is not disabled", "zfs get sync")
+                : Step.of(
+                    "Check that the drive has power-loss protection, or that the hypervisor's disk"
+                        + " cache honors flushes.")));
   }
 
   /**
@@ -228,11 +227,11 @@ final class TargetWarnings {
         .allMatch(disk -> disk.startsWith("pmem") || (disk.startsWith("nvme") && !cached));
   }
 
-  private static TargetWarning judged(String code, String text) {
-    return new TargetWarning(code, text, true);
+  private static TargetWarning judged(String code, String text, Step... advice) {
+    return new TargetWarning(code, text, true, advice);
   }
 
-  private static TargetWarning info(String code, String text) {
-    return new TargetWarning(code, text, false);
+  private static TargetWarning info(String code, String text, Step... advice) {
+    return new TargetWarning(code, text, false, advice);
   }
 }

@@ -2,7 +2,7 @@ package io.etcdprobe.fsync.host.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.testing.Steps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ class RaidStateTest {
 
     assertThat(RaidState.of(devices.resolve("dm-0")))
         .singleElement()
-        .extracting(TargetWarning::text)
+        .extracting(note -> note.text() + ". " + Steps.flat(note.advice()))
         .asString()
         .startsWith("md0 is busy (check), which slows writes");
   }
@@ -45,7 +45,7 @@ class RaidStateTest {
     write("md1/md/degraded", "0");
 
     assertThat(RaidState.of(devices.resolve("md0")))
-        .extracting(TargetWarning::text)
+        .extracting(note -> note.text() + ". " + Steps.flat(note.advice()))
         .containsExactly(
             "md0 is missing 1 of its disks. Replace the failed disks: `cat /proc/mdstat`");
     assertThat(RaidState.of(devices.resolve("md1"))).isEmpty();

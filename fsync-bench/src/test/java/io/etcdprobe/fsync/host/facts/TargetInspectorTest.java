@@ -6,6 +6,7 @@ import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetFacts.BlockDevice;
 import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.testing.RecordBuilder;
+import io.etcdprobe.testing.Steps;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -221,7 +222,7 @@ class TargetInspectorTest {
         .hasValueSatisfying(warning -> {
           assertThat(warning.code()).isEqualTo("not-durable");
           assertThat(warning.judged()).isTrue();
-          assertThat(warning.text()).contains("power-loss protection", "disk cache");
+          assertThat(Steps.flat(warning.advice())).contains("power-loss protection", "disk cache");
         });
     assertThat(inspector.notDurable(target("ext4"), 15_000)).isEmpty();
     assertThat(inspector.notDurable(target("ext4"), 0)).isEmpty();

@@ -145,7 +145,8 @@ class Cgroup2Test {
       if ((written - writtenBefore) * 1e9 / (now - before) >= BUSY_BYTES_PER_SECOND) {
         start = start == null ? at(before) : start;
         findings.add(
-            new Finding("m1", Cause.DISK_SLOW, Severity.WARNING, start, "slow", List.of(), "")
+            new Finding(
+                    "m1", Cause.DISK_SLOW, Severity.WARNING, start, "slow", List.of(), List.of())
                 .withLatestStall(new StallPeriod(start, at(now))));
       } else {
         start = null;

@@ -320,7 +320,14 @@ class CulpritsTest {
 
   private static WatchReport report(int second, Cause cause, List<Evidence> evidence) {
     Finding finding =
-        new Finding("m1", cause, Severity.WARNING, START.plusSeconds(FINDING), "slow", evidence, "")
+        new Finding(
+                "m1",
+                cause,
+                Severity.WARNING,
+                START.plusSeconds(FINDING),
+                "slow",
+                evidence,
+                List.of())
             .withLatestStall(
                 new StallPeriod(
                     START.plusSeconds(FINDING),

@@ -38,7 +38,7 @@ class MemberUsersTest {
             Instant.EPOCH.plusSeconds(64),
             "slow",
             List.of(new Evidence("seconds", 0.3, source)),
-            "")
+            List.of())
         .withLatestStall(
             new StallPeriod(Instant.EPOCH.plusSeconds(64), Instant.EPOCH.plusSeconds(70)));
   }

@@ -234,7 +234,7 @@ class RealCulpritsIT {
         Instant now = Instant.now();
         since = now.isBefore(since) ? now : since;
         Finding raw =
-            new Finding("m1", scenario.cause, Severity.WARNING, since, "slow", evidence, "")
+            new Finding("m1", scenario.cause, Severity.WARNING, since, "slow", evidence, List.of())
                 .withLatestStall(new StallPeriod(since.minusSeconds(1), now));
         finding = reader.complete(report(now, raw), "m1", System.nanoTime()).findings().getFirst();
       }

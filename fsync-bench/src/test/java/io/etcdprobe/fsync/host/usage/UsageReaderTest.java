@@ -89,7 +89,7 @@ class UsageReaderTest {
                           START.plusSeconds(STALL),
                           "slow",
                           List.of(),
-                          "")
+                          List.of())
                       .withLatestStall(
                           new StallPeriod(START.plusSeconds(STALL), START.plusSeconds(second))));
       WatchReport report =

@@ -5,6 +5,7 @@ import static io.etcdprobe.core.attribution.host.UsageHistory.SECOND;
 import io.etcdprobe.core.attribution.host.Attribution.State;
 import io.etcdprobe.core.attribution.host.Attribution.User;
 import io.etcdprobe.core.attribution.host.Totals.Span;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
 import io.etcdprobe.core.finding.Finding;
@@ -60,8 +61,8 @@ public final class FindingUsers {
    */
   private static final long SAME_START_NANOS = 4 * SECOND;
 
-  private static final String SEPARATE_DISK =
-      "Move etcd's data to a disk that the container runtime does not use. ";
+  private static final Step SEPARATE_DISK =
+      Step.of("Move etcd's data to a disk that the container runtime does not use.");
 
   private final List<UsageHistory> histories;
   private final Function<String, Place> places;
@@ -174,7 +175,9 @@ public final class FindingUsers {
     boolean runtime =
         contributors.stream()
             .anyMatch(each -> each.use() == Use.IMAGE_PULL || each.use() == Use.CONTAINER_REMOVAL);
-    return runtime ? completed.withAdvice(SEPARATE_DISK + finding.advice()) : completed;
+    return runtime
+        ? completed.withAdvice(Step.concat(List.of(SEPARATE_DISK), finding.advice()))
+        : completed;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.attribution.keys;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
@@ -101,18 +102,16 @@ public final class KeyEvidence {
    */
   public static Finding addPermissionAdvice(Finding finding) {
     return explains(finding)
-        ? changed(
-            finding,
-            finding.text(),
-            finding.evidence(),
-            finding.advice()
-                + (finding.advice().endsWith(".") ? "" : ".")
-                + " To see the most written keys, let etcd-probe's user read all keys.")
+        ? finding.withAdvice(
+            Step.concat(
+                finding.advice(),
+                List.of(
+                    Step.of("To see the most written keys, let etcd-probe's user read all keys."))))
         : finding;
   }
 
   private static Finding changed(
-      Finding finding, String text, List<Evidence> evidence, String advice) {
+      Finding finding, String text, List<Evidence> evidence, List<Step> advice) {
     return new Finding(
         finding.member(),
         finding.cause(),

@@ -73,8 +73,8 @@ public final class OneLine {
   }
 
   /**
-   * Returns the text with apostrophes in place of backticks. Backticks mark the commands in advice,
-   * so text from a member, a process or a log must pass through here before it becomes part of it.
+   * Returns the text with apostrophes in place of backticks. Backticks mark the commands in log
+   * lines and errors, so text from a member, a process or a log must not have any.
    */
   public static String prose(String text) {
     return text.replace('`', '\'');

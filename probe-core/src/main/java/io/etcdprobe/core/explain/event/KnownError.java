@@ -1,16 +1,21 @@
 package io.etcdprobe.core.explain.event;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import java.util.List;
 
 /**
  * An error whose cause and fix are known.
  *
  * @param cause the cause that the error indicates
  * @param meaning a one-sentence explanation, in which {@code %} is a placeholder for the member
- * @param fix the fix, in the format of {@link Cause#advice}; empty if the advice for the cause
- *     applies
+ * @param fix the steps, with the same placeholder; empty if the advice for the cause applies
  */
-public record KnownError(Cause cause, String meaning, String fix) {
+public record KnownError(Cause cause, String meaning, List<Step> fix) {
+
+  public KnownError {
+    fix = List.copyOf(fix);
+  }
 
   /**
    * Returns whether the advice for this error applies to the given cause. Advice for a certificate
@@ -22,9 +27,9 @@ public record KnownError(Cause cause, String meaning, String fix) {
   }
 
   /** Explains in full sentences what the error means and how to fix it on the given member. */
-  public String advice(String member) {
-    return Cause.forMember(meaning, member)
-        + " "
-        + (fix.isEmpty() ? cause.advice(member) : Cause.forMember(fix, member));
+  public List<Step> advice(String member) {
+    return Step.concat(
+        Cause.forMember(List.of(Step.of(meaning)), member),
+        fix.isEmpty() ? cause.advice(member) : Cause.forMember(fix, member));
   }
 }

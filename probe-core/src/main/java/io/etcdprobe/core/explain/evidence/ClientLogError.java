@@ -5,6 +5,7 @@ import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.text.SecretNames;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import java.util.List;
 import java.util.Optional;
@@ -76,69 +77,87 @@ public record ClientLogError(long line, @Nullable String address, String error) 
 
   private static final String NO_MEMBER = "etcd has no member of this name and address";
 
-  private record Rule(Pattern words, String advice) {}
+  private record Rule(Pattern words, List<Step> advice) {}
 
   /** The advice for each error. The first matching rule applies. */
   private static final List<Rule> RULES =
       List.of(
           rule(
               "^" + NO_MEMBER,
-              "k3s and RKE2 do not start in this state. Restore the server's previous name and"
-                  + " address, or remove it with etcdctl member remove, empty its data directory,"
-                  + " and let it join again"),
+              Step.of(
+                  "k3s and RKE2 do not start in this state. Restore the server's previous name and"
+                      + " address, or remove it with etcdctl member remove, empty its data"
+                      + " directory, and let it join again.")),
           rule(
               "^" + CERTIFICATE + "expired",
-              "If the server is etcd, renew its serving certificate and restart it. With kubeadm,"
-                  + " run: `kubeadm certs renew etcd-server`"),
+              Step.run(
+                  "If the server is etcd, renew its serving certificate and restart it. With"
+                      + " kubeadm, run",
+                  "kubeadm certs renew etcd-server")),
           rule(
               "^" + CERTIFICATE,
-              "Check the clocks of the client and of the host that issued the certificate:"
-                  + " `timedatectl`"),
+              Step.run(
+                  "Check the clocks of the client and of the host that issued the certificate",
+                  "timedatectl")),
           rule(
               "^etcdserver: member not found",
-              "The member that the client names was removed. To bring it back, follow \"Add a"
-                  + " member\" in docs/runbook.md"),
-          rule("^etcdserver: mvcc: database space exceeded", Cause.QUOTA.advice("an etcd node")),
+              Step.of(
+                  "The member that the client names was removed. To bring it back, follow \"Add a"
+                      + " member\" in docs/runbook.md.")),
+          new Rule(
+              Pattern.compile("^etcdserver: mvcc: database space exceeded"),
+              Cause.QUOTA.advice("an etcd node")),
           rule(
               "^etcdserver: too many requests",
-              "Over 5000 committed changes are not applied yet. Check etcd's log from that time for"
-                  + " slow requests, slow fdatasyncs and a defragmentation"),
+              Step.of(
+                  "Over 5000 committed changes are not applied yet. Check etcd's log from that time"
+                      + " for slow requests, slow fdatasyncs and a defragmentation.")),
           rule(
               "^(lookup |Name or service)",
-              "The name was not resolved. Look it up on the client's host (getent hosts NAME)"),
+              Step.of(
+                  "The name was not resolved. Look it up on the client's host (getent hosts"
+                      + " NAME).")),
           rule(
               "handshake",
-              "The port is open, but the TLS handshake fails. Compare the certificates of both"
-                  + " sides, and read etcd's log from that time"),
-          rule("[cC]onnection refused", "No process listens there. Read etcd's log on that host"),
+              Step.of(
+                  "The port is open, but the TLS handshake fails. Compare the certificates of both"
+                      + " sides, and read etcd's log from that time.")),
+          rule(
+              "[cC]onnection refused",
+              Step.of("No process listens there. Read etcd's log on that host.")),
           rule(
               "[nN]o route to host",
-              "The host is off, or a firewall rejects the port. Try the port from the client's host"
-                  + " (nc -vz), and check that etcd is running"),
+              Step.of(
+                  "The host is off, or a firewall rejects the port. Try the port from the client's"
+                      + " host (nc -vz), and check that etcd is running.")),
           rule(
               "deadline exceeded|Read timed out",
-              "The request timed out because etcd has no leader, is slow, or is not running. Read"
-                  + " etcd's log from that time"),
+              Step.of(
+                  "The request timed out because etcd has no leader, is slow, or is not running."
+                      + " Read etcd's log from that time.")),
           rule(
               "i/o timeout|^timed out",
-              "The connection timed out because the host is off, or a firewall drops the packets."
-                  + " Try the port from the client's host (nc -vz)"),
+              Step.of(
+                  "The connection timed out because the host is off, or a firewall drops the"
+                      + " packets. Try the port from the client's host (nc -vz).")),
           rule(
               "not enough started members|unhealthy cluster",
-              "A member that was added counts toward the quorum even if it is not running. Find it"
-                  + " with etcdctl member list, then start or remove it"),
+              Step.of(
+                  "A member that was added counts toward the quorum even if it is not running. Find"
+                      + " it with etcdctl member list, then start or remove it.")),
           rule(
               "learner",
-              "etcdctl member list shows the learner. Its own log shows what it waits for"),
-          rule("", "Read etcd's log from that time"));
+              Step.of(
+                  "etcdctl member list shows the learner. Its own log shows what it waits for.")),
+          rule("", Step.of("Read etcd's log from that time.")));
 
   /** Hides the names of Secrets in the error. */
   public ClientLogError {
     error = SecretNames.hideInText(error);
   }
 
-  private static Rule rule(String words, String advice) {
-    return new Rule(Pattern.compile(words), advice);
+  private static Rule rule(String words, Step advice) {
+    return new Rule(Pattern.compile(words), List.of(advice));
   }
 
   /**
@@ -217,15 +236,13 @@ public record ClientLogError(long line, @Nullable String address, String error) 
         : "a client could not reach " + where + ": " + error;
   }
 
-  /** Returns the recommended next steps, in full sentences. */
+  /** Returns the recommended next steps. */
   @JsonProperty(access = READ_ONLY)
-  public String advice() {
-    String advice =
-        RULES.stream()
-            .filter(rule -> rule.words.matcher(error).find())
-            .map(Rule::advice)
-            .findFirst()
-            .orElseThrow();
-    return advice + ".";
+  public List<Step> advice() {
+    return RULES.stream()
+        .filter(rule -> rule.words.matcher(error).find())
+        .map(Rule::advice)
+        .findFirst()
+        .orElseThrow();
   }
 }

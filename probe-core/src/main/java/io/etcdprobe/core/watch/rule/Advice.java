@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.rule;
 
-import io.etcdprobe.core.common.text.ShellWord;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.EtcdctlTls;
+import io.etcdprobe.core.finding.Etcdctl;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.MemberFacts;
 import io.etcdprobe.core.watch.fact.WalHang;
@@ -13,11 +13,10 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
-/**
- * Builds advice texts. The commands in them contain the cluster's real endpoints, IDs and revision.
- */
+/** Builds steps. The commands in them contain the cluster's real endpoints, IDs and revision. */
 public final class Advice {
   /**
    * The timeout flag for {@code etcdctl compact} and {@code etcdctl defrag}. The default timeout of
@@ -27,18 +26,14 @@ public final class Advice {
 
   private Advice() {}
 
-  /** Returns an etcdctl command for this member, in backticks. */
-  public static String etcdctl(MemberWindow member, String arguments) {
-    return "`" + command(member, arguments) + "`";
+  /** Returns a step that runs etcdctl against this member. */
+  public static Step etcdctl(String text, MemberWindow member, String arguments) {
+    return Etcdctl.step(text, member.endpoint(), arguments);
   }
 
-  /** Returns an etcdctl command for a member that responds, in backticks. */
-  public static String etcdctl(ClusterWindow cluster, String arguments) {
-    return etcdctl(responding(cluster), arguments);
-  }
-
-  private static String command(MemberWindow member, String arguments) {
-    return "etcdctl --endpoints " + ShellWord.of(member.endpoint()) + " " + arguments;
+  /** Returns a step that runs etcdctl against a member that responds. */
+  public static Step etcdctl(String text, ClusterWindow cluster, String arguments) {
+    return etcdctl(text, responding(cluster), arguments);
   }
 
   private static MemberWindow responding(ClusterWindow cluster) {
@@ -52,53 +47,40 @@ public final class Advice {
                 .orElseThrow());
   }
 
-  /**
-   * Returns a reminder to add the TLS flags. The advice shows it before the first etcdctl command.
-   * Returns an empty string if the cluster does not use TLS.
-   */
-  public static String tls(ClusterWindow cluster) {
-    return cluster.members().stream().anyMatch(member -> member.endpoint().startsWith("https"))
-        ? EtcdctlTls.REMINDER
-        : "";
-  }
-
   /** Returns the steps that free space in the database: compaction, then defragmentation. */
-  public static String freeSpace(ClusterWindow cluster) {
+  public static List<Step> freeSpace(ClusterWindow cluster) {
     MemberWindow member = responding(cluster);
-    return "Compact the history%s: %s. Defragment the members: %s"
-        .formatted(
-            tls(cluster),
-            etcdctl(member, "compact --physical " + revision(member) + SLOW_COMMAND),
-            etcdctl(member, "defrag --cluster" + SLOW_COMMAND));
+    return List.of(
+        compact(member),
+        etcdctl("Defragment the members", member, "defrag --cluster" + SLOW_COMMAND));
   }
 
-  /** Returns the member's latest known revision, or a shell expression that reads it. */
-  private static String revision(MemberWindow member) {
+  /** Compacts up to the latest known revision. If none is known, the command reads it. */
+  private static Step compact(MemberWindow member) {
     MetricsReading metrics = Lookback.last(member.metrics());
     Long read = Lookback.last(member.canary().linearizable());
     long revision =
         Math.max(
             read == null ? 0 : read,
             metrics == null ? 0 : (long) metrics.value(EtcdMetric.REVISION));
+    String text = "Compact the history";
     return revision > 0
-        ? Long.toString(revision)
-        : "$("
-            + command(member, "endpoint status -w fields")
-            + " | awk '/\"Revision\"/ {print $3}')";
+        ? etcdctl(text, member, "compact --physical " + revision + SLOW_COMMAND)
+        : etcdctl(text, member, "endpoint status -w fields")
+            .words("| awk '/\"Revision\"/ {print $3}' | xargs etcdctl --endpoints")
+            .value(member.endpoint())
+            .words("compact --physical" + SLOW_COMMAND);
   }
 
   /**
-   * Returns a sentence that advises moving the leadership to another member. The sentence ends with
-   * a space. Returns an empty string if the member is not the leader, or if no other voter is
-   * healthier.
+   * Returns a step that moves the leadership, if the member leads and another voter is healthier.
    */
-  public static String moveLeader(MemberWindow member, Facts facts) {
-    ClusterWindow cluster = facts.window();
-    return successor(member, facts)
+  public static List<Step> moveLeader(MemberWindow member, Facts facts) {
+    return successor(member, facts).stream()
         .map(next ->
-            "First move the leadership to %s%s: %s. "
-                .formatted(next.name(), tls(cluster), etcdctl(member, "move-leader " + next.id())))
-        .orElse("");
+            etcdctl("First move the leadership to " + next.name(), member, "move-leader")
+                .value(next.id()))
+        .toList();
   }
 
   private static Optional<MemberWindow> successor(MemberWindow leader, Facts facts) {
@@ -124,29 +106,31 @@ public final class Advice {
    *
    * @param hopeless whether the disk is so slow that there is no point in measuring it
    */
-  public static String disk(MemberWindow member, Facts facts, boolean hopeless) {
-    return moveLeader(member, facts)
-        + (hopeless
-            ? ("On %s, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5`. If"
-                    + " nothing does, replace the disk or raise its IOPS limit, because it is too"
-                    + " slow for etcd.")
-                .formatted(member.name())
-            : Cause.DISK_SLOW.advice(member.name()));
+  public static List<Step> disk(MemberWindow member, Facts facts, boolean hopeless) {
+    List<Step> usual = Cause.DISK_SLOW.advice(member.name());
+    Step replace =
+        Step.of(
+            "If nothing does, replace the disk or raise its IOPS limit, because it is too slow for"
+                + " etcd.");
+    return Step.concat(
+        moveLeader(member, facts), hopeless ? List.of(usual.getFirst(), replace) : usual);
   }
 
   /** Returns advice on how to read the log of a member that is down. */
-  public static String readLog(String member, Facts facts) {
+  public static List<Step> readLog(String member, Facts facts) {
     String check =
         "Log in to " + member + " and check why etcd exited, such as a full disk or an OOM kill";
     return facts.servesKubernetes()
-        ? check
-            + ". For a static pod: `sudo sh -c 'tail -n 50 /var/log/pods/*_etcd-*/etcd/*.log'`. For"
-            + " a service: `sudo journalctl -u etcd -u k3s -n 50`"
-        : check + ": `sudo journalctl -u etcd -n 50`";
+        ? List.of(
+            Step.run(
+                check + ". For a static pod",
+                "sudo sh -c 'tail -n 50 /var/log/pods/*_etcd-*/etcd/*.log'"),
+            Step.run("For a service", "sudo journalctl -u etcd -u k3s -n 50"))
+        : List.of(Step.run(check, "sudo journalctl -u etcd -n 50"));
   }
 
-  /** Returns the can-stop command for a member's own node, in backticks. */
-  public static String canStop(String member) {
-    return "`sudo etcd-probe can-stop " + ShellWord.of(member) + "`";
+  /** Returns a step that asks whether a member can be stopped. */
+  public static Step canStop(String text, String member) {
+    return Step.run(text, "sudo etcd-probe can-stop").value(member);
   }
 }

@@ -1,8 +1,10 @@
 package io.etcdprobe.core.watch.rule;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,7 +32,7 @@ public final class Failover {
    * @param fromNanos the monotonic time from which the member was seen hanging
    * @param toNanos the monotonic time until which the member was seen hanging
    */
-  public static Optional<String> advice(
+  public static Optional<List<Step>> advice(
       MemberWindow member, Facts facts, long fromNanos, long toNanos) {
     ClusterWindow cluster = facts.window();
     if (cluster.leads(member)
@@ -47,9 +49,13 @@ public final class Failover {
                 + " balancer. Otherwise, check on another node"
             : "Check on another node that the cluster can spare this member";
     return Optional.of(
-        "%s: %s. If yes, make clients fail over. Run on %s (to undo, change -I to -D): `%s`"
-            .formatted(
-                check, Advice.canStop(member.name()), member.name(), block(member.endpoint())));
+        List.of(
+            Advice.canStop(check, member.name()),
+            Step.run(
+                "If yes, make clients fail over. Run on "
+                    + member.name()
+                    + " (to undo, change -I to -D)",
+                block(member.endpoint()))));
   }
 
   /** Returns the command that rejects new client connections and resets the open ones. */

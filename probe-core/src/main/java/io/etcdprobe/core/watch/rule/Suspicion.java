@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Severity;
@@ -28,13 +29,14 @@ public record Suspicion(
     Severity severity,
     String text,
     List<Evidence> evidence,
-    String advice,
+    List<Step> advice,
     long afterNanos,
     boolean unrelatedToDisk,
     boolean measured) {
 
   public Suspicion {
     evidence = List.copyOf(evidence);
+    advice = List.copyOf(advice);
   }
 
   /**
@@ -70,7 +72,12 @@ public record Suspicion(
   }
 
   /** Returns a copy with advice that replaces the default advice of the cause. */
-  public Suspicion advice(String other) {
+  public Suspicion advice(Step... steps) {
+    return advice(List.of(steps));
+  }
+
+  /** Works like {@link #advice(Step...)}. */
+  public Suspicion advice(List<Step> other) {
     return new Suspicion(
         member, cause, severity, text, evidence, other, afterNanos, unrelatedToDisk, measured);
   }

@@ -4,6 +4,7 @@ import static io.etcdprobe.core.attribution.host.ScriptedMachine.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.attribution.host.FindingUsers.Sight;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
@@ -13,6 +14,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.testing.RecordBuilder;
+import io.etcdprobe.testing.Steps;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,13 @@ class FindingUsersTest {
 
   private static Finding finding(String member, Cause cause, Evidence... evidence) {
     return new Finding(
-        member, cause, Severity.WARNING, at(600), "fsync took 1.4s", List.of(evidence), "Look.");
+        member,
+        cause,
+        Severity.WARNING,
+        at(600),
+        "fsync took 1.4s",
+        List.of(evidence),
+        List.of(Step.of("Look.")));
   }
 
   private static ScriptedMachine node() {
@@ -144,7 +152,8 @@ class FindingUsersTest {
                 + " (or the exit of its container) synced the whole file system and flushed 52 MB/s"
                 + " to the same device, from 00:10:00 to 00:10:06 UTC; cache (cache.service) wrote"
                 + " 50 MB/s to it");
-    assertThat(found.advice()).startsWith("Move etcd's data to a disk that the container runtime");
+    assertThat(Steps.flat(found.advice()))
+        .startsWith("Move etcd's data to a disk that the container runtime");
   }
 
   @Test

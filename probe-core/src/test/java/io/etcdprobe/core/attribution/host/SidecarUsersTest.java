@@ -2,6 +2,7 @@ package io.etcdprobe.core.attribution.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
@@ -27,7 +28,7 @@ class SidecarUsersTest {
         MIDNIGHT.plusSeconds(second),
         "it is slow",
         List.of(evidence),
-        "look");
+        List.of(Step.of("look")));
   }
 
   private static WatchReport report(Finding... ofSidecar) {

@@ -46,11 +46,4 @@ class OneLineTest {
   void foreignTextCannotMarkACommand() {
     assertThat(OneLine.brief("a `b` c")).isEqualTo("a 'b' c");
   }
-
-  @Test
-  void aShellWordIsNeitherAnOptionNorTheEndOfAQuote() {
-    assertThat(ShellWord.of("cp-1")).isEqualTo("cp-1");
-    assertThat(ShellWord.of("--help")).isEqualTo("'?-help'");
-    assertThat(ShellWord.of("a'b`c\\")).isEqualTo("'a?b?c?'");
-  }
 }

@@ -2,6 +2,7 @@ package io.etcdprobe.core.explain.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.testing.Steps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,7 +41,7 @@ class ClientLogErrorTest {
     ClientLogError error = ClientLogError.of(line, 7).orElseThrow();
 
     assertThat(error.text()).isEqualTo(text);
-    assertThat(error.advice()).contains(advice).endsWith(".");
+    assertThat(Steps.flat(error.advice())).contains(advice).matches(".*[.`]");
     assertThat(error.line()).isEqualTo(7);
   }
 

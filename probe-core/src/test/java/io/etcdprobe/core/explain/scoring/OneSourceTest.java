@@ -6,6 +6,7 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.testing.Steps;
 import java.util.List;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
@@ -135,7 +136,7 @@ class OneSourceTest {
     Culprit culprit = story.judged().getFirst().culprit().orElseThrow();
 
     assertThat(culprit.why()).isEqualTo("disk stalls or CPU starved");
-    assertThat(culprit.advice()).contains("etcd-probe disk", "cgroup limits");
+    assertThat(Steps.flat(culprit.advice())).contains("etcd-probe disk", "cgroup limits");
   }
 
   /**

@@ -222,7 +222,8 @@ class HeatmapRecorderTest {
   }
 
   private static Finding finding(String member, Instant since) {
-    return new Finding(member, Cause.DISK_STALL, Severity.CRITICAL, since, "", List.of(), "");
+    return new Finding(
+        member, Cause.DISK_STALL, Severity.CRITICAL, since, "", List.of(), List.of());
   }
 
   /**

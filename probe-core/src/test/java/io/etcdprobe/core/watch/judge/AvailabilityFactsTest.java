@@ -264,7 +264,7 @@ class AvailabilityFactsTest {
   }
 
   private static Finding finding(String member, Cause cause, Severity severity) {
-    return new Finding(member, cause, severity, Instant.EPOCH, "", List.of(), "");
+    return new Finding(member, cause, severity, Instant.EPOCH, "", List.of(), List.of());
   }
 
   @Test

@@ -21,6 +21,7 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.testing.RecordBuilder;
+import io.etcdprobe.testing.Steps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -414,7 +415,7 @@ class ClusterJudgeTest {
     alone.addAll(Samples.judge(cluster(leader().healthy(24).hanging(4))));
 
     assertThat(alone).extracting(Suspicion::cause).contains(Cause.DISK_STALL, Cause.RAFT_STUCK);
-    assertThat(alone).noneMatch(one -> one.advice().contains("move-leader"));
+    assertThat(alone).noneMatch(one -> Steps.flat(one.advice()).contains("move-leader"));
   }
 
   @ParameterizedTest
@@ -461,7 +462,8 @@ class ClusterJudgeTest {
       String member, Cause cause, boolean cutOff) {
     Samples candidate = follower("m2").healthy(20).state("StateCandidate", "0").healthy(4);
     ClusterWindow window = cluster(leader().healthy(24), candidate, follower("m3").healthy(24));
-    Finding found = new Finding(member, cause, Severity.WARNING, Instant.EPOCH, "", List.of(), "");
+    Finding found =
+        new Finding(member, cause, Severity.WARNING, Instant.EPOCH, "", List.of(), List.of());
 
     assertThat(Samples.judge(window, List.of(found)))
         .extracting(Suspicion::cause)
@@ -885,7 +887,7 @@ class ClusterJudgeTest {
       far.fsync(0.001).second(2 * MS, 220 * MS, 205 * MS, MS);
     }
     ClusterWindow window = cluster(leader().healthy(28), far, follower("m3").healthy(28));
-    Finding found = new Finding(member, cause, severity, Instant.EPOCH, "", List.of(), "");
+    Finding found = new Finding(member, cause, severity, Instant.EPOCH, "", List.of(), List.of());
 
     assertThat(Samples.judge(window, List.of(found)))
         .extracting(Suspicion::cause)
@@ -900,7 +902,8 @@ class ClusterJudgeTest {
             follower("m2").healthy(25).fsync(1.5).healthy(3),
             follower("m3").healthy(28));
     Finding found =
-        new Finding("m2", Cause.CPU_STARVED, Severity.WARNING, Instant.EPOCH, "", List.of(), "");
+        new Finding(
+            "m2", Cause.CPU_STARVED, Severity.WARNING, Instant.EPOCH, "", List.of(), List.of());
 
     assertThat(Samples.judge(window, List.of(found)))
         .extracting(Suspicion::cause)

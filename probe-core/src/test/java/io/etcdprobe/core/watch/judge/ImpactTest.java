@@ -51,7 +51,7 @@ class ImpactTest {
     for (Cause cause : Cause.watched()) {
       for (String member : List.of("m1", "m2", "unwatched", Finding.CLUSTER)) {
         Finding finding =
-            new Finding(member, cause, Severity.WARNING, Instant.EPOCH, "", List.of(), "");
+            new Finding(member, cause, Severity.WARNING, Instant.EPOCH, "", List.of(), List.of());
 
         assertThat(Impact.describe(finding, facts).impact())
             .as("%s of %s", cause, member)

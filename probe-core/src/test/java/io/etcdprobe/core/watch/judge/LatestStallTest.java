@@ -21,7 +21,7 @@ class LatestStallTest {
   private static List<Long> secondsAgo(Samples leader) {
     ClusterWindow cluster = Samples.cluster(leader);
     Finding open =
-        new Finding("m1", Cause.DISK_SLOW, Severity.INFO, cluster.now(), "", List.of(), "");
+        new Finding("m1", Cause.DISK_SLOW, Severity.INFO, cluster.now(), "", List.of(), List.of());
     StallPeriod stall = LatestStall.add(open, Facts.of(cluster), cluster.nowNanos()).latestStall();
     return Stream.ofNullable(stall)
         .flatMap(period -> Stream.of(period.from(), period.to()))

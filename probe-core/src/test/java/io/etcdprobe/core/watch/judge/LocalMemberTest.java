@@ -21,6 +21,7 @@ import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.core.watch.sidecar.ProbeState;
+import io.etcdprobe.testing.Steps;
 import java.time.Instant;
 import java.util.List;
 import org.HdrHistogram.Histogram;
@@ -284,7 +285,7 @@ class LocalMemberTest {
     assertThat(judge(slow, follower("m2").healthy(18), follower("m3").healthy(18)))
         .singleElement()
         .satisfies(one ->
-            assertThat(one.advice())
+            assertThat(Steps.flat(one.advice()))
                 .startsWith("Device vda flushes in 40ms on average, so the device is slow"))
         .satisfies(one -> assertThat(one.text()).contains("other members 800µs"));
   }
@@ -331,7 +332,8 @@ class LocalMemberTest {
 
     assertThat(judge(slow, follower("m2").healthy(18), follower("m3").healthy(18)))
         .singleElement()
-        .satisfies(one -> assertThat(one.advice()).startsWith("Device vda " + expected));
+        .satisfies(
+            one -> assertThat(Steps.flat(one.advice())).startsWith("Device vda " + expected));
   }
 
   /**

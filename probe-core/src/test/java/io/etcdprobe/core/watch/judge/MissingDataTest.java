@@ -211,7 +211,13 @@ class MissingDataTest {
     List<Finding> notice =
         List.of(
             new Finding(
-                "m1", Cause.VERSION_DEFECT, Severity.INFO, Instant.EPOCH, "", List.of(), ""));
+                "m1",
+                Cause.VERSION_DEFECT,
+                Severity.INFO,
+                Instant.EPOCH,
+                "",
+                List.of(),
+                List.of()));
 
     WatchReport report =
         ClusterReport.of(

@@ -7,6 +7,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.testing.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +43,7 @@ class SavedSnapshotsTest {
           assertThat(only.cause()).isEqualTo(Cause.MAINTENANCE);
           assertThat(only.severity()).isEqualTo(Severity.CRITICAL);
           assertThat(only.text()).contains("a client saved a snapshot (20 MB)", "2.5s");
-          assertThat(only.advice()).contains("another disk");
+          assertThat(Steps.flat(only.advice())).contains("another disk");
         });
   }
 

@@ -70,6 +70,6 @@ class WatchReportTest {
   }
 
   private static Finding finding(String member, Severity severity) {
-    return new Finding(member, Cause.DISK_STALL, severity, Instant.EPOCH, "", List.of(), "");
+    return new Finding(member, Cause.DISK_STALL, severity, Instant.EPOCH, "", List.of(), List.of());
   }
 }

@@ -10,6 +10,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.testing.Steps;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 class AdviceTest {
   private static final String MOVE =
-      "First move the leadership to m2: `etcdctl --endpoints http://m1 move-leader m2`. ";
+      "First move the leadership to m2: `etcdctl --endpoints http://m1 move-leader m2` ";
 
   private static Suspicion only(Samples... members) {
     assertThat(Samples.judge(cluster(members))).hasSize(1);
@@ -41,15 +42,17 @@ class AdviceTest {
     Samples well = follower("m3").healthy(26);
 
     assertThat(
-            only(leader().healthy(26), follower("m2").healthy(24).fsync(1.5).healthy(2), well)
-                .advice())
+            Steps.flat(
+                only(leader().healthy(26), follower("m2").healthy(24).fsync(1.5).healthy(2), well)
+                    .advice()))
         .isEqualTo(
-            "On m2, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5`. If nothing"
+            "On m2, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5` If nothing"
                 + " does, check for throttling or exhausted burst credits, and measure the disk at"
                 + " a quiet time: `sudo etcd-probe disk --no-burst`");
     assertThat(
-            only(leader().healthy(24).fsync(1.5).healthy(2), follower("m2").healthy(26), well)
-                .advice())
+            Steps.flat(
+                only(leader().healthy(24).fsync(1.5).healthy(2), follower("m2").healthy(26), well)
+                    .advice()))
         .startsWith(MOVE)
         .endsWith("`sudo etcd-probe disk --no-burst`");
   }
@@ -60,17 +63,20 @@ class AdviceTest {
 
     assertThat(only(slow(leader()), follower("m2").healthy(18), follower("m3").healthy(18)))
         .satisfies(one -> assertThat(one.cause()).isEqualTo(Cause.DISK_SLOW))
-        .extracting(Suspicion::advice)
+        .extracting(one -> Steps.flat(one.advice()))
         .asString()
         .startsWith(MOVE)
         .endsWith(measure);
     assertThat(only(leader().healthy(18), slow(follower("m2")), follower("m3").healthy(18)))
-        .extracting(Suspicion::advice)
+        .extracting(one -> Steps.flat(one.advice()))
         .asString()
         .as("a leader move does not help a slow follower")
         .doesNotContain("leader")
         .endsWith(measure);
-    assertThat(only(slow(leader()))).extracting(Suspicion::advice).asString().endsWith(measure);
+    assertThat(only(slow(leader())))
+        .extracting(one -> Steps.flat(one.advice()))
+        .asString()
+        .endsWith(measure);
   }
 
   @Test
@@ -80,27 +86,29 @@ class AdviceTest {
     Suspicion found = only(late, follower("m2").healthy(23), follower("m3").healthy(23));
 
     assertThat(found.text()).contains("waits for a CPU, a write or its log");
-    assertThat(found.advice()).contains("cgroup limits", "disk", "log output");
+    assertThat(Steps.flat(found.advice())).contains("cgroup limits", "disk", "log output");
   }
 
   @Test
   void mentionsFullDiskAsPossibleCauseWhenMemberIsDown() {
     Samples down = follower("m2").healthy(20).silent(ReadError.Kind.REFUSED, 3);
 
-    assertThat(only(leader().healthy(23), down, follower("m3").healthy(23)).advice())
+    assertThat(Steps.flat(only(leader().healthy(23), down, follower("m3").healthy(23)).advice()))
         .contains("a full disk", "`sudo journalctl -u etcd -n 50`");
   }
 
   @Test
   void advisesMovingLeadershipOnlyToAMemberWithAFasterDisk() {
     assertThat(
-            Samples.judge(cluster(slow(leader()), slow(follower("m2")), follower("m3").healthy(18)))
-                .getFirst()
-                .advice())
+            Steps.flat(
+                Samples.judge(
+                        cluster(slow(leader()), slow(follower("m2")), follower("m3").healthy(18)))
+                    .getFirst()
+                    .advice()))
         .contains("move-leader m3");
     assertThat(Samples.judge(cluster(slow(leader()), slow(follower("m2")), slow(follower("m3")))))
         .isNotEmpty()
-        .noneMatch(one -> one.advice().contains("move-leader"));
+        .noneMatch(one -> Steps.flat(one.advice()).contains("move-leader"));
   }
 
   @Test
@@ -110,14 +118,15 @@ class AdviceTest {
       hopeless.fsync(0.3).fsync(0.3).fsync(0.3).second(2 * MS, 60 * MS, 4 * MS, MS);
     }
 
-    assertThat(only(leader().healthy(18), hopeless, follower("m3").healthy(18)).advice())
+    assertThat(
+            Steps.flat(only(leader().healthy(18), hopeless, follower("m3").healthy(18)).advice()))
         .contains("replace the disk")
         .doesNotContain("--no-burst", "timeout");
   }
 
   @Test
   void preventsShellInjectionThroughMemberName() {
-    assertThat(Advice.canStop("a'; reboot `x`"))
-        .isEqualTo("`sudo etcd-probe can-stop 'a?; reboot ?x?'`");
+    assertThat(Advice.canStop("Ask", "a'; reboot `x`").command())
+        .containsExactly("sudo", "etcd-probe", "can-stop", "a?; reboot ?x?");
   }
 }

@@ -13,6 +13,7 @@ import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.testing.RecordBuilder;
+import io.etcdprobe.testing.Steps;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FailoverTest {
 
   private static final String STEPS =
-      ": `sudo etcd-probe can-stop m2`. If yes, make clients fail over. Run on m2 (to undo, change"
+      ": `sudo etcd-probe can-stop m2` If yes, make clients fail over. Run on m2 (to undo, change"
           + " -I to -D): `sudo iptables -I INPUT -p tcp --dport 2379 -j REJECT --reject-with"
           + " tcp-reset && sudo ss -K sport = :2379`";
 
@@ -44,11 +45,12 @@ class FailoverTest {
   }
 
   private static String advice(ClusterWindow cluster) {
-    return Samples.judge(cluster).stream()
-        .filter(found -> found.member().equals("m2"))
-        .findFirst()
-        .orElseThrow()
-        .advice();
+    return Steps.flat(
+        Samples.judge(cluster).stream()
+            .filter(found -> found.member().equals("m2"))
+            .findFirst()
+            .orElseThrow()
+            .advice());
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.database;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
@@ -120,11 +121,12 @@ public final class DefragmentationRule implements Rule {
                 + waiting(member, defragmentation, cluster))
         .evidence(evidence)
         .advice(
-            "Let it finish. Next time, "
-                + (cluster.voters() > 1
-                    ? "defragment one member at a time, after moving its clients and the leadership"
-                        + " to another member."
-                    : "choose a quiet time, because it serves no requests meanwhile."));
+            Step.of(
+                "Let it finish. Next time, "
+                    + (cluster.voters() > 1
+                        ? "defragment one member at a time, after moving its clients and the"
+                            + " leadership to another member."
+                        : "choose a quiet time, because it serves no requests meanwhile.")));
   }
 
   private static String what(Defragmentation defragmentation, double seconds, double bytes) {

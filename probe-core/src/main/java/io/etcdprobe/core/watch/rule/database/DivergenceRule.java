@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.database;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -59,19 +60,17 @@ public final class DivergenceRule implements Rule {
     all.addFirst(member);
     return suspicion(member.name(), "its data differs from the majority", all, cluster)
         .advice(
-            ("Save its data in case it is the right copy%s: %s. Then follow \"Replace a member\" in"
-                    + " docs/runbook.md.")
-                .formatted(
-                    Advice.tls(cluster), Advice.etcdctl(member, "snapshot save diverged.db")));
+            Advice.etcdctl(
+                "Save its data in case it is the right copy", member, "snapshot save diverged.db"),
+            Step.of("Then follow \"Replace a member\" in docs/runbook.md."));
   }
 
   private static Suspicion withoutMajority(List<MemberWindow> members, ClusterWindow cluster) {
     return suspicion(Finding.CLUSTER, "no majority is known to agree", members, cluster)
         .advice(
-            ("Do not remove a member yet. Compare them%s: %s. Save a snapshot of each, and restore"
-                    + " all members from the right one.")
-                .formatted(
-                    Advice.tls(cluster), Advice.etcdctl(cluster, "endpoint hashkv --cluster")));
+            Advice.etcdctl(
+                "Do not remove a member yet. Compare them", cluster, "endpoint hashkv --cluster"),
+            Step.of("Save a snapshot of each, and restore all members from the right one."));
   }
 
   /**

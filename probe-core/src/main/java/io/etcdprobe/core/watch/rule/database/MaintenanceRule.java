@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.database;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
@@ -278,6 +279,6 @@ public final class MaintenanceRule implements Rule {
     return Suspicion.of(member, Cause.MAINTENANCE, Severity.INFO)
         .text(text)
         .evidence(evidence)
-        .advice(advice);
+        .advice(Step.of(advice));
   }
 }

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.database;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * use. This rule also gives an earlier warning about the quota.
  */
 public final class QuotaRule implements Rule {
-  private static final String TOO_LITTLE = "If that frees too little, raise --quota-backend-bytes.";
+  private static final Step TOO_LITTLE =
+      Step.of("If that frees too little, raise --quota-backend-bytes.");
 
   /**
    * How long a status response stays valid. This is about twice the longest interval between status
@@ -183,7 +185,10 @@ public final class QuotaRule implements Rule {
               .evidence("db_in_use_bytes", inUse, space.inUseSource())
               .evidence("quota_bytes", space.quota(), space.quotaSource())
               .evidence(growth == null ? List.of() : List.of(rate(growth, space)))
-              .advice(Advice.freeSpace(cluster) + (inUse < size / 2 ? "" : ". " + TOO_LITTLE))
+              .advice(
+                  Step.concat(
+                      Advice.freeSpace(cluster),
+                      inUse < size / 2 ? List.of() : List.of(TOO_LITTLE)))
               .after(Thresholds.LASTING_NANOS));
     }
     if (!nearlyFull && growth != null && growth.secondsLeft() < QuotaForecast.HORIZON_SECONDS) {
@@ -198,11 +203,12 @@ public final class QuotaRule implements Rule {
                       + ValueText.bytes(size)
                       + " database file is unused")
               .advice(
-                  "Defragment %s at a quiet time, because it serves no requests meanwhile%s: %s"
-                      .formatted(
-                          member.name(),
-                          Advice.tls(cluster),
-                          Advice.etcdctl(member, "defrag" + Advice.SLOW_COMMAND)))
+                  Advice.etcdctl(
+                      "Defragment "
+                          + member.name()
+                          + " at a quiet time, because it serves no requests meanwhile",
+                      member,
+                      "defrag" + Advice.SLOW_COMMAND))
               .evidence("db_bytes", size, space.sizeSource())
               .evidence("db_in_use_bytes", inUse, space.inUseSource())
               .after(Thresholds.LONG_WINDOW_NANOS));
@@ -236,9 +242,9 @@ public final class QuotaRule implements Rule {
         .evidence(List.of(rate(growth, space)))
         .evidence("seconds_until_quota", growth.secondsLeft(), space.inUseSource())
         .advice(
-            "Check that compaction runs, and find what writes. Run on "
-                + member.name()
-                + ": `sudo etcd-probe top`")
+            Step.run(
+                "Check that compaction runs, and find what writes. Run on " + member.name(),
+                "sudo etcd-probe top"))
         .after(GROWS_AFTER_NANOS);
   }
 
@@ -272,17 +278,16 @@ public final class QuotaRule implements Rule {
         .evidence("alarms", 1, source)
         .advice(
             space
-                ? "%s. Disarm the alarm: %s. %s"
-                    .formatted(
-                        Advice.freeSpace(cluster),
-                        Advice.etcdctl(cluster, "alarm disarm"),
-                        TOO_LITTLE)
-                : ("Compare the members%s: %s. Replace the one that differs, then disarm the alarm:"
-                        + " %s")
-                    .formatted(
-                        Advice.tls(cluster),
-                        Advice.etcdctl(cluster, "endpoint hashkv --cluster"),
-                        Advice.etcdctl(cluster, "alarm disarm")));
+                ? Step.concat(
+                    Advice.freeSpace(cluster),
+                    List.of(
+                        Advice.etcdctl("Disarm the alarm", cluster, "alarm disarm"), TOO_LITTLE))
+                : List.of(
+                    Advice.etcdctl("Compare the members", cluster, "endpoint hashkv --cluster"),
+                    Advice.etcdctl(
+                        "Replace the one that differs, then disarm the alarm",
+                        cluster,
+                        "alarm disarm")));
   }
 
   /** Returns the current size and quota of the member that raised the alarm; empty if unknown. */

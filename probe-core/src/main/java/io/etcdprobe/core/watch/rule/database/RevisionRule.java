@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.database;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -93,7 +94,7 @@ public final class RevisionRule implements Rule {
                 .formatted(drop.from(), drop.to(), effect))
         .evidence("revision_before", drop.from(), "KV.Range")
         .evidence("revision", revision, "KV.Range")
-        .advice(advice)
+        .advice(Step.of(advice))
         .asMeasured();
   }
 

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.disk;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -14,6 +15,7 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +53,8 @@ public final class DiskHangRule implements MemberRule {
         .advice(
             Failover.advice(member, facts, now - nanos, member.metrics().getLast().startNanos())
                 .orElse(
-                    "Do not stop any member now. " + Cause.WRITES_STALLED.advice(member.name())));
+                    Step.concat(
+                        List.of(Step.of("Do not stop any member now.")),
+                        Cause.WRITES_STALLED.advice(member.name()))));
   }
 }

@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.QuantileInterval;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stat.Binomial;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Severity;
@@ -231,7 +232,9 @@ public final class DiskSlowRule implements MemberRule {
             "fsyncs_over_16ms", events.surelyOver(WalSyncs.SLOW_SECONDS), EtcdMetric.WAL_FSYNC)
         .evidence("fsyncs", events.count(), EtcdMetric.WAL_FSYNC)
         .evidence("mean_fsync_of_others_seconds", others, EtcdMetric.WAL_FSYNC)
-        .advice(device(member, cluster) + Advice.disk(member, facts, events.mean() >= heartbeat))
+        .advice(
+            Step.concat(
+                device(member, cluster), Advice.disk(member, facts, events.mean() >= heartbeat)))
 
         // With this short delay, the slow disk is reported the next time that the rules run.
         .after(Lookback.SECOND / 2);
@@ -267,7 +270,7 @@ public final class DiskSlowRule implements MemberRule {
    * fast, the device is not the cause. The delay may then come from the file system, from other
    * processes that write to it, or from cgroup limits.
    */
-  private static String device(MemberWindow member, ClusterWindow cluster) {
+  private static List<Step> device(MemberWindow member, ClusterWindow cluster) {
     HostReading.Device before = null;
     HostReading.Device after = null;
     for (HostReading host :
@@ -276,22 +279,24 @@ public final class DiskSlowRule implements MemberRule {
       after = host.walDevice();
     }
     if (before == null || after == null || !before.name().equals(after.name())) {
-      return "";
+      return List.of();
     }
     Double write = mean(before.writes(), after.writes(), before.writeNanos(), after.writeNanos());
     Double flush = mean(before.flushes(), after.flushes(), before.flushNanos(), after.flushNanos());
     if (write == null && flush == null) {
-      return "";
+      return List.of();
     }
     boolean writesSlow = write != null && write >= SLOW_DEVICE_NANOS;
     boolean flushesSlow = flush != null && flush >= SLOW_DEVICE_NANOS;
-    return "Device %s%s%s%s on average%s. "
-        .formatted(
-            after.name(),
-            write == null ? "" : " writes in " + ValueText.nanos(write),
-            write == null || flush == null ? "" : " and",
-            flush == null ? "" : " flushes in " + ValueText.nanos(flush),
-            where(write != null, writesSlow, flush != null, flushesSlow));
+    return List.of(
+        Step.of(
+            "Device %s%s%s%s on average%s."
+                .formatted(
+                    after.name(),
+                    write == null ? "" : " writes in " + ValueText.nanos(write),
+                    write == null || flush == null ? "" : " and",
+                    flush == null ? "" : " flushes in " + ValueText.nanos(flush),
+                    where(write != null, writesSlow, flush != null, flushesSlow))));
   }
 
   private static String where(
@@ -335,7 +340,7 @@ public final class DiskSlowRule implements MemberRule {
                 + " over the last 5m (limit 10ms)")
         .evidence("probe_fsync_p99_seconds", syncs.quantileNanos(0.99) / 1e9, "etcd-probe")
         .evidence("probe_samples", syncs.count(), "etcd-probe")
-        .advice("No action is needed yet. Watch whether it gets worse.")
+        .advice(Step.of("No action is needed yet. Watch whether it gets worse."))
         .after(Thresholds.SUSTAINED_NANOS);
   }
 
@@ -361,7 +366,7 @@ public final class DiskSlowRule implements MemberRule {
         .evidence(
             "fsyncs_over_16ms", minute.surelyOver(WalSyncs.SLOW_SECONDS), EtcdMetric.WAL_FSYNC)
         .evidence("fsyncs", minute.count(), EtcdMetric.WAL_FSYNC)
-        .advice("No action is needed yet. Watch whether it gets worse.")
+        .advice(Step.of("No action is needed yet. Watch whether it gets worse."))
         .after(Thresholds.SUSTAINED_NANOS);
   }
 }

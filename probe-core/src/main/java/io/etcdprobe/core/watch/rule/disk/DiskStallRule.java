@@ -5,6 +5,7 @@ import io.etcdprobe.core.common.stall.Periodicity;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.stall.WalStall;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
@@ -148,7 +149,7 @@ public final class DiskStallRule implements MemberRule {
     DiskProbeReport probe = member.local().probe();
     boolean hangs = byProbe && probe != null && probe.underWayNanos() >= longest * 1e9;
     long now = cluster.nowNanos();
-    Optional<String> failover =
+    Optional<List<Step>> failover =
         hangs && scale.risky(longest)
             ? Failover.advice(member, facts, now - Math.round(longest * 1e9), now)
             : Optional.empty();
@@ -215,8 +216,10 @@ public final class DiskStallRule implements MemberRule {
         .evidence("longest_fsync_seconds", longest / 1e9, EtcdMetric.WAL_FSYNC)
         .evidence("stalls", member.stalls().size(), EtcdMetric.WAL_FSYNC)
         .advice(
-            "Look for a scheduled job on "
-                + member.name()
-                + " or its storage, such as a backup or log rotation: `systemctl list-timers`");
+            Step.run(
+                "Look for a scheduled job on "
+                    + member.name()
+                    + " or its storage, such as a backup or log rotation",
+                "systemctl list-timers"));
   }
 }

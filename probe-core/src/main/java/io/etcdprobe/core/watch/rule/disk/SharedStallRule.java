@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.rule.disk;
 
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stall.WalStall;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -112,8 +113,10 @@ public final class SharedStallRule implements Rule {
             .evidence("expected_by_chance", shared.byChance(), EtcdMetric.WAL_FSYNC);
     return compacting
         ? suspicion.advice(
-            "Compact more often (kube-apiserver --etcd-compaction-interval), and measure each"
-                + " member's disk at a quiet time: `sudo etcd-probe disk --no-burst`")
+            Step.run(
+                "Compact more often (kube-apiserver --etcd-compaction-interval), and measure each"
+                    + " member's disk at a quiet time",
+                "sudo etcd-probe disk --no-burst"))
         : suspicion;
   }
 

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.disk;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
@@ -105,9 +106,8 @@ public final class VolumeRule implements MemberRule {
       return suspicion(member, volume, Severity.CRITICAL)
           .text(name + " is read-only, so etcd will exit at its next write")
           .advice(
-              "Look for I/O errors on "
-                  + member.name()
-                  + ": `sudo dmesg --level err`. Check the file system before you remount it.");
+              Step.run("Look for I/O errors on " + member.name(), "sudo dmesg --level err"),
+              Step.of("Check the file system before you remount it."));
     }
     Long inodes = volume.freeInodes();
     boolean fewInodes = inodes != null && inodes < Thresholds.FEW_INODES;
@@ -132,9 +132,11 @@ public final class VolumeRule implements MemberRule {
                   + ValueText.seconds(seconds)
                   + " at the rate of the last 3m")
           .advice(
-              "Find what else grows on that volume of "
-                  + member.name()
-                  + ", such as logs, images or backups. To see the volumes: `df -h`");
+              Step.run(
+                  "Find what else grows on that volume of "
+                      + member.name()
+                      + ", such as logs, images or backups. To see the volumes",
+                  "df -h"));
     }
     double part = (double) volume.freeBytes() / volume.sizeBytes();
     return volume.freeBytes() >= LOW_SPACE_RATIO * volume.sizeBytes()

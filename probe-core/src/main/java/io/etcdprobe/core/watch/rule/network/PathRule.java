@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.network;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
@@ -153,9 +154,10 @@ public final class PathRule implements Rule {
         .evidence("peer_path_mtu_bytes", mtu, SOCKETS)
         .evidence("peer_round_trip_seconds", faulty.path().roundTripNanos() / 1e9, SOCKETS)
         .advice(
-            ("As a workaround, run on %s: `sudo sysctl -w net.ipv4.tcp_mtu_probing=1`. Then lower"
-                    + " the MTU of the interfaces to that of the network path.")
-                .formatted(faulty.from))
+            Step.run(
+                "As a workaround, run on " + faulty.from,
+                "sudo sysctl -w net.ipv4.tcp_mtu_probing=1"),
+            Step.of("Then lower the MTU of the interfaces to that of the network path."))
         .after(Thresholds.LASTING_NANOS);
   }
 
@@ -181,9 +183,10 @@ public final class PathRule implements Rule {
         .evidence("peer_unanswered_dials", faulty.state.unansweredDials(), SOCKETS)
         .evidence("peer_silent_seconds", faulty.path().silentNanos() / 1e9, SOCKETS)
         .advice(
-            "Check the firewall rules for the peer port, and whether the conntrack table is full on"
-                + " either host: `sysctl net.netfilter.nf_conntrack_count"
-                + " net.netfilter.nf_conntrack_max`")
+            Step.run(
+                "Check the firewall rules for the peer port, and whether the conntrack table is"
+                    + " full on either host",
+                "sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max"))
         .after(Thresholds.CONFIRM_NANOS);
   }
 
@@ -212,9 +215,10 @@ public final class PathRule implements Rule {
                     assumed))
         .evidence("peer_round_trip_seconds", faulty.path().roundTripNanos() / 1e9, SOCKETS)
         .advice(
-            "Look for traffic that fills the link, such as a snapshot or a backup. If the link"
-                + " cannot be faster, raise --heartbeat-interval and --election-timeout on all"
-                + " members.")
+            Step.of(
+                "Look for traffic that fills the link, such as a snapshot or a backup. If the link"
+                    + " cannot be faster, raise --heartbeat-interval and --election-timeout on all"
+                    + " members."))
         .after(Thresholds.LASTING_NANOS);
   }
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.network;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -53,10 +54,11 @@ public final class PeerLinkRule implements Rule {
                 "%s, so an election may fail if the leader %s stops".formatted(who, leader.name()))
             .evidence("members_lacking_a_link", names.size(), EtcdMetric.PEER_RECEIVED_BYTES)
             .advice(
-                ("Do not stop %s until the link is back. Check the firewalls and routes between the"
-                        + " followers' peer URLs%s: %s")
-                    .formatted(
-                        leader.name(), Advice.tls(cluster), Advice.etcdctl(leader, "member list")))
+                Step.of("Do not stop " + leader.name() + " until the link is back."),
+                Advice.etcdctl(
+                    "Check the firewalls and routes between the followers' peer URLs",
+                    leader,
+                    "member list"))
             .after(Thresholds.CONFIRM_NANOS));
   }
 

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.network;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -126,9 +127,11 @@ public final class RoundTripRule implements Rule {
                       .formatted(ValueText.seconds(seconds), assumed(name, cluster)))
               .evidence("peer_round_trip_seconds", seconds, EtcdMetric.PEER_RTT)
               .advice(
-                  "Measure the real round trip on a member's node: `sudo etcd-probe watch`. If the"
-                      + " link cannot be faster, raise --heartbeat-interval and --election-timeout"
-                      + " on all members.")
+                  Step.run(
+                      "Measure the real round trip on a member's node", "sudo etcd-probe watch"),
+                  Step.of(
+                      "If the link cannot be faster, raise --heartbeat-interval and"
+                          + " --election-timeout on all members."))
               .after(Thresholds.LASTING_NANOS));
     }
     return suspicions;

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.process;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -143,6 +144,8 @@ public final class ClockRule implements Rule {
                     nanos > 0 ? ", or the machine was suspended" : ""))
         .evidence("clock_step_seconds", nanos / 1e9, "clock_gettime")
         .advice(
-            "Check the time synchronization on the machine that runs etcd-probe: `timedatectl`");
+            Step.run(
+                "Check the time synchronization on the machine that runs etcd-probe",
+                "timedatectl"));
   }
 }

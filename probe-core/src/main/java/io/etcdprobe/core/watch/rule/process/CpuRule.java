@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.process;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
@@ -14,6 +15,7 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,9 +64,12 @@ public final class CpuRule implements MemberRule {
         .advice(
             Failover.advice(member, facts, now - since, now)
                 .map(steps ->
-                    steps
-                        + ". Then see whether etcd is stopped (T) or waits for the disk (D): `ps -L"
-                        + " -o stat,wchan -C etcd,k3s-server | sort | uniq -c`")
+                    Step.concat(
+                        steps,
+                        List.of(
+                            Step.run(
+                                "Then see whether etcd is stopped (T) or waits for the disk (D)",
+                                "ps -L -o stat,wchan -C etcd,k3s-server | sort | uniq -c"))))
                 .orElse(Cause.CPU_STARVED.advice(member.name())));
   }
 

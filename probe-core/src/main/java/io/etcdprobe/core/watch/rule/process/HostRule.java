@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.process;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
@@ -35,9 +36,10 @@ public final class HostRule implements MemberRule {
                   .formatted(ValueText.percent(stolen)))
           .evidence("cpu_steal_ratio", stolen, "/proc/stat")
           .advice(
-              "Move "
-                  + member.name()
-                  + " to a host that is not overcommitted, or give it dedicated CPUs.");
+              Step.of(
+                  "Move "
+                      + member.name()
+                      + " to a host that is not overcommitted, or give it dedicated CPUs."));
     }
     double memory = ratio(member, cluster, host -> host.pressure().memoryNanos(), false);
     if (memory >= Thresholds.MEMORY_PRESSURE_RATIO) {
@@ -47,9 +49,9 @@ public final class HostRule implements MemberRule {
                   .formatted(ValueText.percent(memory)))
           .evidence("memory_pressure_ratio", memory, "/proc/pressure/memory")
           .advice(
-              "Find what uses the memory on "
-                  + member.name()
-                  + ": `ps -eo rss,pid,comm --sort=-rss | head`");
+              Step.run(
+                  "Find what uses the memory on " + member.name(),
+                  "ps -eo rss,pid,comm --sort=-rss | head"));
     }
     double cpu = ratio(member, cluster, host -> host.pressure().cpuNanos(), false);
     return cpu < Thresholds.CPU_PRESSURE_RATIO

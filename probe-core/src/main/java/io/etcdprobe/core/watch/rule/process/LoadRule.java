@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.process;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
@@ -184,9 +185,11 @@ public final class LoadRule implements Rule {
             .evidence("requests_failed", failed, EtcdMetric.HANDLED)
             .evidence("requests", all, EtcdMetric.HANDLED)
             .advice(
-                ("Fix any other findings first. Then look for the errors in the log of %s, and see"
-                        + " what the clients send: `sudo etcd-probe top`")
-                    .formatted(member.name()))
+                Step.run(
+                    "Fix any other findings first. Then look for the errors in the log of "
+                        + member.name()
+                        + ", and see what the clients send",
+                    "sudo etcd-probe top"))
             .after(Thresholds.SUSTAINED_NANOS));
   }
 }

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.process;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
@@ -57,9 +58,9 @@ public final class SlowWatcherRule implements MemberRule {
         : suspicion
             .text(text + ", more than etcd catches up in one round (" + PER_ROUND + ")")
             .advice(
-                "See how many watches the clients open. Run on "
-                    + member.name()
-                    + ": `sudo etcd-probe top`");
+                Step.run(
+                    "See how many watches the clients open. Run on " + member.name(),
+                    "sudo etcd-probe top"));
   }
 
   private static boolean behind(MetricsReading metrics) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.process;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -47,8 +48,8 @@ public final class VersionRule implements MemberRule {
                 : "an upgrade from " + version + " to 3.6 can bring removed members back or fail")
         .advice(
             breaksUpgradeTo36(status.version())
-                ? "Update all members to 3.5.26 or later before you upgrade to 3.6."
-                : "Update all members to 3.4.31 or later.");
+                ? Step.of("Update all members to 3.5.26 or later before you upgrade to 3.6.")
+                : Step.of("Update all members to 3.4.31 or later."));
   }
 
   /** Returns whether a version can wrongly revoke leases after a disk stall (etcd issue 15247). */

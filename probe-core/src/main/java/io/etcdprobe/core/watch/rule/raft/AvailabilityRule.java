@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.raft;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -147,9 +148,12 @@ public final class AvailabilityRule implements Rule {
         .advice(
             error.kind() == ReadError.Kind.REFUSED
                 ? Advice.readLog(member.name(), facts)
-                : ("Check that the node of %s is up and reachable. Then run there: `sudo etcd-probe"
-                        + " check`")
-                    .formatted(member.name()))
+                : List.of(
+                    Step.run(
+                        "Check that the node of "
+                            + member.name()
+                            + " is up and reachable. Then run there",
+                        "sudo etcd-probe check")))
         .evidence("silent_seconds", since / 1e9, "/debug/vars")
         .evidence("members_responding", quorum.serving(), "/debug/vars");
   }
@@ -177,8 +181,11 @@ public final class AvailabilityRule implements Rule {
         .text("its peers cannot reach it, and " + quorum.text())
         .evidence("members_responding", quorum.serving(), EtcdMetric.ACTIVE_PEERS)
         .advice(
-            "Check that the node of %s is up and reachable. Then run there: `sudo etcd-probe check`"
-                .formatted(member.displayName()))
+            Step.run(
+                "Check that the node of "
+                    + member.displayName()
+                    + " is up and reachable. Then run there",
+                "sudo etcd-probe check"))
         .after(Thresholds.SUSTAINED_NANOS);
   }
 
@@ -191,8 +198,10 @@ public final class AvailabilityRule implements Rule {
                 + (error == null ? "" : " (" + reason(member, error) + ")"))
         .evidence("unreached_seconds", since / 1e9, "Maintenance.Status")
         .advice(
-            "Check --endpoints, --cacert, --cert, --key and --user, or run on the member's node:"
-                + " `sudo etcd-probe check`")
+            Step.run(
+                "Check --endpoints, --cacert, --cert, --key and --user, or run on the member's"
+                    + " node",
+                "sudo etcd-probe check"))
         .after(Thresholds.LASTING_NANOS);
   }
 
@@ -227,10 +236,14 @@ public final class AvailabilityRule implements Rule {
         .evidence("quorum", quorum.needed(), "Cluster.MemberList")
         .advice(
             quorum.margin() < 0
-                ? ("Start the members that are down until %s are up. To see why one is down, run on"
-                        + " its node: `sudo etcd-probe check`")
-                    .formatted(quorum.needed())
-                : "Check the disk and the network on each member's node: `sudo etcd-probe check`");
+                ? Step.run(
+                    "Start the members that are down until "
+                        + quorum.needed()
+                        + " are up. To see why one is down, run on its node",
+                    "sudo etcd-probe check")
+                : Step.run(
+                    "Check the disk and the network on each member's node",
+                    "sudo etcd-probe check"));
   }
 
   /**

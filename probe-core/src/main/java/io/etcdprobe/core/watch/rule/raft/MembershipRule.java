@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.raft;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
@@ -57,7 +58,7 @@ public final class MembershipRule implements Rule {
                 : "it was in cluster %s, and came back in cluster %s"
                     .formatted(moved.from(), moved.to()))
         .evidence("voters", cluster.voters(), "Cluster.MemberList")
-        .advice((moved.split() ? replace : restored).formatted(moved.name()))
+        .advice(Step.of((moved.split() ? replace : restored).formatted(moved.name())))
         .asMeasured();
   }
 
@@ -82,8 +83,10 @@ public final class MembershipRule implements Rule {
         .evidence("quorum", cluster.quorum(), "Cluster.MemberList")
         .evidence("voters", cluster.voters(), "Cluster.MemberList")
         .advice(
-            "Start it with --initial-cluster-state=existing, or remove it%s: %s"
-                .formatted(
-                    Advice.tls(cluster), Advice.etcdctl(cluster, "member remove " + member.id())));
+            Advice.etcdctl(
+                    "Start it with --initial-cluster-state=existing, or remove it",
+                    cluster,
+                    "member remove")
+                .value(member.id()));
   }
 }

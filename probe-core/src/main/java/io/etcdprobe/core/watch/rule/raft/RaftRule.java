@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.raft;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -94,10 +95,14 @@ public final class RaftRule implements Rule {
         .advice(
             Failover.advice(member, facts, now - nanos, now)
                 .orElse(
-                    "Check the database disk on "
-                        + member.name()
-                        + ", which may not be the WAL's: `iostat -x 1 5`. Then look for requests"
-                        + " that write or delete many keys at once."));
+                    List.of(
+                        Step.run(
+                            "Check the database disk on "
+                                + member.name()
+                                + ", which may not be the WAL's",
+                            "iostat -x 1 5"),
+                        Step.of(
+                            "Then look for requests that write or delete many keys at once."))));
   }
 
   /**
@@ -167,7 +172,9 @@ public final class RaftRule implements Rule {
                       + ValueText.nanos(stuck)
                       + " and requests time out, most likely because its disk hangs")
               .evidence("seconds_without_fsync", stuck / 1e9, EtcdMetric.WAL_FSYNC)
-              .advice(Advice.moveLeader(leader, facts) + Cause.RAFT_STUCK.advice(leader.name())));
+              .advice(
+                  Step.concat(
+                      Advice.moveLeader(leader, facts), Cause.RAFT_STUCK.advice(leader.name()))));
     }
     for (MemberWindow member : cluster.members()) {
       Long match = raft.match().get(member.id());

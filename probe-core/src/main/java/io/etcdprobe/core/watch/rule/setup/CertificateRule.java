@@ -1,6 +1,6 @@
 package io.etcdprobe.core.watch.rule.setup;
 
-import io.etcdprobe.core.common.text.ShellWord;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -109,34 +109,35 @@ public final class CertificateRule implements Rule {
    * Returns the renewal advice. etcd reloads its certificates at each handshake, but reads its CAs
    * only at startup.
    */
-  private static String advice(List<Due> due) {
+  private static Step advice(List<Due> due) {
     Due first = due.getFirst();
     if (first.authority) {
-      return "Renew the CA, then restart each member and client, one at a time. To check a CA file:"
-          + " `openssl x509 -noout -subject -enddate -in FILE`";
+      return Step.run(
+          "Renew the CA, then restart each member and client, one at a time. To check a CA file",
+          "openssl x509 -noout -subject -enddate -in FILE");
     }
     List<String> names = due.stream().map(CertificateRule::kubeadmName).distinct().toList();
     if (!names.contains("")) {
-      return "Renew it on "
-          + (first.chain.use() == Use.CLIENT ? "etcd-probe's node" : first.chain.member())
-          + ": `"
-          + names.stream()
+      return Step.run(
+          "Renew it on "
+              + (first.chain.use() == Use.CLIENT ? "etcd-probe's node" : first.chain.member()),
+          names.stream()
               .map(name -> "sudo kubeadm certs renew " + name)
-              .collect(Collectors.joining(" && "))
-          + "`";
+              .collect(Collectors.joining(" && ")));
     }
     String source = first.chain.source();
     return first.chain.use() == Use.CLIENT
-        ? "Replace the file, which needs no restart. To check it: `openssl x509 -noout -issuer"
-            + " -enddate -in "
-            + ShellWord.of(source)
-            + "`"
-        : "Replace the certificate file on "
-            + first.chain.member()
-            + ", which needs no restart. To check it: `openssl s_client"
-            + " -connect "
-            + ShellWord.of(source.replaceAll("^https://|/$", ""))
-            + " </dev/null 2>/dev/null | openssl x509 -noout -issuer -enddate`";
+        ? Step.run(
+                "Replace the file, which needs no restart. To check it",
+                "openssl x509 -noout -issuer -enddate -in")
+            .value(source)
+        : Step.run(
+                "Replace the certificate file on "
+                    + first.chain.member()
+                    + ", which needs no restart. To check it",
+                "openssl s_client -connect")
+            .value(source.replaceAll("^https://|/$", ""))
+            .words("</dev/null 2>/dev/null | openssl x509 -noout -issuer -enddate");
   }
 
   /**

@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.rule.setup;
 
 import io.etcdprobe.core.canstop.EtcdVersion;
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Cause;
@@ -79,9 +80,11 @@ public final class SettingsRule implements Rule {
         .text(differences.stream().map(Difference::text).collect(Collectors.joining(", and ")))
         .advice(
             member.equals(Finding.CLUSTER)
-                ? "Restart the members one at a time with " + fix + "."
-                : "Restart %s with %s. First check on its node that this is safe: %s"
-                    .formatted(member, fix, Advice.canStop(member)))
+                ? Step.of("Restart the members one at a time with " + fix + ".")
+                : Advice.canStop(
+                    "Restart %s with %s. First check on its node that this is safe"
+                        .formatted(member, fix),
+                    member))
         // Wait briefly, because a member has a temporary name until the member list is read.
         .after(Thresholds.LASTING_NANOS);
   }

@@ -16,6 +16,7 @@ import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.testing.Steps;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,8 @@ class DefragmentationRuleTest {
     assertThat(only(shortly).severity()).isEqualTo(Severity.INFO);
     assertThat(only(longer).severity()).isEqualTo(Severity.WARNING);
     assertThat(only(longer).text()).contains("as the leader");
-    assertThat(only(longer).advice()).contains("after moving its clients and the leadership");
+    assertThat(Steps.flat(only(longer).advice()))
+        .contains("after moving its clients and the leadership");
   }
 
   @Test
@@ -171,7 +173,7 @@ class DefragmentationRuleTest {
             Instant.EPOCH,
             "it defragmented its database",
             List.of(),
-            "");
+            List.of());
 
     assertThat(judge(after)).extracting(Suspicion::cause).containsOnly(Cause.OVERLOAD);
     assertThat(Samples.judge(after, List.of(ended))).isEmpty();

@@ -15,6 +15,7 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.testing.Steps;
 import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
@@ -68,7 +69,7 @@ class SharedStallRuleTest {
         .satisfies(only -> {
           assertThat(only.cause()).isEqualTo(Cause.SHARED_STALL);
           assertThat(only.text()).endsWith("), during a compaction");
-          assertThat(only.advice()).contains("--etcd-compaction-interval");
+          assertThat(Steps.flat(only.advice())).contains("--etcd-compaction-interval");
         });
   }
 

@@ -24,6 +24,7 @@ import io.etcdprobe.core.watch.sidecar.TcpConnection.Receiving;
 import io.etcdprobe.core.watch.sidecar.TcpConnection.Sending;
 import io.etcdprobe.core.watch.sidecar.TcpConnection.State;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.testing.Steps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -310,7 +311,7 @@ class PathRuleTest {
           assertThat(hole.afterNanos()).isLessThanOrEqualTo(3 * SECOND);
           assertThat(hole.text())
               .contains("1500-byte packets from m1 to m2 are lost", "3 retransmissions", "24.6 kB");
-          assertThat(hole.advice()).contains("run on m1", "net.ipv4.tcp_mtu_probing=1");
+          assertThat(Steps.flat(hole.advice())).contains("run on m1", "net.ipv4.tcp_mtu_probing=1");
         });
   }
 
@@ -337,7 +338,8 @@ class PathRuleTest {
     seconds(20, Wire::healthy, Wire::healthy);
     seconds(4, PathRuleTest::hole, Wire::healthy);
     Finding leaders =
-        new Finding("m1", Cause.NETWORK_MTU, Severity.CRITICAL, Instant.EPOCH, "", List.of(), "");
+        new Finding(
+            "m1", Cause.NETWORK_MTU, Severity.CRITICAL, Instant.EPOCH, "", List.of(), List.of());
 
     assertThat(Samples.judge(window(), List.of(leaders))).isEmpty();
   }
@@ -509,7 +511,7 @@ class PathRuleTest {
           assertThat(processSilent.cause()).isEqualTo(Cause.CPU_STARVED);
           assertThat(processSilent.text())
               .contains("its host still responds", "the process is paused");
-          assertThat(processSilent.advice()).contains("waits for the disk");
+          assertThat(Steps.flat(processSilent.advice())).contains("waits for the disk");
         });
   }
 

@@ -8,6 +8,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.testing.Steps;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -70,10 +71,10 @@ class ClientLoadRuleTest {
         .allSatisfy(found -> {
           assertThat(found.cause()).isEqualTo(Cause.CPU_STARVED);
           assertThat(found.text()).contains("3 Range/s");
-          assertThat(found.advice()).contains("etcd-probe top").doesNotContain("steal");
+          assertThat(Steps.flat(found.advice())).contains("etcd-probe top").doesNotContain("steal");
         });
     assertThat(withPeers(reading(0.02, 1e3, 105, 60)))
         .isNotEmpty()
-        .allSatisfy(found -> assertThat(found.advice()).contains("steal"));
+        .allSatisfy(found -> assertThat(Steps.flat(found.advice())).contains("steal"));
   }
 }

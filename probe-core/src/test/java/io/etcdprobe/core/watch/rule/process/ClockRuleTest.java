@@ -11,6 +11,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.testing.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,7 +96,7 @@ class ClockRuleTest {
         .singleElement()
         .satisfies(one -> {
           assertThat(one.text()).isEqualTo("the clock of etcd-probe's machine jumped back by 2s");
-          assertThat(one.advice())
+          assertThat(Steps.flat(one.advice()))
               .isEqualTo(
                   "Check the time synchronization on the machine that runs etcd-probe:"
                       + " `timedatectl`");

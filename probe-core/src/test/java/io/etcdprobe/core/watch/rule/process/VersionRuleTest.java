@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.testing.Steps;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +43,7 @@ class VersionRuleTest {
 
     assertThat(suspicions).hasSize(1);
     assertThat(suspicions.getFirst().text()).contains(text);
-    assertThat(suspicions.getFirst().advice()).startsWith(advice);
+    assertThat(Steps.flat(suspicions.getFirst().advice())).startsWith(advice);
   }
 
   @ParameterizedTest

@@ -14,6 +14,7 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Membership;
 import io.etcdprobe.core.watch.window.Membership.NeverStarted;
+import io.etcdprobe.testing.Steps;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -214,7 +215,8 @@ class AvailabilityRuleTest {
           assertThat(only.severity()).isEqualTo(Severity.WARNING);
           assertThat(only.text())
               .contains("3 of 4 members are available (quorum is 3)", "none to spare");
-          assertThat(only.advice()).contains("`etcdctl --endpoints http://m1 member remove 4d`");
+          assertThat(Steps.flat(only.advice()))
+              .contains("`etcdctl --endpoints http://m1 member remove 4d`");
         });
   }
 

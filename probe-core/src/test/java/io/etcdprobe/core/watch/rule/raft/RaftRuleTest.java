@@ -112,7 +112,8 @@ class RaftRuleTest {
   @Test
   void reportsHangingWritesEvenAfterSlowDiskFinding() {
     Finding slow =
-        new Finding("m1", Cause.DISK_SLOW, Severity.WARNING, Instant.EPOCH, "", List.of(), "");
+        new Finding(
+            "m1", Cause.DISK_SLOW, Severity.WARNING, Instant.EPOCH, "", List.of(), List.of());
 
     assertThat(Samples.judge(cluster(appliesNothing(8, 0.25)), List.of(slow)))
         .extracting(suspicion -> suspicion.cause() + " " + suspicion.severity())

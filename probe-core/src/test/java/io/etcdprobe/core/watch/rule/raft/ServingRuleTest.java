@@ -14,6 +14,7 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Membership;
 import io.etcdprobe.core.watch.window.Membership.NeverStarted;
+import io.etcdprobe.testing.Steps;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -136,7 +137,7 @@ class ServingRuleTest {
           assertThat(only.member()).isEqualTo("10.0.0.4:2380");
           assertThat(only.cause()).isEqualTo(Cause.NOT_SERVING);
           assertThat(only.severity()).isEqualTo(Severity.WARNING);
-          assertThat(only.advice()).doesNotContain("remove");
+          assertThat(Steps.flat(only.advice())).doesNotContain("remove");
         });
   }
 

@@ -19,6 +19,7 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.testing.RecordBuilder;
+import io.etcdprobe.testing.Steps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -118,6 +119,6 @@ class CertificateRuleTest {
       Use use, String member, String subject, String issuer, String advice) {
     Certificate due = certificate(subject, issuer, "P365D", "P3D");
 
-    assertThat(found(chain(use, member, due)).getFirst().advice()).contains(advice);
+    assertThat(Steps.flat(found(chain(use, member, due)).getFirst().advice())).contains(advice);
   }
 }
