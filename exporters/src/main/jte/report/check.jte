@@ -1,6 +1,7 @@
 @import io.etcdprobe.export.html.StatusStyle
 @import io.etcdprobe.export.text.check.CheckText
 @import io.etcdprobe.export.report.CheckChapter
+@import io.etcdprobe.export.text.CulpritText
 
 @param CheckChapter chapter
 @param String id
@@ -50,7 +51,7 @@
   <section aria-labelledby="${id}-others">
     <h3 id="${id}-others">Other findings</h3>
     @for(var finding : chapter.otherFindings())
-      <p class="lead"><strong><bdi>${CheckChapter.title(finding)}</bdi> (${finding.severity().key()}):</strong> <bdi>${finding.text()}</bdi>. @template.report.advice(finding.advice())</p>
+      <p class="lead"><strong><bdi>${CheckChapter.title(finding)}</bdi> (${finding.severity().key()}):</strong> <bdi>${CulpritText.detail(finding)}</bdi>. @template.report.advice(finding.advice())</p>
     @endfor
   </section>
 @endif

@@ -1,11 +1,11 @@
-@import io.etcdprobe.core.attribution.host.UsageText
+@import io.etcdprobe.export.text.CulpritText
 @import io.etcdprobe.export.html.ClusterRow
 @import io.etcdprobe.export.html.StatusStrip
 
 @param ClusterRow row
 @param StatusStrip strip
 !{var cluster = row.cluster();}
-!{String usage = row.lead().map(finding -> UsageText.of(finding.text())).orElse("");}
+!{String usage = row.lead().map(CulpritText::contributors).orElse("");}
 <tr>
   <td><span class="badge ${row.look().style()}">${row.look().word()}</span></td>
   <th scope="row">

@@ -1,13 +1,15 @@
 @import io.etcdprobe.export.html.FindingCard
+@import io.etcdprobe.export.text.CulpritText
+@import io.etcdprobe.export.text.FindingImpactText
 @import io.etcdprobe.export.text.StepText
 
 @param FindingCard card
 !{var finding = card.finding();}
-<p><bdi>${finding.text()}</bdi></p>
+<p><bdi>${CulpritText.detail(finding)}</bdi></p>
 <dl class="steps">
-  @if(!finding.impact().isEmpty())
+  @if(finding.impact() != null)
     <dt>Impact</dt>
-    <dd><bdi>${finding.impact()}</bdi></dd>
+    <dd><bdi>${FindingImpactText.of(finding)}</bdi></dd>
   @endif
   <dt>Next</dt>
   <dd>

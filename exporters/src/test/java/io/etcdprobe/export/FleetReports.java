@@ -5,6 +5,7 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
@@ -46,13 +47,7 @@ public final class FleetReports {
     Contributor backup =
         new Contributor(
             Use.DISK_WRITES, "tar", 4711, "backup.service", null, null, 31e6, 0.94, NOW, null);
-    Finding named =
-        report
-            .findings()
-            .getFirst()
-            .with(
-                "Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 94% of all",
-                List.of(backup));
+    Finding named = report.findings().getFirst().withCulprit(Culprit.of(List.of(backup)));
     return FleetReport.of(
         NOW, List.of(new ClusterState("c1", Map.of(), report.withFindings(List.of(named)), "")));
   }

@@ -10,8 +10,10 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Severity;
@@ -127,22 +129,28 @@ public final class SidecarReports {
                 Severity.WARNING,
                 WatchReports.NOW.minusSeconds(5),
                 names[0] + " is slow",
-                "Writes through " + names[0] + " take 30ms at the moment.",
+                new Impact(
+                    Impact.Effect.MEMBER_DELAYS,
+                    30_000_000,
+                    Impact.LocalApiServer.NONE,
+                    false,
+                    7_000_000_000L),
                 List.of(new Evidence("mean_seconds", 0.03, names[0])),
                 List.of(Step.of("look at " + names[0])),
                 new StallPeriod(WatchReports.NOW.minusSeconds(4), WatchReports.NOW),
-                List.of(
-                    new Contributor(
-                        Contributor.Use.DISK_WRITES,
-                        names[0],
-                        4711,
-                        names[0] + ".service",
-                        null,
-                        null,
-                        31e6,
-                        0.94,
-                        WatchReports.NOW.minusSeconds(6),
-                        WatchReports.NOW))));
+                Culprit.of(
+                    List.of(
+                        new Contributor(
+                            Contributor.Use.DISK_WRITES,
+                            names[0],
+                            4711,
+                            names[0] + ".service",
+                            null,
+                            null,
+                            31e6,
+                            0.94,
+                            WatchReports.NOW.minusSeconds(6),
+                            WatchReports.NOW)))));
     WatchReport watch =
         WatchReports.report(
                 names[0],

@@ -9,8 +9,10 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.ProtectionEvent;
@@ -143,7 +145,12 @@ public final class WatchReports {
               Severity.values()[findings.size() % 3],
               NOW.plusSeconds(findings.size() - 3),
               evil,
-              evil,
+              new Impact(
+                  Impact.Effect.MEMBER_DELAYS,
+                  30_000_000,
+                  Impact.LocalApiServer.NONE,
+                  false,
+                  7_000_000_000L),
               List.of(
                   new Evidence(evil, Double.NaN, evil),
                   new Evidence(evil, 1, "again"),
@@ -151,18 +158,20 @@ public final class WatchReports {
                   new Evidence("large", 1e300, evil)),
               List.of(new Step(evil, List.of(evil))),
               null,
-              List.of(
-                  new Contributor(
-                      Contributor.Use.values()[findings.size() % Contributor.Use.values().length],
-                      evil,
-                      null,
-                      evil,
-                      evil,
-                      evil,
-                      1e300,
-                      null,
-                      null,
-                      null))));
+              Culprit.of(
+                  List.of(
+                      new Contributor(
+                          Contributor.Use.values()[
+                              findings.size() % Contributor.Use.values().length],
+                          evil,
+                          null,
+                          evil,
+                          evil,
+                          evil,
+                          1e300,
+                          null,
+                          null,
+                          null)))));
     }
     return new WatchReport(
             NOW,

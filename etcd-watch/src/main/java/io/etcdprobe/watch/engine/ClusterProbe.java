@@ -3,7 +3,7 @@ package io.etcdprobe.watch.engine;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Doubt;
-import io.etcdprobe.core.finding.Etcdctl;
+import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.member.ReadError;

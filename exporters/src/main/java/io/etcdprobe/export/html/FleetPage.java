@@ -1,11 +1,11 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.core.attribution.host.UsageText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.core.watch.history.ClusterHistory;
+import io.etcdprobe.export.text.CulpritText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -97,7 +97,7 @@ public record FleetPage(
                             + " "
                             + finding.cause().text()
                             + " "
-                            + UsageText.of(finding.text()))
+                            + CulpritText.contributors(finding))
                     .collect(Collectors.joining());
     return String.join(
         " ",

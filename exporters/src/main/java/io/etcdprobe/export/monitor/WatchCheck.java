@@ -6,6 +6,8 @@ import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.export.text.CulpritText;
+import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.StepText;
 import java.util.ArrayList;
@@ -32,9 +34,10 @@ record WatchCheck(WatchReport report) {
       String text = report.status() == Status.UNKNOWN ? unknown(headline) : healthy(headline);
       return new CheckResult(report.status(), text, text, performanceData());
     }
-    String brief = headline.title() + " - " + lead.text();
+    String brief = headline.title() + " - " + CulpritText.detail(lead);
     String text =
-        Stream.of(brief + ".", lead.impact(), StepText.line(lead.advice()), others(lead))
+        Stream.of(
+                brief + ".", FindingImpactText.of(lead), StepText.line(lead.advice()), others(lead))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(" "));
     return new CheckResult(report.status(), brief, text, performanceData());

@@ -1,8 +1,8 @@
 package io.etcdprobe.export.text;
 
+import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.finding.Etcdctl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

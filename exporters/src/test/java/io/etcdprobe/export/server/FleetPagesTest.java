@@ -74,7 +74,7 @@ class FleetPagesTest {
   @Test
   void namesTheProcessThatSlowsAMember() throws Exception {
     FleetReport report = FleetReports.disturbed();
-    String user = "tar (backup.service) wrote 31 MB/s to the same device, 94% of all";
+    String user = "tar (backup.service) wrote 31 MB/s to the same device, 94% of the total";
 
     assertThat(new FleetPage(report, name -> new ClusterHistory(), "", FleetReports.NOW).render())
         .contains("while " + user);
@@ -87,7 +87,7 @@ class FleetPagesTest {
     assertThat(
             new ObjectMapper()
                 .readTree(json.toByteArray())
-                .at("/clusters/0/findings/0/contributors/0/unit")
+                .at("/clusters/0/findings/0/culprit/contributors/0/unit")
                 .asText())
         .isEqualTo("backup.service");
   }

@@ -2,8 +2,8 @@ package io.etcdprobe.export.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.finding.Etcdctl;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -14,6 +14,7 @@ import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.PeersReport;
@@ -89,22 +90,23 @@ final class SidecarPage implements AutoCloseable {
             Severity.CRITICAL,
             Instant.now(),
             "fdatasync took 1.2s",
-            "",
+            null,
             List.of(),
             List.of(Step.of("move the leader")),
             null,
-            List.of(
-                new Contributor(
-                    Contributor.Use.DISK_WRITES,
-                    "tar",
-                    4711,
-                    "backup.service",
-                    null,
-                    null,
-                    31e6,
-                    0.94,
-                    null,
-                    null)));
+            Culprit.of(
+                List.of(
+                    new Contributor(
+                        Contributor.Use.DISK_WRITES,
+                        "tar",
+                        4711,
+                        "backup.service",
+                        null,
+                        null,
+                        31e6,
+                        0.94,
+                        null,
+                        null))));
     WatchReport watch =
         new WatchReport(
             Instant.now(),

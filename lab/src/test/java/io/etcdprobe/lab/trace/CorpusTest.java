@@ -7,6 +7,7 @@ import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.lab.scenario.Scenario;
 import io.etcdprobe.lab.scenario.ScenarioFile;
@@ -79,7 +80,12 @@ class CorpusTest {
               .as("sentences, with each command in backticks after a colon")
               .matches("[A-Z][^`]*(: `[^`]+`[^`]*)*")
               .matches(".*[.`]");
-          assertThat(found.text() + " " + found.impact() + " " + StepText.line(found.advice()))
+          assertThat(
+                  found.text()
+                      + " "
+                      + FindingImpactText.of(found)
+                      + " "
+                      + StepText.line(found.advice()))
               .doesNotContainPattern(JARGON);
         });
   }

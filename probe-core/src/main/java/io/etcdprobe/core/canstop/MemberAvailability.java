@@ -1,7 +1,7 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.finding.Etcdctl;
 import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.V2Store;
 import io.etcdprobe.core.watch.member.VersionedOptions;

@@ -27,7 +27,7 @@ public enum Topic implements Keyed {
   }
 
   /** Returns the row of a cluster's checklist that shows findings with this cause. */
-  static Topic of(Cause cause) {
+  public static Topic of(Cause cause) {
     return switch (cause) {
       case MEMBER_DOWN,
           NOT_REACHABLE,

@@ -15,7 +15,7 @@ public enum Cause implements Keyed {
   DISK_SLOW(
       "disk slow",
       Felt.THROUGH_ALL,
-      Step.run("On %, find what else uses the disk (needs sysstat)", "sudo pidstat -d 1 5"),
+      Step.run("On %, find what else uses the disk (needs sysstat)", CulpritSearch.DISK),
       Step.run(
           "If nothing does, check for throttling or exhausted burst credits, and measure the disk"
               + " at a quiet time",
@@ -24,7 +24,7 @@ public enum Cause implements Keyed {
   DISK_STALL(
       "disk stalls",
       Felt.THROUGH_ALL,
-      Step.run("On %, find what else uses the disk (needs sysstat)", "sudo pidstat -d 1 5"),
+      Step.run("On %, find what else uses the disk (needs sysstat)", CulpritSearch.DISK),
       Step.run(
           "If nothing does, check for throttling or exhausted burst credits, and measure the disk"
               + " at a quiet time",

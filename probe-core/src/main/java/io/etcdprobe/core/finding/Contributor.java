@@ -1,6 +1,9 @@
 package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.OneLine;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -64,5 +67,29 @@ public record Contributor(
         && Objects.equals(unit, other.unit)
         && Objects.equals(container, other.container)
         && Objects.equals(pod, other.pod);
+  }
+
+  /**
+   * Returns the process name and its location, such as {@code tar (container backup of pod
+   * jobs/nightly-1)}.
+   */
+  public String name() {
+    String place =
+        pod != null
+            ? (container == null ? "" : "container " + container + " of ") + "pod " + pod
+            : container != null ? "container " + container : unit == null ? "" : unit;
+    if (process == null) {
+      return place.isEmpty() ? "an unknown process" : OneLine.brief(place);
+    }
+    return OneLine.brief(process) + (place.isEmpty() ? "" : " (" + OneLine.brief(place) + ")");
+  }
+
+  /** Returns the amount of load with its unit, such as {@code 31 MB/s} or {@code 1.9 CPUs}. */
+  public String amount() {
+    if (use != Use.CPU) {
+      return ValueText.bytes(perSecond) + "/s";
+    }
+    double cpus = Math.round(perSecond * 100) / 100.0;
+    return LatencyText.significant(cpus) + (cpus == 1 ? " CPU" : " CPUs");
   }
 }

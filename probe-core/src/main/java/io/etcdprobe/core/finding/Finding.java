@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
-import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import java.time.Instant;
@@ -19,15 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param severity how serious the problem is
  * @param since when the problem started, in UTC
  * @param text a short description that starts with the most important number
- * @param impact the effect on clients, either now or if the problem continues
+ * @param impact the effect on clients, either now or if the problem continues; null if unknown
  * @param evidence the measured values that support the finding. Each key is a name that includes
  *     the unit
  * @param advice the next steps, in order
  * @param latestStall when the member last stalled because of its disk or a lack of CPU. It is null
  *     for other causes, or if the stall was more than 25s ago
- * @param contributors the processes, cgroups or container runtime actions that caused disk, CPU or
- *     memory load during the latest stall. The most important comes first. The list is empty if
- *     there were none or they are unknown
+ * @param culprit the processes or keys that caused the load, or why none is named; null if that is
+ *     unknown
  */
 public record Finding(
     String member,
@@ -35,14 +33,14 @@ public record Finding(
     Severity severity,
     Instant since,
     String text,
-    @MaybeUnknown String impact,
+    @Nullable Impact impact,
     @JsonSerialize(converter = Evidence.ToMap.class)
         @JsonDeserialize(converter = Evidence.FromMap.class)
         @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<Evidence> evidence,
     List<Step> advice,
     @Nullable StallPeriod latestStall,
-    List<Contributor> contributors) {
+    @Nullable Culprit culprit) {
 
   /** The member name for a finding about the whole cluster. */
   public static final String CLUSTER = "cluster";
@@ -51,10 +49,9 @@ public record Finding(
   public Finding {
     evidence = List.copyOf(evidence);
     advice = List.copyOf(advice);
-    contributors = List.copyOf(contributors);
   }
 
-  /** Creates a finding without an impact or contributors. */
+  /** Creates a finding without an impact or a culprit. */
   public Finding(
       String member,
       Cause cause,
@@ -63,53 +60,36 @@ public record Finding(
       String text,
       List<Evidence> evidence,
       List<Step> advice) {
-    this(member, cause, severity, since, text, "", evidence, advice, null, List.of());
+    this(member, cause, severity, since, text, null, evidence, advice, null, null);
   }
 
-  /**
-   * Returns a copy with the given contributors.
-   *
-   * @param sentence a description of the contributors to append to the text, without a final period
-   */
-  public Finding with(String sentence, List<Contributor> others) {
+  /** Returns the processes that caused the load, most important first, if they are known. */
+  public List<Contributor> contributors() {
+    return culprit == null ? List.of() : culprit.contributors();
+  }
+
+  /** Returns a copy with the given culprit. */
+  public Finding withCulprit(Culprit found) {
     return new Finding(
-        member,
-        cause,
-        severity,
-        since,
-        text + ". " + sentence,
-        impact,
-        evidence,
-        advice,
-        latestStall,
-        others);
+        member, cause, severity, since, text, impact, evidence, advice, latestStall, found);
   }
 
   /** Returns a copy with different advice. */
   public Finding withAdvice(List<Step> steps) {
     return new Finding(
-        member, cause, severity, since, text, impact, evidence, steps, latestStall, contributors);
+        member, cause, severity, since, text, impact, evidence, steps, latestStall, culprit);
   }
 
-  /** Returns a copy with the given description of the effect on clients. */
-  public Finding withImpact(String newImpact) {
+  /** Returns a copy with the given effect on clients. */
+  public Finding withImpact(Impact newImpact) {
     return new Finding(
-        member,
-        cause,
-        severity,
-        since,
-        text,
-        newImpact,
-        evidence,
-        advice,
-        latestStall,
-        contributors);
+        member, cause, severity, since, text, newImpact, evidence, advice, latestStall, culprit);
   }
 
   /** Returns a copy with the time of the latest stall. */
   public Finding withLatestStall(@Nullable StallPeriod stall) {
     return new Finding(
-        member, cause, severity, since, text, impact, evidence, advice, stall, contributors);
+        member, cause, severity, since, text, impact, evidence, advice, stall, culprit);
   }
 
   /** Returns the status of the worst finding, or {@link Status#OK} if none needs action. */

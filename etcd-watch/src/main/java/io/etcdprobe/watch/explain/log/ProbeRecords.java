@@ -2,7 +2,6 @@ package io.etcdprobe.watch.explain.log;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.etcdprobe.core.attribution.host.UsageText;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.explain.event.Event;
@@ -11,6 +10,7 @@ import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.SourceSummary;
+import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
@@ -239,8 +239,8 @@ final class ProbeRecords {
       return;
     }
     seen(member, at);
-    String users = OneLine.cut(UsageText.of(text(finding, "text")), QUOTED);
-    String quote = users.isEmpty() ? null : "meanwhile " + users;
+    String load = OneLine.cut(load(finding.path("culprit").path("contributors")), QUOTED);
+    String quote = load.isEmpty() ? null : "load from " + load;
     add(
         EventType.WARNED_OF,
         member,
@@ -265,6 +265,21 @@ final class ProbeRecords {
     }
     add(EventType.BECAME_LEADER, leader, "", at, origin);
     return at;
+  }
+
+  private static String load(JsonNode contributors) {
+    List<String> load = new ArrayList<>();
+    for (JsonNode each : contributors) {
+      try {
+        Contributor contributor = Json.mapper().treeToValue(each, Contributor.class);
+        if (contributor != null) {
+          load.add(contributor.name() + ", " + contributor.amount());
+        }
+      } catch (IOException invalid) {
+        // The finding is still evidence without this name.
+      }
+    }
+    return String.join("; ", load);
   }
 
   private void seen(String member, long at) {

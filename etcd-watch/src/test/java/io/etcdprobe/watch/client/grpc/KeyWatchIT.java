@@ -8,9 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
-import io.etcdprobe.core.attribution.keys.KeyGroup;
+import io.etcdprobe.core.finding.KeyGroup;
 import io.etcdprobe.core.watch.member.ReadError.Kind;
 import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.testing.Culprits;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
@@ -140,9 +141,9 @@ class KeyWatchIT {
   void reportsTheKeyThatHadTheMostBytesWritten() throws Exception {
     KeyActivity activity = watched(watch(null, KeyWatch.BYTES), "/registry/", 45);
 
-    assertThat(activity.text(true).orElseThrow())
+    assertThat(activity.largest(true).map(Culprits::flat).orElseThrow())
         .startsWith("configmaps/kube-system/auth: ")
-        .endsWith(" writes/s of 300 kB, 100% of all written bytes");
+        .contains(" puts/s of 300 kB, ", "100% of bytes");
     assertThat(activity.groups())
         .extracting(KeyGroup::name)
         .containsExactly("configmaps/kube-system/auth", "leases/kube-node-lease/*");
@@ -188,7 +189,9 @@ class KeyWatchIT {
     KeyActivity activity = answer(result.get());
     assertThat(activity.droppedMessage()).isTrue();
     assertThat(activity.groups()).extracting(KeyGroup::name).containsExactly("small");
-    assertThat(activity.text(true)).as("a finding would otherwise name the wrong key").isEmpty();
+    assertThat(activity.largest(true).map(Culprits::flat))
+        .as("a finding would otherwise name the wrong key")
+        .isEmpty();
   }
 
   @Test

@@ -44,7 +44,7 @@ public class VerdictParserTest {
     "unwatched":[{"name":"m3","id":null,"learner":false,"kind":"never-started","reason":"it never came"}],
     "findings":[{"member":"m1","cause":"disk-slow","severity":"warning","since":"2026-12-18T18:00:00Z",
       "text":"slow","evidence":{"p99_seconds":{"value":0.02,"source":"metrics"}},"advice":[{"text":"look","command":[]}],
-      "contributors":[]}],
+      "culprit":null}],
     "peers":{"unknown":null,"paths":[{"name":"m2","connections":5,"round_trip_ns":310000,
       "queued_bytes":0,"sent_segments":86400,"retransmitted_segments":17,
       "retransmission_timeout_ns":204000000,"silent_ns":null,"silences_over_two_heartbeats":3,

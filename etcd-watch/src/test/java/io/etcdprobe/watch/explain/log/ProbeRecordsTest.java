@@ -154,20 +154,26 @@ class ProbeRecordsTest {
     String event =
         """
         {"schema":"etcd-probe/event/v1","time":"2026-12-18T02:00:%s","event":"%s","member":"m3",\
-        "cause":"disk-stall","severity":"critical","text":"it hung%s"}\
+        "cause":"disk-stall","severity":"critical","text":"it hung","culprit":%s}\
         """;
     read(
         "events.jsonl",
-        event.formatted("07Z", "began", ""),
-        event.formatted("09Z", "attributed", ". Meanwhile backup (backup.service) wrote 31 MB/s"),
-        event.formatted("12Z", "worse", ""));
+        event.formatted("07Z", "began", "null"),
+        event.formatted(
+            "09Z",
+            "attributed",
+"""
+{"kind":"processes","contributors":[null,{"use":"novel"},{"use":"disk-writes",\
+"process":"backup","unit":"backup.service","per_second":31e6}]}\
+"""),
+        event.formatted("12Z", "worse", "null"));
 
     Incident incident = reader.explain("test").incidents().getFirst();
 
     assertThat(incident.culprit().orElseThrow().evidence())
         .extracting(EventText::stated)
         .containsExactly(
-            "had a warning from etcd-probe: disk stalls, 3 times: meanwhile backup (backup.service)"
-                + " wrote 31 MB/s");
+            "had a warning from etcd-probe: disk stalls, 3 times: load from backup"
+                + " (backup.service), 31 MB/s");
   }
 }

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -193,11 +194,11 @@ class FleetTest {
             Severity.WARNING,
             clock.instant(),
             "it stalls",
-            "",
+            null,
             List.of(),
             List.of(),
             null,
-            List.of(backup));
+            Culprit.of(List.of(backup)));
     sidecarReport = WatchReport.unknown(clock.instant()).withFindings(List.of(stalls));
     follow(0, 1);
     seconds(35);
@@ -211,10 +212,7 @@ class FleetTest {
     ClusterState cluster = fleet.report().clusters().getFirst();
     Finding finding = cluster.worst().orElseThrow();
     assertThat(finding.contributors()).containsExactly(backup);
-    assertThat(finding.text())
-        .contains(
-            ". Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 94% of the total,"
-                + " from ");
+
     assertThat(cluster.error()).isEmpty();
   }
 

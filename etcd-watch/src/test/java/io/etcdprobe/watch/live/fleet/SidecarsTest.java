@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
@@ -112,7 +113,7 @@ class SidecarsTest {
     Contributor tar =
         new Contributor(
             Use.DISK_WRITES, "tar", 7, null, null, null, 31e6, 0.94, clock.instant(), null);
-    found = List.of(stall.with("Meanwhile tar ...", List.of(tar)));
+    found = List.of(stall.withCulprit(Culprit.of(List.of(tar))));
     assertThat(completed(slow, stall).findings())
         .allSatisfy(finding -> assertThat(finding.contributors()).containsExactly(tar));
 

@@ -12,6 +12,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.fact.QuotaForecast;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.testing.Culprits;
 import io.etcdprobe.testing.Steps;
 import io.etcdprobe.watch.live.timer.ScriptedClock;
 import java.net.URI;
@@ -75,14 +76,17 @@ class KeysOnDemandTest {
   }
 
   private static final Finding QUOTA = growing(Instant.EPOCH, 1.6e6);
-  private static final Finding NO_SPACE = finding(Cause.ALARM, "the alarm NOSPACE is raised", "a");
+  private static final Finding NO_SPACE =
+      finding(Cause.ALARM, "the alarm NOSPACE is raised", "nospace_alarms");
 
   private Instant now() {
     return clock.instant();
   }
 
   private List<String> texts(Finding... findings) {
-    return keys.addTo(List.of(findings), now()).stream().map(Finding::text).toList();
+    return keys.addTo(List.of(findings), now()).stream()
+        .map(found -> (found.text() + " " + Culprits.flat(found)).strip())
+        .toList();
   }
 
   @Test
@@ -91,16 +95,10 @@ class KeysOnDemandTest {
     clock.run(3 * SECOND);
 
     String named =
-        ". Most written: configmaps/kube-system/auth: 5 writes/s of 300 kB, 100% of all written"
-            + " bytes";
+        " keys configmaps/kube-system/auth: 5 puts/s of 300 kB, 0 deletes/s, 100% of bytes, 100% of"
+            + " changes";
     assertThat(texts(QUOTA, NO_SPACE))
         .containsExactly("it grows" + named, "the alarm NOSPACE is raised" + named);
-    assertThat(keys.addTo(List.of(QUOTA), now()).getFirst().evidence())
-        .extracting(Evidence::key)
-        .containsExactly(
-            "growth_bytes_per_second",
-            "most_written_puts_per_second",
-            "most_written_bytes_per_second");
   }
 
   @Test
@@ -115,7 +113,7 @@ class KeysOnDemandTest {
     assertThat(texts(finding(Cause.ALARM, "old", "alarms"))).containsExactly("old");
 
     clock.run(2 * SECOND);
-    assertThat(texts(fresh).getFirst()).startsWith("it grows. Most written: ");
+    assertThat(texts(fresh).getFirst()).startsWith("it grows keys ");
   }
 
   @Test
@@ -137,7 +135,7 @@ class KeysOnDemandTest {
     clock.run(3 * SECOND);
 
     Finding[] others = {
-      finding(Cause.ALARM, "the alarm CORRUPT is raised", "alarms"),
+      finding(Cause.ALARM, "the alarm CORRUPT is raised", "corrupt_alarms"),
       finding(Cause.OPEN_FILES, "95% of its file descriptors are used", "descriptors_used_ratio"),
       finding(Cause.DISK_SLOW, "slow", "seconds")
     };
@@ -163,12 +161,12 @@ class KeysOnDemandTest {
   void remembersKeysWrittenBeforeQuotaWasReached() {
     keys.look(Set.of(Cause.QUOTA), MEMBER);
     clock.run(TimeUnit.MINUTES.toNanos(6));
-    assertThat(texts(QUOTA).getFirst()).contains("Most written: configmaps/");
+    assertThat(texts(QUOTA).getFirst()).contains("keys configmaps/");
     written = "";
     keys.look(Set.of(Cause.ALARM), MEMBER);
     clock.run(3 * SECOND);
 
-    assertThat(texts(NO_SPACE).getFirst()).contains("Most written: configmaps/");
+    assertThat(texts(NO_SPACE).getFirst()).contains("keys configmaps/");
 
     clock.run(TimeUnit.MINUTES.toNanos(6));
     assertThat(texts(NO_SPACE)).containsExactly("the alarm NOSPACE is raised");
@@ -181,7 +179,7 @@ class KeysOnDemandTest {
     for (int second = 0; second < 200; second++) {
       keys.look(Set.of(Cause.QUOTA), MEMBER);
       clock.run(SECOND);
-      assertThat(texts(growing, NO_SPACE)).noneMatch(text -> text.contains("Most written"));
+      assertThat(texts(growing, NO_SPACE)).noneMatch(text -> text.contains("keys"));
     }
     assertThat(watchedEndpoints).as("one more sample after the growth was measured").hasSize(2);
   }
@@ -203,7 +201,7 @@ class KeysOnDemandTest {
 
     assertThat(texts(growing)).as("waits for the new sample").isEmpty();
     clock.run(3 * SECOND);
-    assertThat(texts(growing).getFirst()).contains("Most written: configmaps/shop/flood");
+    assertThat(texts(growing).getFirst()).contains("keys configmaps/shop/flood");
   }
 
   @Test
@@ -215,7 +213,7 @@ class KeysOnDemandTest {
     Finding later =
         new Finding("m2", Cause.OVERLOAD, Severity.WARNING, now(), "b", List.of(), List.of());
 
-    assertThat(texts(first).getFirst()).contains("Most written");
+    assertThat(texts(first).getFirst()).contains("keys");
     assertThat(texts(later)).containsExactly("b");
   }
 

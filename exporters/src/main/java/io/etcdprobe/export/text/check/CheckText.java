@@ -1,9 +1,13 @@
 package io.etcdprobe.export.text.check;
 
+import java.util.stream.Stream;
+import java.util.Optional;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.finding.Culprit;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
@@ -113,6 +117,7 @@ public final class CheckText {
       return;
     }
     page.blank();
+    page.footer("Suspect", suspect(report));
     page.footer("Impact", report.impact());
     page.footer("Next", report.next());
   }
@@ -127,18 +132,22 @@ public final class CheckText {
     return status == null ? "NO DATA" : status.name();
   }
 
-  /**
-   * Shortens the text until it fits in the given number of lines. Removes whole clauses from the
-   * end first, and then single words.
-   */
+  /** Names the culprit of the worst problem that has one, because its row may be shortened. */
+  private static String suspect(CheckReport report) {
+    return Stream.ofNullable(report.watch())
+        .flatMap(watch -> watch.findings().stream())
+        .filter(finding -> finding.severity() != Severity.INFO)
+        .flatMap(finding -> Optional.ofNullable(finding.culprit()).flatMap(Culprit::name).stream())
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Removes words from the end until the text fits in the given number of lines. */
   private static String shortened(String text, int columns, int lines) {
     String kept = text;
     String shown = text;
     while (Page.wrap(shown, columns).size() > lines && kept.contains(" ")) {
-      int clause =
-          Math.max(
-              kept.lastIndexOf(". "), Math.max(kept.lastIndexOf("; "), kept.lastIndexOf(", ")));
-      kept = kept.substring(0, clause > 0 ? clause : kept.lastIndexOf(' '));
+      kept = kept.substring(0, kept.lastIndexOf(' '));
       shown = kept + " ... (see -v)";
     }
     return shown;

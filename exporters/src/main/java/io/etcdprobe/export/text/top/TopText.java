@@ -2,12 +2,12 @@ package io.etcdprobe.export.text.top;
 
 import io.etcdprobe.core.attribution.keys.DatabaseGrowth;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
-import io.etcdprobe.core.attribution.keys.KeyGroup;
 import io.etcdprobe.core.attribution.keys.MemberLoad;
 import io.etcdprobe.core.attribution.keys.RaftTraffic;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.finding.KeyGroup;
 import io.etcdprobe.core.watch.member.ClientLoad;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;

@@ -1,12 +1,13 @@
 package io.etcdprobe.export.text.watch;
 
-import io.etcdprobe.core.attribution.host.UsageText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
+import io.etcdprobe.export.text.CulpritText;
+import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.Style;
@@ -75,7 +76,7 @@ public record FleetText(FleetReport report) implements View {
     lead(first)
         .ifPresent(finding -> {
           page.blank();
-          page.footer("Impact", finding.impact());
+          page.footer("Impact", FindingImpactText.of(finding));
           page.footer("Next", finding.advice());
         });
     page.blank();
@@ -139,8 +140,9 @@ public record FleetText(FleetReport report) implements View {
     if (lead != null) {
       // A row has little space. If it is known which process slows the member, show that process
       // instead of the measured values.
-      String users = UsageText.of(lead.text());
-      return Headline.title(lead) + (users.isEmpty() ? " - " + lead.text() : ", while " + users);
+      String users = CulpritText.contributors(lead);
+      return Headline.title(lead)
+          + (users.isEmpty() ? " - " + CulpritText.detail(lead) : ", while " + users);
     }
     if (!cluster.error().isEmpty()) {
       return cluster.error();

@@ -8,6 +8,8 @@ import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.export.text.CulpritText;
+import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.ProtectionText;
 import io.etcdprobe.export.text.Quantity;
@@ -208,7 +210,7 @@ public final class WatchText {
       page.blank();
     }
     for (Finding other : problems.subList(inFull, problems.size())) {
-      labeled("Also", Headline.title(other) + " - " + other.text());
+      labeled("Also", Headline.title(other) + " - " + CulpritText.detail(other));
     }
     if (style.verbose()) {
       notices().forEach(this::finding);
@@ -235,8 +237,8 @@ public final class WatchText {
     String title = Headline.title(finding) + " (began " + age + " ago)";
     page.blank();
     rule(style.severity(finding.severity(), word) + " ", word.length() + 1, title);
-    labeled("Detail", finding.text());
-    page.footer("Impact", finding.impact());
+    labeled("Detail", CulpritText.detail(finding));
+    page.footer("Impact", FindingImpactText.of(finding));
     page.footer("Next", finding.advice());
   }
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.attribution.keys.DatabaseGrowth;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
-import io.etcdprobe.core.attribution.keys.KeyGroup;
 import io.etcdprobe.core.attribution.keys.MemberLoad;
 import io.etcdprobe.core.attribution.keys.RaftTraffic;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.finding.KeyGroup;
 import io.etcdprobe.core.watch.member.ClientLoad;
 import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.json.DocumentType;

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -59,13 +61,19 @@ class WatchLineTest {
             well.members(),
             List.of(
                 finding("m3", Cause.MEMBER_DOWN, Severity.CRITICAL, "nothing listens")
-                    .withImpact("None yet.")));
+                    .withImpact(
+                        new Impact(
+                            Impact.Effect.NO_SPARE_MEMBER,
+                            0,
+                            Impact.LocalApiServer.NONE,
+                            false,
+                            7_000_000_000L))));
 
     assertThat(WatchLine.changes(well, ill))
         .containsExactly(
             AT
-                + "CRITICAL m3: member down - nothing listens. Impact: None yet. Next: Act."
-                + " [member-down]");
+                + "CRITICAL m3: member down - nothing listens. Impact: One more member failure"
+                + " stops all writes. Next: Act. [member-down]");
     assertThat(WatchLine.changes(ill, well))
         .hasSize(2)
         .startsWith(AT + "ENDED m3: member down (was critical, lasted 0s). [member-down]")
@@ -109,7 +117,7 @@ class WatchLineTest {
     Contributor tar =
         new Contributor(
             Contributor.Use.DISK_WRITES, "tar", 7, null, null, null, 3e7, 0.9, null, null);
-    Finding after = before.with("Meanwhile tar wrote 30 MB/s to the same device", List.of(tar));
+    Finding after = before.withCulprit(Culprit.of(List.of(tar)));
 
     assertThat(WatchLine.changes(found(before), found(after)))
         .containsExactly(
@@ -117,7 +125,7 @@ class WatchLineTest {
                 + "WARNING m1: "
                 + Cause.DISK_SLOW.text()
                 + " (update) - "
-                + after.text()
+                + "slow. Meanwhile tar wrote 30 MB/s to the same device, 90% of the total"
                 + ". [disk-slow]");
     assertThat(WatchLine.changes(found(after), found(after))).isEmpty();
   }

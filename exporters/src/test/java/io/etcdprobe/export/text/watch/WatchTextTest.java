@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.ProtectionEvent;
@@ -44,7 +45,7 @@ class WatchTextTest {
 
     assertThat(screen(report, PLAIN))
         .startsWith("CRITICAL  m2: disk stalls; m3: member down\n")
-        .contains("\nImpact  Writes", "\nNext    Find", "\n          sudo etcd-probe check\n");
+        .contains("\nImpact  Requests", "\nNext    Find", "\n          sudo etcd-probe check\n");
     Golden.assertFitsScreen(text(report, PLAIN));
     Golden.assertMatches("watch-faulty.txt", text(report, PLAIN));
     Golden.assertMatches("watch-screen-faulty.txt", screen(report, PLAIN));
@@ -90,24 +91,34 @@ class WatchTextTest {
                     Severity.CRITICAL,
                     WatchReports.NOW.minusSeconds(42),
                     "fsync took 1.02s, long enough to trigger an election (900ms)",
-                    "Writes through m2 take over 2s.",
+                    new Impact(
+                        Impact.Effect.REQUESTS_WAIT,
+                        2_000_000_000,
+                        Impact.LocalApiServer.NONE,
+                        false,
+                        7_000_000_000L),
                     List.of(),
                     List.of(
                         Step.run(
                             "Find what else writes to the disk of m2", "sudo etcd-probe check")),
                     null,
-                    List.of()),
+                    null),
                 new Finding(
                     "m3",
                     Cause.MEMBER_DOWN,
                     Severity.CRITICAL,
                     WatchReports.NOW.minusSeconds(3725),
                     "nothing listens on m3.example:2379",
-                    "One more failure loses the quorum.",
+                    new Impact(
+                        Impact.Effect.NO_SPARE_MEMBER,
+                        0,
+                        Impact.LocalApiServer.NONE,
+                        false,
+                        7_000_000_000L),
                     List.of(),
                     List.of(Step.run("Check why etcd exited on m3", "journalctl -u etcd -n 50")),
                     null,
-                    List.of())));
+                    null)));
   }
 
   @Test

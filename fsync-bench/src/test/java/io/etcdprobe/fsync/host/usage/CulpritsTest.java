@@ -15,6 +15,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.testing.Culprits;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,11 +48,9 @@ class CulpritsTest {
       "kubepods.slice/kubepods-pod" + POD.replace('-', '_') + ".slice/cri-containerd-" + CONTAINER;
 
   private static final String ONE_DISK = "31 1 254:0 / / rw - ext4 /dev/vda rw\n";
-  private static final String UNACCOUNTED = "Disk use rose, but no process accounts for it";
-  private static final String DISCARDED =
-      "The disk discarded 10 GB, more than usual (look for fstrim or deleted files)";
-  private static final String AS_BEFORE =
-      "No process on this node used more disk I/O than before, so check the underlying storage";
+  private static final String UNACCOUNTED = "unaccounted";
+  private static final String DISCARDED = "discarded 10 GB, ";
+  private static final String AS_BEFORE = "as-before";
 
   @TempDir(factory = MemoryDirectory.class)
   Path root;
@@ -65,8 +64,8 @@ class CulpritsTest {
   }
 
   private static Arguments scenario(
-      String scenario, Cause cause, String sentence, RecordedJob... jobs) {
-    return Arguments.of(scenario, cause, sentence, List.of(jobs));
+      String scenario, Cause cause, String expected, RecordedJob... jobs) {
+    return Arguments.of(scenario, cause, expected, List.of(jobs));
   }
 
   private static Stream<Arguments> disks() {
@@ -74,20 +73,19 @@ class CulpritsTest {
         scenario(
             "a nightly backup",
             DISK_SLOW,
-            "Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 97% of the total,"
-                + " from 01:59:54 to 02:00:06 UTC",
+            "processes tar (backup.service) disk-writes 31 MB/s, 97%, from 01:59:54 to 02:00:06"
+                + " UTC",
             RecordedJob.of("tar", "system.slice/backup.service").writes(31).during(125, 999)),
         scenario(
             "an image pull: small files, flushed at the end",
             DISK_STALL,
-            "Meanwhile containerd (containerd.service) wrote 60.1 MB/s to the same device, 98% of"
-                + " the total",
+            "processes containerd (containerd.service) disk-writes 60.1 MB/s, 98%",
             job("containerd").writes(0.1),
             job("containerd").writes(60).during(121, 126).flushedAfter(9)),
         scenario(
             "an image pull by podman, whose files are open for a moment only",
             DISK_SLOW,
-            "Meanwhile podman (session-4.scope) wrote 80 MB/s",
+            "processes podman (session-4.scope) disk-writes 80 MB/s",
             RecordedJob.of("podman", "user.slice/user-0.slice/session-4.scope")
                 .writes(80)
                 .during(127, 999)
@@ -95,12 +93,12 @@ class CulpritsTest {
         scenario(
             "a log shipper whose buffer the kernel writes back half a minute later",
             DISK_STALL,
-            "Meanwhile fluentd (container 0123456789ab of pod " + POD + ") wrote 199 MB/s",
+            "processes fluentd (container 0123456789ab of pod " + POD + ") disk-writes 199 MB/s",
             pod("fluentd").writes(200).during(102, 104).flushedAfter(28)),
         scenario(
             "a job of two seconds in each minute",
             DISK_STALL,
-            "Meanwhile report (cron.service) wrote 87.7 MB/s",
+            "processes report (cron.service) disk-writes 87.7 MB/s",
             RecordedJob.of("report", "system.slice/cron.service")
                 .writes(90)
                 .every(60, 2)
@@ -108,41 +106,40 @@ class CulpritsTest {
         scenario(
             "a replica of a volume that is rebuilt",
             DISK_SLOW,
-            "Meanwhile longhorn (container 0123456789ab of pod " + POD + ") wrote 120 MB/s",
+            "processes longhorn (container 0123456789ab of pod " + POD + ") disk-writes 120 MB/s",
             pod("longhorn").writes(120).during(126, 999)),
         scenario(
             "an index of all files, which only reads",
             DISK_SLOW,
-            "Meanwhile updatedb (plocate.service) read 150 MB/s from the same device",
+            "processes updatedb (plocate.service) disk-reads 150 MB/s",
             RecordedJob.of("updatedb", "system.slice/plocate.service").reads(150).during(128, 999)),
         scenario(
             "a backup beside a log that is written as fast all day",
             DISK_SLOW,
-            "Meanwhile backup (backup.service) wrote 31 MB/s to the same device, 34% of the total,"
-                + " from 01:59:54 to 02:00:06 UTC",
+            "processes backup (backup.service) disk-writes 31 MB/s, 34%, from 01:59:54 to 02:00:06"
+                + " UTC",
             job("journald").writes(60),
             job("backup").writes(31).during(125, 999)),
         scenario(
             "two jobs at the same time",
             DISK_SLOW,
-            "Meanwhile restore (restore.service) wrote 70 MB/s to the same device, 63% of the"
-                + " total, from 01:59:57 to 02:00:06 UTC; import (import.service) wrote 40"
-                + " MB/s to it, 36% of the total, from 01:59:57 to 02:00:06 UTC",
+            "processes restore (restore.service) disk-writes 70 MB/s, 63%, from 01:59:57 to"
+                + " 02:00:06 UTC; import (import.service) disk-writes 40 MB/s, 36%, from 01:59:57"
+                + " to 02:00:06 UTC",
             job("import").writes(40).during(128, 999),
             job("restore").writes(70).during(128, 999)),
         scenario(
             "a job that takes half of a disk at its limit",
             DISK_SLOW,
-            "Meanwhile newcomer (newcomer.service) wrote 30 MB/s to the same device, 49% of the"
-                + " total",
+            "processes newcomer (newcomer.service) disk-writes 30 MB/s, 49%",
             job("journald").writes(60).during(1, 126),
             job("journald").writes(30).during(126, 999),
             job("newcomer").writes(30).during(126, 999)),
         scenario(
             "a job that began with the finding, beside a small one",
             DISK_STALL,
-            "Meanwhile untar (untar.service) wrote 150 MB/s to the same device, 99% of the total,"
-                + " from 02:00:00 to 02:00:02 UTC",
+            "processes untar (untar.service) disk-writes 150 MB/s, 99%, from 02:00:00 to 02:00:02"
+                + " UTC",
             job("logrotate").writes(0.2).during(129, 999),
             job("untar").writes(150).during(131, 999)),
         scenario(
@@ -164,7 +161,7 @@ class CulpritsTest {
         scenario(
             "a backup that deletes the one before",
             DISK_STALL,
-            DISCARDED + ". Meanwhile backup (backup.service) wrote 31 MB/s",
+            DISCARDED + "processes backup (backup.service) disk-writes 31 MB/s",
             job("rm").discards(10_000).during(124, 125),
             job("backup").writes(31).during(125, 999)),
         scenario("as many discards all day", DISK_STALL, AS_BEFORE, job("cache").discards(50)),
@@ -176,14 +173,14 @@ class CulpritsTest {
         scenario(
             "two runs of dd",
             DISK_STALL,
-            "Meanwhile dd (dd.service) wrote 100 MB/s",
+            "processes dd (dd.service) disk-writes 100 MB/s",
             job("dd").writes(50).during(126, 999),
             job("dd").writes(50).during(126, 999)),
         scenario(
             "short jobs on both disks, whose files are never seen",
             DISK_STALL,
-            "Meanwhile short (short.service) wrote 30 MB/s to the same device, 97% of the total,"
-                + " from 01:59:57 to 02:00:00 UTC",
+            "processes short (short.service) disk-writes 30 MB/s, 97%, from 01:59:57 to 02:00:00"
+                + " UTC",
             job("short").writes(30).during(128, 131).closingFiles(),
             job("innocent").writes(30).during(120, 123).in("/backup/x").closingFiles()),
         scenario(
@@ -201,18 +198,18 @@ class CulpritsTest {
         scenario(
             "a temporary file that is deleted, before the machine swaps",
             DISK_SLOW,
-            "Disk use rose, but no process accounts for it",
+            "unaccounted",
             job("innocent").writes(100).during(105, 109).deletedAt(124),
             RecordedJob.of("", "").writes(20).during(127, 999)),
         scenario(
             "a log that is written as fast all day",
             DISK_SLOW,
-            AS_BEFORE.replace(", so", " (journald (journald.service) writes 60 MB/s steadily), so"),
+            AS_BEFORE + " journald (journald.service) disk-writes 60 MB/s",
             job("journald").writes(60)),
         scenario(
             "a check of the RAID, beside a neighbour on another disk",
             DISK_SLOW,
-            "Disk use rose, but no process accounts for it",
+            "unaccounted",
             job("innocent").writes(90).during(126, 999).in("/backup/x"),
             RecordedJob.of("", "").reads(200).during(126, 999)));
   }
@@ -222,7 +219,7 @@ class CulpritsTest {
         scenario(
             "a build that takes the processors",
             CPU_STARVED,
-            "Meanwhile cc1plus (session-4.scope) used 1.8 CPUs",
+            "processes cc1plus (session-4.scope) cpu 1.8 CPUs",
             RecordedJob.of("cc1plus", "user.slice/user-0.slice/session-4.scope")
                 .burns(1.8)
                 .during(126, 999),
@@ -230,12 +227,12 @@ class CulpritsTest {
         scenario(
             "a job that leaves one of two CPUs idle",
             CPU_STARVED,
-            "slow",
+            "none",
             job("kubectl").burns(0.9).during(126, 999)),
         scenario(
             "a pod that takes the memory",
             CPU_STARVED,
-            "Meanwhile java (container 0123456789ab of pod " + POD + ") took",
+            "processes java (container 0123456789ab of pod " + POD + ") memory",
             pod("java").takes(400).during(124, 999),
             job("prometheus").takes(1)));
   }
@@ -243,26 +240,26 @@ class CulpritsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("disks")
   void identifiesSourceOfDiskLoad(
-      String scenario, Cause cause, String sentence, List<RecordedJob> jobs) throws IOException {
-    assertThat(sentence(cause, jobs)).startsWith(sentence).doesNotContain("innocent", "logrotate");
+      String scenario, Cause cause, String expected, List<RecordedJob> jobs) throws IOException {
+    assertThat(culprit(cause, jobs)).startsWith(expected).doesNotContain("innocent", "logrotate");
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("others")
   void identifiesProcessThatUsesCpuOrMemory(
-      String scenario, Cause cause, String sentence, List<RecordedJob> jobs) throws IOException {
+      String scenario, Cause cause, String expected, List<RecordedJob> jobs) throws IOException {
     Evidence memory = new Evidence("memory_pressure_ratio", 0.3, "/proc/pressure/memory");
 
-    assertThat(sentence(cause, jobs, scenario.contains("memory") ? List.of(memory) : List.of()))
-        .startsWith(sentence)
+    assertThat(culprit(cause, jobs, scenario.contains("memory") ? List.of(memory) : List.of()))
+        .startsWith(expected)
         .doesNotContain("prometheus", "kubectl");
   }
 
-  private String sentence(Cause cause, List<RecordedJob> jobs) throws IOException {
-    return sentence(cause, jobs, List.of());
+  private String culprit(Cause cause, List<RecordedJob> jobs) throws IOException {
+    return culprit(cause, jobs, List.of());
   }
 
-  private String sentence(Cause cause, List<RecordedJob> jobs, List<Evidence> evidence)
+  private String culprit(Cause cause, List<RecordedJob> jobs, List<Evidence> evidence)
       throws IOException {
     RecordedMachine machine = new RecordedMachine(root);
     machine.process(10, "etcd", 1, 0, 0);
@@ -291,10 +288,10 @@ class CulpritsTest {
       reader.look(machine.second(all), second * SECOND);
       if (second > FINDING) {
         WatchReport report = report(second, cause, evidence);
-        text = reader.complete(report, "m1", second * SECOND).findings().getFirst().text();
+        text = Culprits.flat(reader.complete(report, "m1", second * SECOND).findings().getFirst());
       }
     }
-    return text.replaceFirst("^slow\\. ", "");
+    return text.isEmpty() ? "none" : text;
   }
 
   /** Returns the disk and CPU activity that a job causes in the given second. */

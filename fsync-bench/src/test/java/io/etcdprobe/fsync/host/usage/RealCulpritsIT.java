@@ -14,6 +14,7 @@ import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.fsync.host.HostStateReader;
 import io.etcdprobe.fsync.real.LoopVolume;
+import io.etcdprobe.testing.Culprits;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Require;
 import java.io.IOException;
@@ -78,13 +79,13 @@ class RealCulpritsIT {
     IMAGE_PULL(
         Cause.DISK_SLOW,
         "",
-        "x=$(printf %20000s); while pause 0.3; do for i in {1..40}; do"
-            + " echo \"$x\" > $V/$((n++)); done; sync -f $V; done"),
+        "x=$(printf %20000s); while pause 0.3; do for i in {1..40}; do echo \"$x\" > $V/$((n++));"
+            + " done; sync -f $V; done"),
     LOG_SHIPPER(
         Cause.DISK_STALL,
         "",
-        "{ echo; pause 3; sync -f $V; pause 30; }"
-            + " | $(named dd log-shipper) of=$V/log bs=16M conv=sync"),
+        "{ echo; pause 3; sync -f $V; pause 30; } | $(named dd log-shipper) of=$V/log bs=16M"
+            + " conv=sync"),
     SHORT_JOB(
         Cause.DISK_STALL, "", "while head -c 12M /dev/zero > $V/s; sync $V/s; pause 2; do :; done"),
     INNOCENT(Cause.DISK_SLOW, "", "V=$OTHER blocks innocent 512K"),
@@ -290,7 +291,7 @@ class RealCulpritsIT {
   void identifiesImagePullOfManySmallFiles() {
     Finding found = found(Scenario.IMAGE_PULL);
 
-    assertThat(found.text()).contains("image-pull");
+    assertThat(Culprits.flat(found)).contains("image-pull");
     assertThat(names(found)).hasSize(1);
   }
 
@@ -305,7 +306,7 @@ class RealCulpritsIT {
   void identifiesShortJobThatRunsEveryFewSeconds() {
     Finding found = found(Scenario.SHORT_JOB);
 
-    assertThat(found.text()).contains("short-job");
+    assertThat(Culprits.flat(found)).contains("short-job");
   }
 
   @Test
@@ -313,10 +314,7 @@ class RealCulpritsIT {
     Finding found = found(Scenario.INNOCENT);
 
     assertThat(found.contributors()).isEmpty();
-    assertThat(found.text())
-        .isEqualTo(
-            "slow. No process on this node used more disk I/O than before, so check the underlying"
-                + " storage");
+    assertThat(Culprits.flat(found)).isEqualTo("as-before");
   }
 
   @Test
@@ -351,9 +349,7 @@ class RealCulpritsIT {
   void reportsDiscardsCausedByFstrim() {
     Finding found = found(Scenario.TRIM);
 
-    assertThat(found.text())
-        .startsWith("slow. The disk discarded ")
-        .doesNotContain("No process on this node used more");
+    assertThat(Culprits.flat(found)).startsWith("discarded ").doesNotContain("as-before");
     assertThat(found.contributors()).isEmpty();
   }
 }

@@ -9,6 +9,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.testing.Culprits;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,8 +42,7 @@ class UsageReaderTest {
 
   private static final int STALL = 64;
   private static final long BYTES = 30_000_000;
-  private static final String NOT_ALL =
-      "Disk use rose, but no process accounts for it (etcd-probe cannot read all processes)";
+  private static final String NOT_ALL = "partly-visible";
 
   @TempDir(factory = MemoryDirectory.class)
   Path root;
@@ -103,9 +103,9 @@ class UsageReaderTest {
               null,
               null);
       WatchReport completed = reader.complete(report, "m1", second * SECOND);
-      text = findings.isEmpty() ? "" : completed.findings().getFirst().text();
+      text = findings.isEmpty() ? "" : Culprits.flat(completed.findings().getFirst());
     }
-    return text.replaceFirst("^slow(?:\\. )?", "");
+    return text;
   }
 
   @Test
@@ -120,9 +120,7 @@ class UsageReaderTest {
               }
             });
 
-    assertThat(found)
-        .startsWith("Meanwhile backup wrote")
-        .contains(" UTC. Some processes or cgroups were not examined");
+    assertThat(found).startsWith("processes backup disk-writes").contains(" UTC, skipped");
   }
 
   /**
@@ -158,20 +156,20 @@ class UsageReaderTest {
               writer(20, "backup", seconds, rest, rest, 10);
             });
 
-    assertThat(found).startsWith("Meanwhile backup wrote").doesNotContain("db");
+    assertThat(found).startsWith("processes backup disk-writes").doesNotContain("db");
   }
 
   @Test
   void identifiesWriterThatUsesMappedMemoryOrAsynchronousIo() throws IOException {
     assertThat(simulate(Cause.DISK_SLOW, seconds -> writer(20, "qemu", seconds, BYTES, 800, 100)))
-        .startsWith("Meanwhile qemu wrote 30 MB/s");
+        .startsWith("processes qemu disk-writes 30 MB/s");
   }
 
   @Test
   void doesNotBlameProcessThatClaimsFarMoreBytesThanTheDiskWrote() throws IOException {
     assertThat(
             simulate(Cause.DISK_SLOW, seconds -> writer(20, "db", seconds, 10 * BYTES, 4096, 150)))
-        .isEqualTo("Disk use rose, but no process accounts for it");
+        .isEqualTo("unaccounted");
   }
 
   @Test
@@ -189,8 +187,8 @@ class UsageReaderTest {
 
     assertThat(found)
         .isEqualTo(
-            "Meanwhile nightly (1) x (backup.service) wrote 30 MB/s to the same device, 100% of the"
-                + " total, from 02:01:00 to 02:01:10 UTC");
+            "processes nightly (1) x (backup.service) disk-writes 30 MB/s, 100%, from 02:01:00 to"
+                + " 02:01:10 UTC");
   }
 
   /**
@@ -212,7 +210,7 @@ class UsageReaderTest {
             });
 
     assertThat(found)
-        .startsWith("Meanwhile tar (backup.service) wrote 30 MB/s")
+        .startsWith("processes tar (backup.service) disk-writes 30 MB/s")
         .doesNotContain("containerd");
   }
 
@@ -228,8 +226,7 @@ class UsageReaderTest {
               machine.writes(20, "/var/backup");
             });
 
-    assertThat(found)
-        .startsWith("Meanwhile backup wrote 15 MB/s to the same device, 100% of the total");
+    assertThat(found).startsWith("processes backup disk-writes 15 MB/s, 100%");
   }
 
   @Test
@@ -242,7 +239,7 @@ class UsageReaderTest {
               machine.writes(20, "/backup/x");
             });
 
-    assertThat(found).isEqualTo("Disk use rose, but no process accounts for it");
+    assertThat(found).isEqualTo("unaccounted");
   }
 
   @Test
@@ -262,7 +259,7 @@ class UsageReaderTest {
               }
             });
 
-    assertThat(found).startsWith("Meanwhile backup wrote 30 MB/s").doesNotContain("bash");
+    assertThat(found).startsWith("processes backup disk-writes 30 MB/s").doesNotContain("bash");
   }
 
   @Test
@@ -277,8 +274,7 @@ class UsageReaderTest {
 
     assertThat(found)
         .isEqualTo(
-            "Meanwhile stress (session-1.scope) used 1.9 CPUs, 95% of the total, from 02:01:00 to"
-                + " 02:01:10 UTC");
+            "processes stress (session-1.scope) cpu 1.9 CPUs, 95%, from 02:01:00 to 02:01:10 UTC");
   }
 
   /** Hides the processes, as in a pod that sees the host's cgroups but cannot read /proc/PID/io. */
@@ -313,8 +309,8 @@ class UsageReaderTest {
 
     assertThat(found)
         .isEqualTo(
-            "Meanwhile container backup of pod jobs/nightly-1 wrote 30 MB/s to the same device,"
-                + " 100% of the total, from 02:01:00 to 02:01:10 UTC");
+            "processes container backup of pod jobs/nightly-1 disk-writes 30 MB/s, 100%, from"
+                + " 02:01:00 to 02:01:10 UTC");
   }
 
   /**
@@ -340,8 +336,7 @@ class UsageReaderTest {
 
     assertThat(found)
         .isEqualTo(
-            "Meanwhile backup.service wrote 30 MB/s to the same device, 100% of the total, from"
-                + " 02:01:00 to 02:01:10 UTC");
+            "processes backup.service disk-writes 30 MB/s, 100%, from 02:01:00 to 02:01:10 UTC");
   }
 
   /**
@@ -362,7 +357,7 @@ class UsageReaderTest {
               RecordedMachine.write(slice.resolve("a.service/cpu.stat"), "usage_usec 5\n");
             });
 
-    assertThat(found).startsWith("Meanwhile system.slice wrote 30 MB/s to the same device");
+    assertThat(found).startsWith("processes system.slice disk-writes 30 MB/s");
   }
 
   @Test
@@ -371,9 +366,7 @@ class UsageReaderTest {
     RecordedMachine.write(machine.groups.resolve("cgroup.controllers"), "cpu io memory\n");
     RecordedMachine.write(machine.groups.resolve("cgroup.type"), "domain\n");
 
-    assertThat(simulate(Cause.DISK_SLOW, seconds -> {}))
-        .isEqualTo(
-            "Disk use rose, but no process accounts for it (etcd-probe cannot read all processes)");
+    assertThat(simulate(Cause.DISK_SLOW, seconds -> {})).isEqualTo("partly-visible");
   }
 
   @Test
@@ -385,8 +378,7 @@ class UsageReaderTest {
     RecordedMachine.write(machine.proc.resolve("42/stat"), "42 (x) S");
     RecordedMachine.write(machine.proc.resolve("uptime"), "?");
 
-    assertThat(simulate(Cause.DISK_SLOW, seconds -> {}))
-        .isEqualTo("Disk use rose, but no process accounts for it");
+    assertThat(simulate(Cause.DISK_SLOW, seconds -> {})).isEqualTo("unaccounted");
   }
 
   /**
@@ -424,7 +416,7 @@ class UsageReaderTest {
   @Test
   void identifiesCpuConsumerWhoseIoCountersAreUnreadable() throws IOException {
     assertThat(simulate(Cause.CPU_STARVED, this::jobOfAnotherUser))
-        .startsWith("Meanwhile backup used 1.9 CPUs");
+        .startsWith("processes backup cpu 1.9 CPUs");
   }
 
   @Test
@@ -465,7 +457,7 @@ class UsageReaderTest {
         new UsageReader(machine.proc, machine.sys, machine.groups, machine.logs, cost);
 
     assertThat(simulate(Cause.DISK_SLOW, reader, seconds -> second.incrementAndGet()))
-        .startsWith("Meanwhile shipper wrote");
+        .startsWith("processes shipper disk-writes");
   }
 
   /**
@@ -482,7 +474,7 @@ class UsageReaderTest {
               machine.writes(40, "/var/lib/containerd/x");
             });
 
-    assertThat(found).startsWith("Meanwhile pod " + POD + " wrote 30 MB/s");
+    assertThat(found).startsWith("processes pod " + POD + " disk-writes 30 MB/s");
   }
 
   private void shim(long inherited) throws IOException {
@@ -507,15 +499,14 @@ class UsageReaderTest {
             });
 
     assertThat(found)
-        .startsWith("Meanwhile the deletion of pod " + POD)
-        .contains("flushed 30 MB/s");
+        .startsWith("processes containerd-shim (pod " + POD)
+        .contains("container-removal 30 MB/s");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "/var/lib/containerd/io.containerd.content.v1.content/ingest/1/data, an image pull or import by"
-        + " containerd put",
-    "/var/log/pods/default_web_1/nginx/0.log, containerd wrote"
+    "/var/lib/containerd/io.containerd.content.v1.content/ingest/1/data, containerd image-pull",
+    "/var/log/pods/default_web_1/nginx/0.log, containerd disk-writes"
   })
   void distinguishesImagePullFromContainerLogs(String file, String name) throws IOException {
     String found =
@@ -526,6 +517,6 @@ class UsageReaderTest {
               machine.writes(20, file);
             });
 
-    assertThat(found).startsWith("Meanwhile " + name + " 30 MB/s");
+    assertThat(found).startsWith("processes " + name + " 30 MB/s");
   }
 }

@@ -8,6 +8,9 @@ import io.etcdprobe.core.attribution.host.Totals.Span;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
+import io.etcdprobe.core.finding.Culprit;
+import io.etcdprobe.core.finding.Culprit.Kind;
+import io.etcdprobe.core.finding.CulpritSearch;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
@@ -91,8 +94,8 @@ public final class FindingUsers {
   }
 
   /**
-   * Returns a copy of the report that says which processes caused the load. Each finding about the
-   * local member gets a list of these processes and a sentence that describes them.
+   * Returns a copy of the report that says which processes caused the load. Only findings about the
+   * local member change.
    *
    * @param member the member on this machine
    * @param sight whether the usage of all, some or none of the processes is readable
@@ -149,35 +152,56 @@ public final class FindingUsers {
       removal(known.onset(), examined, clock).ifPresent(contributors::add);
     }
     found.users().forEach(user -> contributors.add(contributor(user, resource, examined, clock)));
-    boolean names = found.state() != State.AS_BEFORE && !contributors.isEmpty();
-    String sentence =
-        names
-            ? UsageText.more(contributors)
-            : withoutName(found.state(), resource, contributors, sight);
-
+    boolean asBefore = found.state() == State.AS_BEFORE;
     long discarded = resource == Resource.DISK ? histories.getFirst().discardedBytes(known) : 0;
-    if (discarded > 0) {
-      sentence = UsageText.discarded(discarded, found.state() == State.AS_BEFORE ? "" : sentence);
+    boolean skipped =
+        histories.stream().anyMatch(history -> history.skippedSince(examined.fromNanos()));
+    Kind kind =
+        asBefore || contributors.isEmpty()
+            ? withoutName(found.state(), sight, discarded > 0)
+            : Kind.PROCESSES;
+    if (kind == Kind.UNKNOWN && discarded == 0 && !skipped) {
+      return finding;
     }
-    if (histories.stream().anyMatch(history -> history.skippedSince(examined.fromNanos()))) {
-      sentence = UsageText.skipped(sentence);
-    }
-    return sentence.isEmpty() ? finding : with(finding, sentence, names ? contributors : List.of());
+    Contributor steady = asBefore && !contributors.isEmpty() ? contributors.getFirst() : null;
+    return with(
+        finding,
+        new Culprit(kind, asBefore ? List.of() : contributors, steady, null, discarded, skipped));
   }
 
   /**
-   * Extends a finding with the processes that caused the load, and with a sentence that describes
-   * them. If the container runtime is one of these processes, also adds the advice to give etcd a
-   * separate disk.
+   * Adds a culprit to a finding. If it names a process, a remedy replaces the step that searches
+   * for that process and the steps after it, which apply only if the search finds nothing.
    */
-  static Finding with(Finding finding, String sentence, List<Contributor> contributors) {
-    Finding completed = finding.with(sentence, contributors);
-    boolean runtime =
-        contributors.stream()
-            .anyMatch(each -> each.use() == Use.IMAGE_PULL || each.use() == Use.CONTAINER_REMOVAL);
-    return runtime
-        ? completed.withAdvice(Step.concat(List.of(SEPARATE_DISK), finding.advice()))
-        : completed;
+  static Finding with(Finding finding, Culprit culprit) {
+    Finding completed = finding.withCulprit(culprit);
+    if (culprit.contributors().isEmpty()) {
+      return completed;
+    }
+    List<Step> remedy = List.of(remedy(finding.member(), culprit.contributors()));
+    List<Step> kept = finding.advice().stream().takeWhile(step -> !CulpritSearch.is(step)).toList();
+    return completed.withAdvice(
+        kept.equals(finding.advice()) ? Step.concat(remedy, kept) : Step.concat(kept, remedy));
+  }
+
+  /** Never advises stopping the process, because it may be etcd or a part of the control plane. */
+  private static Step remedy(String member, List<Contributor> contributors) {
+    if (contributors.stream()
+        .anyMatch(each -> each.use() == Use.IMAGE_PULL || each.use() == Use.CONTAINER_REMOVAL)) {
+      return SEPARATE_DISK;
+    }
+    Contributor first = contributors.getFirst();
+    if ("etcd".equals(first.process())) {
+      return Step.of("The load comes from " + first.name() + ", so reduce its clients' requests.");
+    }
+    String text =
+        switch (first.use()) {
+          case CPU -> "On %s, reduce the CPU use of %s, or reserve CPUs for etcd.";
+          case MEMORY -> "On %s, reduce the memory use of %s, or add memory.";
+          case DISK_WRITES, DISK_READS, IMAGE_PULL, CONTAINER_REMOVAL ->
+              "On %s, reduce the disk I/O of %s, or give etcd its own disk.";
+        };
+    return Step.of(text.formatted(member, first.name()));
   }
 
   /**
@@ -197,13 +221,13 @@ public final class FindingUsers {
     return Objects.requireNonNull(best);
   }
 
-  private static String withoutName(
-      State state, Resource resource, List<Contributor> steady, Sight sight) {
+  private static Kind withoutName(State state, Sight sight, boolean discarded) {
     return switch (state) {
-      case AS_BEFORE -> UsageText.asBefore(resource, steady);
-      case STALLED_FIRST -> UsageText.stalledFirst();
-      case UNACCOUNTED -> UsageText.unaccounted(resource, sight == Sight.ALL);
-      case MORE, INFERRED, UNKNOWN -> sight == Sight.NONE ? UsageText.unseen(resource) : "";
+      // Discards are load that no process is charged for.
+      case AS_BEFORE -> discarded ? Kind.UNKNOWN : Kind.AS_BEFORE;
+      case STALLED_FIRST -> Kind.STALLED_FIRST;
+      case UNACCOUNTED -> sight == Sight.ALL ? Kind.UNACCOUNTED : Kind.PARTLY_VISIBLE;
+      case MORE, INFERRED, UNKNOWN -> sight == Sight.NONE ? Kind.NOT_VISIBLE : Kind.UNKNOWN;
     };
   }
 

@@ -31,11 +31,12 @@ public final class SidecarUsers {
     return latest.findings().stream()
         .filter(other -> resource != null && Resource.of(other) == resource)
         .filter(other -> other.member().equals(finding.member()))
-        .filter(other -> !UsageText.sentence(other).isEmpty())
+        .filter(other -> other.culprit() != null)
         .min(
             Comparator.comparing((Finding other) -> other.cause() != finding.cause())
                 .thenComparing(other -> other.contributors().isEmpty()))
-        .map(best -> FindingUsers.with(finding, UsageText.sentence(best), best.contributors()))
+        .map(Finding::culprit)
+        .map(culprit -> FindingUsers.with(finding, culprit))
         .orElse(finding);
   }
 }

@@ -1,7 +1,6 @@
 package io.etcdprobe.core.attribution.keys;
 
-import io.etcdprobe.core.common.latency.LatencyText;
-import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.finding.KeyGroup;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -83,29 +82,5 @@ public record KeyActivity(
 
   private static double share(KeyGroup group, boolean byBytes) {
     return byBytes ? group.bytesShare() : group.changesShare();
-  }
-
-  /**
-   * Describes the key or key prefix with the most writes, for example {@code configmaps/a/b: 5.1
-   * writes/s of 300 kB, 96% of all written bytes}. Returns empty if none has a large share of the
-   * writes.
-   */
-  public Optional<String> text(boolean byBytes) {
-    return largest(byBytes)
-        .map(group ->
-            group.name()
-                + ": "
-                + rate(group)
-                + ", "
-                + ValueText.percent(share(group, byBytes))
-                + (byBytes ? " of all written bytes" : " of all writes"));
-  }
-
-  private static String rate(KeyGroup group) {
-    return group.deletesPerSecond() > group.putsPerSecond()
-        ? LatencyText.significant(group.deletesPerSecond()) + " deletes/s"
-        : LatencyText.significant(group.putsPerSecond())
-            + " writes/s of "
-            + ValueText.bytes(group.meanBytes());
   }
 }

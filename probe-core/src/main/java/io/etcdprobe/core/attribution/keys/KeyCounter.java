@@ -1,5 +1,6 @@
 package io.etcdprobe.core.attribution.keys;
 
+import io.etcdprobe.core.finding.KeyGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

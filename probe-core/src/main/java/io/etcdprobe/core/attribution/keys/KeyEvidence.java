@@ -2,10 +2,12 @@ package io.etcdprobe.core.attribution.keys;
 
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.KeyGroup;
 import io.etcdprobe.core.watch.fact.QuotaForecast;
-import java.util.ArrayList;
+import io.etcdprobe.core.watch.member.Alarm;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,8 +19,6 @@ import java.util.Set;
 public final class KeyEvidence {
 
   private static final Set<Cause> EXPLAINED = Set.of(Cause.QUOTA, Cause.OVERLOAD, Cause.ALARM);
-
-  private static final String SOURCE = "Watch";
 
   /**
    * The overhead in bytes that etcd assumes for each stored revision (server/storage/quota.go,
@@ -49,7 +49,10 @@ public final class KeyEvidence {
    */
   private static boolean explains(Finding finding) {
     return EXPLAINED.contains(finding.cause())
-        && (finding.cause() != Cause.ALARM || finding.text().contains("NOSPACE"));
+        && (finding.cause() != Cause.ALARM
+            || finding.evidence().stream()
+                .map(Evidence::key)
+                .anyMatch(Alarm.evidenceKey(Alarm.NOSPACE)::equals));
   }
 
   /** Returns the database growth that a finding reports, in bytes per second; 0 if it has none. */
@@ -85,15 +88,7 @@ public final class KeyEvidence {
     if (!explains(finding) || largest.isEmpty()) {
       return finding;
     }
-    KeyGroup group = largest.get();
-    List<Evidence> evidence = new ArrayList<>(finding.evidence());
-    evidence.add(new Evidence("most_written_puts_per_second", group.putsPerSecond(), SOURCE));
-    evidence.add(new Evidence("most_written_bytes_per_second", group.bytesPerSecond(), SOURCE));
-    return changed(
-        finding,
-        finding.text() + ". Most written: " + keys.text(byBytes).orElseThrow(),
-        evidence,
-        finding.advice());
+    return finding.withCulprit(Culprit.of(largest.get()));
   }
 
   /**
@@ -108,20 +103,5 @@ public final class KeyEvidence {
                 List.of(
                     Step.of("To see the most written keys, let etcd-probe's user read all keys."))))
         : finding;
-  }
-
-  private static Finding changed(
-      Finding finding, String text, List<Evidence> evidence, List<Step> advice) {
-    return new Finding(
-        finding.member(),
-        finding.cause(),
-        finding.severity(),
-        finding.since(),
-        text,
-        finding.impact(),
-        evidence,
-        advice,
-        finding.latestStall(),
-        finding.contributors());
   }
 }

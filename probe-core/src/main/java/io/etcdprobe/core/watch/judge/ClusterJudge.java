@@ -71,7 +71,7 @@ public final class ClusterJudge {
         withoutEffects(
                 tracker.update(remaining(fired, facts), window.nowNanos(), window.now()), facts)
             .stream()
-            .map(finding -> Impact.describe(finding, facts))
+            .map(finding -> ImpactJudge.describe(finding, facts))
             .map(finding -> LatestStall.add(finding, facts, tracker.suspectedNanos(finding)))
             .toList();
     return new Evaluation(facts, fired, findings, longestStall(facts));
@@ -197,7 +197,7 @@ public final class ClusterJudge {
         .filter(each -> each.suppressed() == null)
         .map(Fired::suspicion)
         .map(cause -> escalated.contains(cause) ? cause.withSeverity(Severity.CRITICAL) : cause)
-        .map(cause -> Impact.escalate(cause, facts))
+        .map(cause -> ImpactJudge.escalate(cause, facts))
         .toList();
   }
 }

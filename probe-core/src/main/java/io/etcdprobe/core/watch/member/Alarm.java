@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.member;
 
+import java.util.Locale;
+
 /**
  * An active etcd alarm.
  *
@@ -13,4 +15,9 @@ public record Alarm(String memberId, String type) {
 
   /** Members hold different data. The cluster refuses all writes. */
   public static final String CORRUPT = "CORRUPT";
+
+  /** Returns the key of the evidence for an alarm type, such as {@code nospace_alarms}. */
+  public static String evidenceKey(String type) {
+    return type.toLowerCase(Locale.ROOT) + "_alarms";
+  }
 }

@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.rule;
 
+import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.Etcdctl;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.MemberFacts;
 import io.etcdprobe.core.watch.fact.WalHang;

@@ -13,6 +13,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.testing.Culprits;
 import io.etcdprobe.testing.RecordBuilder;
 import io.etcdprobe.testing.Steps;
 import java.time.Instant;
@@ -71,10 +72,10 @@ class FindingUsersTest {
   void reportsWhichProcessWroteHowFastAndWhen() {
     Finding found = completed(node().writes("backup", 594, 1000, 31), 605, stall(600, 605));
 
-    assertThat(found.text())
+    assertThat(Culprits.flat(found))
         .isEqualTo(
-            "fsync took 1.4s. Meanwhile backup (backup.service) wrote 31 MB/s to the same device,"
-                + " 94% of the total, from 00:09:54 to 00:10:05 UTC");
+            "processes backup (backup.service) disk-writes 31 MB/s, 94%, from 00:09:54 to 00:10:05"
+                + " UTC");
     assertThat(found.contributors())
         .containsExactly(
             new Contributor(
@@ -109,10 +110,7 @@ class FindingUsersTest {
     Finding found = completed(node().writes("bystander", 732, 1000, 40), 750, stall(600, 750));
 
     assertThat(found.contributors()).isEmpty();
-    assertThat(found.text())
-        .endsWith(
-            "The stalls began before any process used more disk I/O, so check the underlying"
-                + " storage");
+    assertThat(Culprits.flat(found)).endsWith("stalled-first");
   }
 
   @Test
@@ -145,13 +143,12 @@ class FindingUsersTest {
   void blamesAPodDeletionFirstAndTheWriterOfTheFlushedDataSecond() {
     Finding found = completed(users(flush(601, 606)), Sight.ALL, 606, stall(600, 606));
 
-    assertThat(found.text())
+    assertThat(Culprits.flat(found))
         .contains(
-            "Meanwhile the deletion of pod "
+            "processes containerd-shim (pod "
                 + POD
-                + " (or the exit of its container) synced the whole file system and flushed 52 MB/s"
-                + " to the same device, from 00:10:00 to 00:10:06 UTC; cache (cache.service) wrote"
-                + " 50 MB/s to it");
+                + ") container-removal 52 MB/s, from 00:10:00 to 00:10:06 UTC; cache"
+                + " (cache.service) disk-writes 50 MB/s");
     assertThat(Steps.flat(found.advice()))
         .startsWith("Move etcd's data to a disk that the container runtime");
   }
@@ -166,15 +163,14 @@ class FindingUsersTest {
   @Test
   void distinguishesAnImagePullFromOtherRuntimeWrites() {
     UsageHistory history = node().writes("containerd", 598, 700, 40).until(600, 605);
-    assertThat(completed(users(history), Sight.ALL, 605, stall(600, 605)).text())
-        .contains("Meanwhile containerd (containerd.service) wrote");
+    assertThat(Culprits.flat(completed(users(history), Sight.ALL, 605, stall(600, 605))))
+        .contains("processes containerd (containerd.service) disk-writes");
 
     history.saw(
         new RuntimeActivity(
             Use.IMAGE_PULL, ScriptedMachine.account("containerd"), 9, 599 * SECOND));
-    assertThat(completed(users(history), Sight.ALL, 605, stall(600, 605)).text())
-        .contains(
-            "Meanwhile an image pull or import by containerd (containerd.service) put 40 MB/s");
+    assertThat(Culprits.flat(completed(users(history), Sight.ALL, 605, stall(600, 605))))
+        .contains("processes containerd (containerd.service) image-pull 40 MB/s");
   }
 
   @Test
@@ -196,24 +192,24 @@ class FindingUsersTest {
     UsageHistory unseen = new ScriptedMachine().unseen(590, 40).until(600, 605);
     Finding stall = stall(600, 605);
 
-    assertThat(completed(new ScriptedMachine().writes("etcd", 0, 1000, 0.2), 605, stall).text())
-        .endsWith(
-            ". No process on this node used more disk I/O than before, so check the underlying"
-                + " storage");
-    assertThat(completed(users(unseen), Sight.PART, 605, stall).text())
-        .endsWith(
-            ". Disk use rose, but no process accounts for it (etcd-probe cannot read all"
-                + " processes)");
-    assertThat(completed(users(unseen), Sight.ALL, 605, stall).text())
-        .endsWith(". Disk use rose, but no process accounts for it");
-    assertThat(completed(users(new UsageHistory()), Sight.NONE, 605, stall).text())
-        .endsWith(". Naming the process that uses disk I/O needs root on the host");
+    assertThat(
+            Culprits.flat(
+                completed(new ScriptedMachine().writes("etcd", 0, 1000, 0.2), 605, stall)))
+        .endsWith("as-before");
+    assertThat(Culprits.flat(completed(users(unseen), Sight.PART, 605, stall)))
+        .endsWith("partly-visible");
+    assertThat(Culprits.flat(completed(users(unseen), Sight.ALL, 605, stall)))
+        .endsWith("unaccounted");
+    assertThat(Culprits.flat(completed(users(new UsageHistory()), Sight.NONE, 605, stall)))
+        .endsWith("not-visible");
   }
 
   @Test
   void replacesControlCharactersInProcessNames() {
-    assertThat(completed(node().writes("a\nb\u0007c", 594, 1000, 31), 605, stall(600, 605)).text())
-        .contains("Meanwhile a b?c (system.slice) wrote");
+    assertThat(
+            Culprits.flat(
+                completed(node().writes("a\nb\u0007c", 594, 1000, 31), 605, stall(600, 605))))
+        .contains("processes a b?c (system.slice) disk-writes");
   }
 
   @Test
@@ -233,8 +229,8 @@ class FindingUsersTest {
   void doesNotBlameALightWriterWhileTheDiskRecoversFromHeavyWrites() {
     ScriptedMachine node = node().writes("backup", 598, 605, 100).writes("small", 605, 700, 3);
 
-    assertThat(completed(node, 612, stall(600, 612)).text())
-        .doesNotContain("small", "underlying storage");
+    assertThat(Culprits.flat(completed(node, 612, stall(600, 612))))
+        .doesNotContain("small", "as-before", "stalled-first");
   }
 
   /**
@@ -253,8 +249,8 @@ class FindingUsersTest {
                 .until(600, 760));
     completed(users, Sight.ALL, 640, stall(600, 640));
 
-    assertThat(completed(users, Sight.ALL, 680, stall(645, 680)).text())
-        .contains("The stalls began before");
+    assertThat(Culprits.flat(completed(users, Sight.ALL, 680, stall(645, 680))))
+        .contains("stalled-first");
     assertThat(names(completed(users, Sight.ALL, 760, stall(752, 760)))).containsExactly("next");
   }
 }

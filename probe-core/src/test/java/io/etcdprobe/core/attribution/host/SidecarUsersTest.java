@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -59,20 +60,16 @@ class SidecarUsersTest {
    */
   @Test
   void copiesTheProcessesThatTheSidecarBlamesForTheSameDisk() {
-    Finding slow = finding("m3", Cause.DISK_SLOW, 7).with("Meanwhile tar ...", List.of(writer(1)));
+    Finding slow = finding("m3", Cause.DISK_SLOW, 7).withCulprit(Culprit.of(List.of(writer(1))));
 
     Finding completed = completed(finding("m3", Cause.DISK_STALL, 15), slow);
 
-    assertThat(completed.text())
-        .isEqualTo(
-            "it is slow. Meanwhile tar wrote 31 MB/s to the same device, 94% of the total, from"
-                + " 00:00:01 to 00:00:15 UTC");
     assertThat(completed.contributors()).containsExactly(writer(1));
   }
 
   @Test
   void ignoresSidecarFindingsAboutAnotherMemberOrResource() {
-    Finding disk = finding("m3", Cause.DISK_SLOW, 7).with("Meanwhile", List.of(writer(1)));
+    Finding disk = finding("m3", Cause.DISK_SLOW, 7).withCulprit(Culprit.of(List.of(writer(1))));
 
     for (Finding other :
         List.of(
@@ -100,28 +97,27 @@ class SidecarUsersTest {
                 new Evidence(
                     resource == Resource.MEMORY ? "memory_pressure_ratio" : "cpu", 1, "kernel"));
 
-    for (String sentence :
-        List.of(
-            UsageText.asBefore(resource, List.of()),
-            UsageText.asBefore(resource, List.of(writer(1))),
-            UsageText.unaccounted(resource, false),
-            UsageText.stalledFirst(),
-            UsageText.unseen(resource))) {
-      Finding ofSidecar = finding.with(sentence, List.of());
-
-      assertThat(completed(finding, finding, ofSidecar).text()).isEqualTo(ofSidecar.text());
+    for (Culprit.Kind kind : Culprit.Kind.values()) {
+      Finding ofSidecar =
+          finding.withCulprit(new Culprit(kind, List.of(), writer(1), null, 0, true));
+      assertThat(completed(finding, finding, ofSidecar)).isEqualTo(ofSidecar);
     }
   }
 
   @Test
-  void copiesTheSidecarsSentenceAboutDiskDiscards() {
+  void copiesTheSidecarsDiskDiscards() {
     for (List<Contributor> named : List.of(List.<Contributor>of(), List.of(writer(1)))) {
-      String sentence =
-          UsageText.discarded(1_500_000_000, named.isEmpty() ? "" : UsageText.more(named));
+      Culprit culprit =
+          new Culprit(
+              named.isEmpty() ? Culprit.Kind.UNKNOWN : Culprit.Kind.PROCESSES,
+              named,
+              null,
+              null,
+              1_500_000_000,
+              false);
       Finding slow = finding("m3", Cause.DISK_SLOW, 7);
 
-      assertThat(completed(slow, slow.with(sentence, named)).text())
-          .isEqualTo("it is slow. " + sentence);
+      assertThat(completed(slow, slow.withCulprit(culprit)).culprit()).isEqualTo(culprit);
     }
   }
 }

@@ -3,6 +3,8 @@ package io.etcdprobe.core.attribution.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.etcdprobe.core.finding.KeyGroup;
+import io.etcdprobe.testing.Culprits;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,10 +38,15 @@ class KeyCounterTest {
     assertThat(activity.groups())
         .extracting(KeyGroup::name)
         .containsExactly("configmaps/kube-system/auth", "leases/kube-node-lease/*");
-    assertThat(activity.text(true))
-        .hasValue("configmaps/kube-system/auth: 5 writes/s of 300 kB, 99% of all written bytes");
-    assertThat(activity.text(false))
-        .hasValue("leases/kube-node-lease/*: 45 writes/s of 440 B, 90% of all writes");
+    assertThat(activity.largest(true).map(Culprits::flat))
+        .hasValue(
+            "configmaps/kube-system/auth: 5 puts/s of 300 kB, 0 deletes/s, 99% of bytes, 10% of"
+                + " changes");
+    assertThat(activity.largest(false).map(Culprits::flat))
+        .get()
+        .asString()
+        .startsWith("leases/kube-node-lease/*: 45 puts/s of 440 B")
+        .endsWith("90% of changes");
   }
 
   @Test
@@ -52,8 +59,8 @@ class KeyCounterTest {
       counter.put(key("/registry/events/shop/e" + i), 100);
     }
 
-    assertThat(counter.over(10 * SECOND).text(true).orElseThrow())
-        .startsWith("configmaps/shop/big: 1 writes/s of 500 kB, ");
+    assertThat(counter.over(10 * SECOND).largest(true).map(Culprits::flat).orElseThrow())
+        .startsWith("configmaps/shop/big: 1 puts/s of 500 kB, ");
   }
 
   @Test
@@ -81,7 +88,11 @@ class KeyCounterTest {
     KeyActivity activity = counter.over(2 * SECOND);
 
     assertThat(activity.deletesPerSecond()).isEqualTo(30);
-    assertThat(activity.text(false)).hasValue("events/default/*: 30 deletes/s, 98% of all writes");
+    assertThat(activity.largest(false).map(Culprits::flat))
+        .get()
+        .asString()
+        .startsWith("events/default/*: ")
+        .contains("30 deletes/s", "98% of changes");
   }
 
   @Test
@@ -91,7 +102,7 @@ class KeyCounterTest {
       counter.put(key("key" + i), 10);
     }
 
-    assertThat(counter.over(SECOND).text(true)).isEmpty();
+    assertThat(counter.over(SECOND).largest(true).map(Culprits::flat)).isEmpty();
     assertThat(new KeyCounter().over(SECOND).groups()).isEmpty();
   }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.testing.RecordBuilder;
@@ -28,9 +30,15 @@ class KeyEvidenceTest {
                 "slow",
                 List.of(),
                 List.of(Step.of("Wait.")))
-            .withImpact("Writes are slow.")
+            .withImpact(
+                new Impact(
+                    Impact.Effect.MEMBER_DELAYS,
+                    1,
+                    Impact.LocalApiServer.NONE,
+                    false,
+                    7_000_000_000L))
             .withLatestStall(new StallPeriod(now, now.plusSeconds(1)))
-            .with("A backup ran", List.of(RecordBuilder.of(Contributor.class).build()));
+            .withCulprit(Culprit.of(List.of(RecordBuilder.of(Contributor.class).build())));
 
     Finding changed = KeyEvidence.addPermissionAdvice(finding);
 

@@ -275,7 +275,7 @@ public final class QuotaRule implements Rule {
                     space
                         ? " because the database reached its quota" + size(alarm, cluster)
                         : " because the members' data differs"))
-        .evidence("alarms", 1, source)
+        .evidence(Alarm.evidenceKey(alarm.type()), 1, source)
         .advice(
             space
                 ? Step.concat(

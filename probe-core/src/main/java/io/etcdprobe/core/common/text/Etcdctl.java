@@ -1,6 +1,5 @@
-package io.etcdprobe.core.finding;
+package io.etcdprobe.core.common.text;
 
-import io.etcdprobe.core.common.text.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

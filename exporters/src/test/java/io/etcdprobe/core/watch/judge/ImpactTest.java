@@ -12,6 +12,7 @@ import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Follows readings through the judge to the sentences, which only this module can make. */
 class ImpactTest {
 
   private static Finding only(ClusterWindow cluster) {
@@ -33,8 +35,8 @@ class ImpactTest {
         .evaluate(cluster).findings().stream()
             .filter(finding -> finding.cause() == Cause.WRITES_STALLED)
             .findFirst()
-            .orElseThrow()
-            .impact();
+            .map(FindingImpactText::of)
+            .orElseThrow();
   }
 
   private static ClusterWindow allHang(int seconds) {
@@ -53,7 +55,7 @@ class ImpactTest {
         Finding finding =
             new Finding(member, cause, Severity.WARNING, Instant.EPOCH, "", List.of(), List.of());
 
-        assertThat(Impact.describe(finding, facts).impact())
+        assertThat(FindingImpactText.of(ImpactJudge.describe(finding, facts)))
             .as("%s of %s", cause, member)
             .endsWith(".")
             .doesNotContain("Kubernetes", "API server");
@@ -102,7 +104,7 @@ class ImpactTest {
         only(Samples.assuming(Samples.cluster(List.of(), List.of(21 * SECOND), members)));
 
     assertThat(withElection.severity()).isEqualTo(Severity.CRITICAL);
-    assertThat(withElection.impact()).startsWith("m1 lost the leadership.");
+    assertThat(FindingImpactText.of(withElection)).startsWith("m1 lost the leadership.");
     assertThat(only(Samples.assuming(Samples.cluster(members))).severity())
         .isEqualTo(Severity.WARNING);
   }
@@ -125,7 +127,7 @@ class ImpactTest {
   void doesNotMentionClientTimeoutsWhenSeverityIsOnlyInfo() {
     Samples leader = Samples.leader().healthy(20).fsync(0.3).healthy(3);
 
-    assertThat(only(Samples.cluster(leader)).impact())
+    assertThat(FindingImpactText.of(only(Samples.cluster(leader))))
         .isEqualTo("Recent writes through m1 took 2ms.");
   }
 

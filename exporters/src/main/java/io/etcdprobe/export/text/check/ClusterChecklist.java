@@ -1,11 +1,14 @@
-package io.etcdprobe.core.check;
+package io.etcdprobe.export.text.check;
 
 import static io.etcdprobe.core.common.limit.Status.OK;
 import static io.etcdprobe.core.common.limit.Status.UNKNOWN;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability;
+import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
+import io.etcdprobe.core.check.MachineReading;
+import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
@@ -25,6 +28,8 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.member.ApiServer;
+import io.etcdprobe.export.text.CulpritText;
+import io.etcdprobe.export.text.FindingImpactText;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -85,7 +90,7 @@ public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machi
         lead.map(this::problems).orElseGet(() -> withoutProblem(headline, items)),
         subject(place),
         items,
-        lead.map(Finding::impact).orElse(""),
+        lead.map(FindingImpactText::of).orElse(""),
         lead.map(Finding::advice).orElseGet(this::nextWithoutProblem),
         watch,
         null);
@@ -133,17 +138,17 @@ public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machi
 
   private static String text(List<Finding> same) {
     Finding first = same.getFirst();
-    if (same.stream().map(Finding::text).distinct().count() > 1) {
+    if (same.stream().map(CulpritText::detail).distinct().count() > 1) {
       return first.member()
           + ": "
-          + first.text()
+          + CulpritText.detail(first)
           + " (also "
           + members(same.subList(1, same.size()))
           + ")";
     }
     return first.member().equals(Finding.CLUSTER)
-        ? first.text()
-        : members(same) + ": " + first.text();
+        ? CulpritText.detail(first)
+        : members(same) + ": " + CulpritText.detail(first);
   }
 
   /**

@@ -1,4 +1,4 @@
-package io.etcdprobe.core.attribution.keys;
+package io.etcdprobe.core.finding;
 
 /**
  * The write rate of a key or a group of keys. A group's values exclude the keys that have their own

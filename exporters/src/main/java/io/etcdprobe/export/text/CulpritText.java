@@ -1,0 +1,145 @@
+package io.etcdprobe.export.text;
+
+import io.etcdprobe.core.attribution.host.Resource;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Culprit;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.KeyGroup;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Describes the processes or keys behind a finding. The texts have no final period. */
+public final class CulpritText {
+
+  private static final DateTimeFormatter CLOCK =
+      DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private CulpritText() {}
+
+  /** Returns the finding's description, followed by what is known about its culprit. */
+  public static String detail(Finding finding) {
+    Culprit culprit = finding.culprit();
+    if (culprit == null) {
+      return finding.text();
+    }
+    List<String> sentences = new ArrayList<>(List.of(finding.text()));
+    if (culprit.discardedBytes() > 0) {
+      sentences.add(
+          "The disk discarded "
+              + ValueText.bytes((double) culprit.discardedBytes())
+              + ", more than usual (look for fstrim or deleted files)");
+    }
+    String found = found(finding, culprit);
+    if (!found.isEmpty()) {
+      sentences.add(found);
+    }
+    if (culprit.skipped()) {
+      sentences.add(
+          "Some processes or cgroups were not examined because the node has too many processes,"
+              + " open files or cgroups");
+    }
+    return String.join(". ", sentences);
+  }
+
+  /** Returns a phrase such as {@code tar wrote 31 MB/s to the same device}, or an empty string. */
+  public static String contributors(Finding finding) {
+    List<String> each = new ArrayList<>();
+    for (Contributor contributor : finding.contributors()) {
+      each.add(did(contributor, each.isEmpty()) + when(contributor));
+    }
+    return String.join("; ", each);
+  }
+
+  private static String found(Finding finding, Culprit culprit) {
+    Resource resource = Resource.of(finding);
+    boolean disk = resource == Resource.DISK;
+    String used = disk ? "disk I/O" : resource == Resource.MEMORY ? "memory" : "CPU";
+    String storage = disk ? ", so check the underlying storage" : "";
+    String rose = (disk ? "Disk" : "CPU") + " use rose, but no process accounts for it";
+    Contributor steady = culprit.steady();
+    KeyGroup keys = culprit.keys();
+    return switch (culprit.kind()) {
+      case PROCESSES -> "Meanwhile " + contributors(finding);
+      case KEYS -> keys == null ? "" : keys(keys, finding.cause() != Cause.OVERLOAD);
+      case AS_BEFORE ->
+          "No process on this node used more "
+              + used
+              + " than before"
+              + (steady == null ? "" : " (" + steady.name() + " " + does(steady) + " steadily)")
+              + storage;
+      case STALLED_FIRST -> "The stalls began before any process used more " + used + storage;
+      case UNACCOUNTED -> rose;
+      case PARTLY_VISIBLE -> rose + " (etcd-probe cannot read all processes)";
+      case NOT_VISIBLE -> "Naming the process that uses " + used + " needs root on the host";
+      case UNKNOWN -> "";
+    };
+  }
+
+  private static String keys(KeyGroup keys, boolean byBytes) {
+    String rate =
+        keys.deletesPerSecond() > keys.putsPerSecond()
+            ? LatencyText.significant(keys.deletesPerSecond()) + " deletes/s"
+            : LatencyText.significant(keys.putsPerSecond())
+                + " writes/s of "
+                + ValueText.bytes(keys.meanBytes());
+    String share =
+        byBytes
+            ? ValueText.percent(keys.bytesShare()) + " of all written bytes"
+            : ValueText.percent(keys.changesShare()) + " of all writes";
+    return "Most written: %s: %s, %s".formatted(keys.name(), rate, share);
+  }
+
+  private static String did(Contributor contributor, boolean first) {
+    String name = contributor.name();
+    String rate = contributor.amount();
+    String device = first ? "the same device" : "it";
+    String pod = contributor.pod();
+    String what =
+        switch (contributor.use()) {
+          case DISK_WRITES -> name + " wrote " + rate + " to " + device;
+          case DISK_READS -> name + " read " + rate + " from " + device;
+          case CPU -> name + " used " + rate;
+          case MEMORY -> name + " took " + rate + " more memory";
+          case IMAGE_PULL ->
+              "an image pull or import by " + name + " put " + rate + " on " + device;
+          case CONTAINER_REMOVAL ->
+              "the deletion of "
+                  + (pod == null ? "a pod" : "pod " + OneLine.brief(pod))
+                  + " (or the exit of its container) synced the whole file system and flushed "
+                  + rate
+                  + " to "
+                  + device;
+        };
+    Double share = contributor.share();
+    return what + (share == null ? "" : ", " + ValueText.percent(share) + " of the total");
+  }
+
+  private static String does(Contributor contributor) {
+    String rate = contributor.amount();
+    return switch (contributor.use()) {
+      case DISK_WRITES, IMAGE_PULL, CONTAINER_REMOVAL -> "writes " + rate;
+      case DISK_READS -> "reads " + rate;
+      case CPU -> "uses " + rate;
+      case MEMORY -> "takes " + rate;
+    };
+  }
+
+  private static String when(Contributor contributor) {
+    Instant since = contributor.since();
+    Instant until = contributor.until();
+    if (since == null || until == null) {
+      return "";
+    }
+    String from = ValueText.time(since);
+    String to = ValueText.time(until);
+    return from.equals(to) ? ", at " + to : ", from " + CLOCK.format(since) + " to " + to;
+  }
+}

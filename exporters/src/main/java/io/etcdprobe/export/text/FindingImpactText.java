@@ -1,0 +1,157 @@
+package io.etcdprobe.export.text;
+
+import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.timing.ClientDeadlines;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.Severity;
+
+/** Describes the effect of a finding on etcd's clients. */
+public final class FindingImpactText {
+
+  private static final String LEASE = ValueText.nanos(ClientDeadlines.LEASE_NANOS);
+
+  private final Finding finding;
+  private final Impact impact;
+  private final String name;
+
+  private FindingImpactText(Finding finding, Impact impact) {
+    this.finding = finding;
+    this.impact = impact;
+    this.name = finding.member();
+  }
+
+  /** Returns full sentences, or an empty string if the impact is unknown. */
+  public static String of(Finding finding) {
+    Impact impact = finding.impact();
+    if (impact == null) {
+      return "";
+    }
+    FindingImpactText text = new FindingImpactText(finding, impact);
+    return text.absentApiServer() + text.effect();
+  }
+
+  private String effect() {
+    String delay = ValueText.nanos(impact.delayNanos());
+    return switch (impact.effect()) {
+      case IMPLIED -> implied();
+      case NO_COMMITS -> "No write has committed for %s. %s".formatted(delay, deadline());
+      case REQUESTS_WAIT ->
+          "Requests through %s have waited for %s. %s".formatted(via(), delay, deadline());
+      case LEADERSHIP_LOST -> name + " lost the leadership. " + election();
+      case NO_RESPONSE -> "Requests through %s get no response. %s".formatted(via(), deadline());
+      case STALLS -> "Requests through %s wait during each stall. %s".formatted(via(), deadline());
+      case MEMBER_DELAYS -> latency(" through " + via(), delay);
+      case LEADER_DELAYS ->
+          latency(" through " + via(), delay + ", and all other writes depend on this leader too");
+      case CLUSTER_DELAYS -> latency("", delay);
+      case CLUSTER_UNKNOWN ->
+          "Clients of this member get errors. The rest of its cluster is unknown.";
+      case NONE_SERVING ->
+          "No write can commit, unless only etcd-probe's own connection is at fault.";
+      case QUORUM_UNKNOWN -> "Clients of " + name + " need another member.";
+      case QUORUM_LOST -> "Too few members are available to commit writes. " + deadline();
+      case NO_SPARE_MEMBER -> "One more member failure stops all writes.";
+      case SPARE_MEMBER ->
+          "Clients can use the other members, and the cluster survives another failure.";
+    };
+  }
+
+  private String implied() {
+    return switch (finding.cause()) {
+      case NO_LEADER -> "No write can commit without a leader. " + deadline();
+
+      case NOT_REACHABLE ->
+          "Clients may be unaffected, but a problem on " + name + " would go unnoticed.";
+      case PEER_LINK_DOWN ->
+          "Clients are not affected now, but if the leader fails, the others may not be able to"
+              + " elect one.";
+      case DISK_FULL ->
+          "etcd on "
+              + name
+              + " exits when it cannot write, and then its clients need another member.";
+      case SLOW_WATCHERS ->
+          "The clients of these watches work with outdated data, and get no error.";
+      case APPLY_BACKLOG ->
+          "Reads and writes through "
+              + via()
+              + " wait for these entries, and at the limit writes fail at once.";
+      case OPEN_FILES ->
+          "Open connections keep working, but at the limit new clients of " + name + " hang.";
+      case QUOTA -> "At the quota, etcd rejects all writes except deletes. " + leases();
+      case ALARM -> "etcd rejects writes until the alarm is disarmed. " + leases();
+      case NOT_COMPACTED ->
+          "Clients are not affected yet, but at the quota etcd will reject their writes.";
+      case FRAGMENTATION ->
+          "Clients are not affected, but the unused space counts toward the quota.";
+      case LEADER_FLAPPING -> election() + " That happens again with each election.";
+      case NOT_DURABLE ->
+          "Clients are not affected now, but confirmed writes can be lost when a machine fails.";
+      case DATA_DIVERGED -> "Clients get different data depending on the member that they reach.";
+      case CERTIFICATE_EXPIRY ->
+          "Open connections keep working, but after the expiry no new one can be made, so a restart"
+              + " causes an outage.";
+      case SETTINGS_DIFFER ->
+          "Clients may not be affected yet. The smallest quota stops all writes when it is reached,"
+              + " and a shorter election timeout causes needless elections.";
+      case REVISION_WENT_BACK ->
+          impact.kubernetes()
+              ? "API servers that were not restarted return outdated lists, and their watches miss"
+                  + " new writes."
+              : "Clients that cache data or watch from a revision keep outdated data and miss new"
+                  + " writes.";
+      case OTHER_CLUSTER ->
+          "Clients of " + name + " now read and write the data of another cluster.";
+      case VERSION_DEFECT -> "Clients are not affected until the bug is triggered.";
+      case CLOCK ->
+          "Clients are not affected unless the clock is so far off that certificates or tokens are"
+              + " rejected.";
+      // The other causes have an observed effect, or appear only in explain.
+      default -> "";
+    };
+  }
+
+  private String latency(String where, String took) {
+    return (impact.delayNanos() == 0
+            ? "Requests%s are delayed whenever this happens.".formatted(where)
+            : "Recent writes%s took %s.".formatted(where, took))
+        + (finding.severity() == Severity.INFO ? "" : " " + deadline());
+  }
+
+  private String via() {
+    return impact.apiServer() == Impact.LocalApiServer.ALIVE ? name + " and its API server" : name;
+  }
+
+  private String deadline() {
+    return impact.kubernetes()
+        ? "Kubernetes controllers lose their leases after waiting for " + LEASE + "."
+        : "Writes fail after waiting for " + ValueText.nanos(impact.requestTimeoutNanos()) + ".";
+  }
+
+  private String leases() {
+    return impact.kubernetes()
+        ? "Kubernetes controllers then lose their leases within " + LEASE + "."
+        : "Clients then cannot store data or take locks.";
+  }
+
+  private String election() {
+    return "Writes sent during an election can fail after %s."
+        .formatted(ValueText.nanos(impact.requestTimeoutNanos()));
+  }
+
+  private String absentApiServer() {
+    if (finding.cause() != Cause.MEMBER_DOWN && finding.cause() != Cause.NOT_SERVING) {
+      return "";
+    }
+    return switch (impact.apiServer()) {
+      case NONE -> "";
+      case ONLY_ONE -> "The only API server is on its node, so Kubernetes cannot serve requests. ";
+      case ALIVE, EXPIRED ->
+          "The API server on its node cannot serve requests, and controllers there lose their"
+              + " leases after "
+              + LEASE
+              + ". ";
+    };
+  }
+}

@@ -1,0 +1,120 @@
+package io.etcdprobe.export.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.attribution.host.SidecarUsers;
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.text.Etcdctl;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Culprit;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.KeyGroup;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.export.Golden;
+import io.etcdprobe.export.WatchReports;
+import io.etcdprobe.export.text.check.CheckText;
+import io.etcdprobe.export.text.check.ClusterChecklist;
+import io.etcdprobe.export.text.watch.WatchText;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CulpritTextTest {
+
+  private static final Instant NOW = Instant.parse("2026-12-21T02:00:06Z");
+
+  private static Contributor tar(Contributor.Use use, double amount) {
+    return new Contributor(
+        use, "tar", 7, null, null, "jobs/nightly-1", amount, 0.94, NOW.minusSeconds(5), NOW);
+  }
+
+  private static Finding finding(Cause cause, String text) {
+    return new Finding(
+        "m1", cause, Severity.CRITICAL, WatchReports.NOW, text, List.of(), cause.advice("m1"));
+  }
+
+  private static String detail(Cause cause, Culprit culprit) {
+    return CulpritText.detail(finding(cause, "slow").withCulprit(culprit));
+  }
+
+  @Test
+  void aSmallScreenNamesThePodAndDoesNotAdviseLookingForIt() {
+    Finding stall =
+        finding(
+            Cause.DISK_STALL,
+            "fsync took 1.9s on the leader, long enough to trigger an election (900ms), with 4"
+                + " stalls in 20s (assuming a 100ms heartbeat interval and a 1s election timeout)");
+    Step move = Etcdctl.step("First move the leadership", "http://m1:2379", "move-leader 2");
+    WatchReport sidecar =
+        WatchReports.healthy()
+            .withFindings(
+                List.of(
+                    stall.withCulprit(
+                        Culprit.of(List.of(tar(Contributor.Use.DISK_WRITES, 31e6))))));
+    Finding named =
+        SidecarUsers.complete(
+            stall.withAdvice(Step.concat(List.of(move), stall.advice())), sidecar);
+    WatchReport report = WatchReports.report("m1", sidecar.members(), List.of(named));
+    Style screen = new Style(false, true, 80);
+    StringBuilder check = new StringBuilder();
+    StringBuilder watch = new StringBuilder();
+
+    CheckText.render(
+        new ClusterChecklist(report).report(Tool.version("1"), ""), screen, ZoneOffset.UTC, check);
+    WatchText.render(report, screen, ZoneOffset.UTC, watch);
+
+    assertThat(check).contains("(see -v)", "Suspect tar (pod jobs/nightly-1)");
+    for (String text : List.of(check.toString(), watch.toString())) {
+      Golden.assertFitsScreen(text);
+      assertThat(text)
+          .containsSubsequence("move-leader", "reduce the disk I/O of tar (pod jobs/nightly-1)")
+          .doesNotContain("pidstat", "If nothing does");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DISK_WRITES, 31e6, tar (pod jobs/nightly-1) wrote 31 MB/s to the same device",
+    "DISK_READS, 31e6, tar (pod jobs/nightly-1) read 31 MB/s from the same device",
+    "CPU, 1.9, tar (pod jobs/nightly-1) used 1.9 CPUs",
+    "MEMORY, 31e6, tar (pod jobs/nightly-1) took 31 MB/s more memory",
+    "IMAGE_PULL, 31e6, an image pull or import by tar (pod jobs/nightly-1) put 31 MB/s",
+    "CONTAINER_REMOVAL, 31e6, the deletion of pod jobs/nightly-1"
+  })
+  void describesEachKindOfLoad(Contributor.Use use, double amount, String start) {
+    assertThat(detail(Cause.DISK_SLOW, Culprit.of(List.of(tar(use, amount)))))
+        .startsWith("slow. Meanwhile " + start)
+        .endsWith(", 94% of the total, from 02:00:01 to 02:00:06 UTC");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AS_BEFORE, more disk I/O than before (tar (pod jobs/nightly-1) writes 31 MB/s steadily)",
+    "STALLED_FIRST, so check the underlying storage",
+    "UNACCOUNTED, but no process accounts for it.",
+    "PARTLY_VISIBLE, cannot read all processes",
+    "NOT_VISIBLE, needs root on the host",
+    "UNKNOWN, deleted files). Some processes"
+  })
+  void explainsWhyNoProcessIsNamed(Culprit.Kind kind, String reason) {
+    Culprit culprit =
+        new Culprit(
+            kind, List.of(), tar(Contributor.Use.DISK_WRITES, 31e6), null, 10_000_000_000L, true);
+    assertThat(detail(Cause.DISK_SLOW, culprit))
+        .containsSubsequence("slow. The disk discarded 10 GB", reason, "were not examined");
+  }
+
+  @Test
+  void describesKeysByBytesOrByWrites() {
+    assertThat(detail(Cause.QUOTA, Culprit.of(new KeyGroup("a", 5, 0, 1.5e6, 0.1, 0.99))))
+        .isEqualTo("slow. Most written: a: 5 writes/s of 300 kB, 99% of all written bytes");
+    assertThat(detail(Cause.OVERLOAD, Culprit.of(new KeyGroup("a/*", 0, 30, 0, 0.98, 0))))
+        .isEqualTo("slow. Most written: a/*: 30 deletes/s, 98% of all writes");
+  }
+}

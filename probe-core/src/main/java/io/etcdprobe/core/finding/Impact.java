@@ -1,0 +1,67 @@
+package io.etcdprobe.core.finding;
+
+import io.etcdprobe.core.common.json.Keyed;
+
+/**
+ * The effect of a problem on etcd's clients.
+ *
+ * @param effect what was observed
+ * @param delayNanos how long requests have waited, or how long recent writes took, in nanoseconds.
+ *     It is 0 if the effect has no measured delay
+ * @param apiServer the Kubernetes API server on the member's node
+ * @param kubernetes whether the cluster serves Kubernetes
+ * @param requestTimeoutNanos how long etcd lets a write wait before it fails, in nanoseconds
+ */
+public record Impact(
+    Effect effect,
+    long delayNanos,
+    LocalApiServer apiServer,
+    boolean kubernetes,
+    long requestTimeoutNanos) {
+
+  /** What was observed. */
+  public enum Effect implements Keyed {
+    /** Nothing beyond what the cause implies. */
+    IMPLIED,
+    /** No write commits in the whole cluster. */
+    NO_COMMITS,
+    /** Requests through the member are waiting. */
+    REQUESTS_WAIT,
+    /** The member lost the leadership. */
+    LEADERSHIP_LOST,
+    /** Requests through the member get no response. */
+    NO_RESPONSE,
+    /** Requests through the member wait during each stall. */
+    STALLS,
+    /** Writes through the member are delayed. */
+    MEMBER_DELAYS,
+    /** Writes through the member are delayed, and all others depend on it as the leader. */
+    LEADER_DELAYS,
+    /** Writes are delayed, as measured through all members. */
+    CLUSTER_DELAYS,
+    /** The only known member is unavailable. */
+    CLUSTER_UNKNOWN,
+    /** No member serves requests. */
+    NONE_SERVING,
+    /** The member is unavailable, and the size of the quorum is unknown. */
+    QUORUM_UNKNOWN,
+    /** Too few members are available. */
+    QUORUM_LOST,
+    /** One more failure loses the quorum. */
+    NO_SPARE_MEMBER,
+    /** The cluster survives another failure. */
+    SPARE_MEMBER
+  }
+
+  /** The state of the API server on a member's node. */
+  public enum LocalApiServer implements Keyed {
+    /** None is known. */
+    NONE,
+    /** Its lease has expired. */
+    EXPIRED,
+    /** It renews its lease. */
+    ALIVE,
+    /** The member is unavailable, and the cluster has no other API server. */
+    ONLY_ONE
+  }
+}

@@ -1,0 +1,227 @@
+package io.etcdprobe.core.watch.judge;
+
+import io.etcdprobe.core.common.timing.ClientDeadlines;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.Impact.Effect;
+import io.etcdprobe.core.finding.Impact.LocalApiServer;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.RequestWait;
+import io.etcdprobe.core.watch.member.ApiServer;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines how a problem affects etcd's clients. The diagnosis rules only find a problem and rate
+ * its risk. This class determines the effect on clients, and raises the severity if clients are
+ * already affected.
+ */
+final class ImpactJudge {
+
+  private final Facts facts;
+  private final ClusterWindow cluster;
+  private final Cause cause;
+  private final String name;
+
+  /**
+   * The affected member. Null if the problem affects the whole cluster or the member is not
+   * watched.
+   */
+  private final @Nullable MemberWindow member;
+
+  private ImpactJudge(String name, Cause cause, Facts facts) {
+    this.facts = facts;
+    this.cluster = facts.window();
+    this.cause = cause;
+    this.name = name;
+    this.member =
+        cluster.members().stream()
+            .filter(each -> each.name().equals(name))
+            .findFirst()
+            .orElse(null);
+  }
+
+  /**
+   * Returns the suspected problem, with a higher severity if the observed impact on the member's
+   * clients is more severe than the problem itself.
+   */
+  static Suspicion escalate(Suspicion suspicion, Facts facts) {
+    // Don't raise the severity of an INFO problem. Its evidence is too weak to prove that it caused
+    // the impact on clients. A defragmentation is an exception, because etcd itself reports it.
+    if (suspicion.severity() == Severity.INFO && suspicion.cause() != Cause.DEFRAGMENTATION) {
+      return suspicion;
+    }
+    Severity damage = new ImpactJudge(suspicion.member(), suspicion.cause(), facts).damage();
+    return damage.compareTo(suspicion.severity()) > 0 ? suspicion.withSeverity(damage) : suspicion;
+  }
+
+  /** Returns the finding with its current or expected impact on clients. */
+  static Finding describe(Finding finding, Facts facts) {
+    return finding.withImpact(
+        new ImpactJudge(finding.member(), finding.cause(), facts).impact(finding.severity()));
+  }
+
+  private Severity damage() {
+    if (member == null) {
+      return Severity.INFO;
+    }
+    if (cause == Cause.MEMBER_DOWN && hasApiServer()) {
+      // The API server on this node cannot fail over to another member.
+      return RequestWait.severity(Lookback.failing(member.raft(), cluster.nowNanos()));
+    }
+    if (!blocksRequests()) {
+      return Severity.INFO;
+    }
+    if (cause != Cause.DEFRAGMENTATION && lostElection()) {
+      return Severity.CRITICAL;
+    }
+    // While the whole cluster stalls, requests wait even at healthy followers. So this wait does
+    // not raise the severity of a follower's problem.
+    return clusterStalls() && !cluster.leads(member)
+        ? Severity.INFO
+        : RequestWait.severity(waitNanos());
+  }
+
+  private boolean blocksRequests() {
+    return cause.affectsAllMembers() || cause == Cause.NETWORK_PARTITION;
+  }
+
+  private boolean clusterStalls() {
+    return RequestWait.severity(facts.commitStallNanos()) != Severity.INFO;
+  }
+
+  private long waitNanos() {
+    return member == null ? 0 : facts.of(member).waitNanos();
+  }
+
+  private boolean hasApiServer() {
+    return member != null && facts.apiServers().on(member).isPresent();
+  }
+
+  /** Returns whether the member was the leader when a recent election began. */
+  private boolean lostElection() {
+    MemberWindow own = member;
+    return own != null
+        && cluster.electionsNanos().stream()
+            .filter(election -> cluster.nowNanos() - election <= Thresholds.EVENT_WINDOW_NANOS)
+            .anyMatch(election -> own.ledBetween(election - Thresholds.FRESH_NANOS, election - 1));
+  }
+
+  private Impact impact(Severity severity) {
+    Effect effect =
+        switch (cause) {
+          case WRITES_STALLED,
+              SHARED_STALL,
+              DISK_SLOW,
+              DISK_STALL,
+              CPU_STARVED,
+              NETWORK_SLOW,
+              NETWORK_LOSS,
+              SLOW_REQUESTS,
+              NETWORK_MTU,
+              NETWORK_PARTITION,
+              RAFT_STUCK,
+              FOLLOWER_LAGGING,
+              OVERLOAD,
+              CLIENT_LOAD,
+              DEFRAGMENTATION,
+              MAINTENANCE ->
+              severity == Severity.INFO ? latency() : delay();
+          case MEMBER_DOWN, NOT_SERVING, NOT_STARTED -> redundancy();
+          default -> Effect.IMPLIED;
+        };
+    long nanos =
+        switch (effect) {
+          case NO_COMMITS -> facts.commitStallNanos();
+          case REQUESTS_WAIT -> waitNanos();
+          case MEMBER_DELAYS, LEADER_DELAYS, CLUSTER_DELAYS -> writeNanos();
+          default -> 0;
+        };
+    return new Impact(effect, nanos, apiServer(), facts.servesKubernetes(), requestTimeoutNanos());
+  }
+
+  private Effect delay() {
+    if (clusterStalls()) {
+      return Effect.NO_COMMITS;
+    }
+    if (RequestWait.severity(waitNanos()) != Severity.INFO) {
+      return Effect.REQUESTS_WAIT;
+    }
+    if (blocksRequests() && lostElection()) {
+      return Effect.LEADERSHIP_LOST;
+    }
+    if (member != null && facts.of(member).unresponsive()) {
+      return Effect.NO_RESPONSE;
+    }
+    // The median write latency does not show individual stalls.
+    return cause == Cause.DISK_STALL ? Effect.STALLS : latency();
+  }
+
+  private Effect latency() {
+    if (member == null) {
+      return Effect.CLUSTER_DELAYS;
+    }
+    boolean all =
+        cluster.leads(member)
+            && cluster.voters() > 1
+            && cause.affectsAllMembers()
+            && cause != Cause.DEFRAGMENTATION;
+    return all ? Effect.LEADER_DELAYS : Effect.MEMBER_DELAYS;
+  }
+
+  /** Returns the median time of the recent test writes that succeeded; 0 if there are none. */
+  private long writeNanos() {
+    List<MemberWindow> members = member == null ? cluster.members() : List.of(member);
+    return Lookback.median(
+        members.stream()
+            .flatMap(each ->
+                Lookback.within(each.canary().puts(), cluster.nowNanos(), Thresholds.FRESH_NANOS)
+                    .stream())
+            .filter(ReadResult::ok)
+            .toList());
+  }
+
+  private long requestTimeoutNanos() {
+    MemberWindow any =
+        member != null || cluster.members().isEmpty() ? member : cluster.members().getFirst();
+    return ClientDeadlines.requestNanos(
+        any == null ? cluster.otherwise().timing() : cluster.timing(any));
+  }
+
+  private LocalApiServer apiServer() {
+    if (member == null || !hasApiServer()) {
+      return LocalApiServer.NONE;
+    }
+    if ((cause == Cause.MEMBER_DOWN || cause == Cause.NOT_SERVING)
+        && facts.apiServers().onlyOn(member)) {
+      return LocalApiServer.ONLY_ONE;
+    }
+    return facts.apiServers().on(member).filter(ApiServer::alive).isPresent()
+        ? LocalApiServer.ALIVE
+        : LocalApiServer.EXPIRED;
+  }
+
+  private Effect redundancy() {
+    int margin = facts.quorum().margin();
+    if (facts.quorum().serving() == 0 && !facts.quorum().known() && cluster.members().size() == 1) {
+      return Effect.CLUSTER_UNKNOWN;
+    }
+    if (facts.quorum().serving() == 0) {
+      return Effect.NONE_SERVING;
+    }
+    if (!facts.quorum().known()) {
+      return Effect.QUORUM_UNKNOWN;
+    }
+    return margin < 0
+        ? Effect.QUORUM_LOST
+        : margin == 0 ? Effect.NO_SPARE_MEMBER : Effect.SPARE_MEMBER;
+  }
+}
