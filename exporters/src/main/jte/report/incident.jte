@@ -1,6 +1,7 @@
 @import io.etcdprobe.export.report.IncidentCard
 @import io.etcdprobe.export.report.Sentence
 @import io.etcdprobe.export.text.explain.IncidentSummary
+@import io.etcdprobe.export.text.explain.MissingText
 
 @param IncidentCard card
 !{var incident = card.incident();}
@@ -25,8 +26,8 @@
   @for(var suspect : card.otherSuspects())
     <p>${card.likelihood(suspect)}: <bdi>${IncidentSummary.suspect(suspect.member(), suspect)}</bdi>.</p>
   @endfor
-  @for(String missing : incident.missing())
-    <p class="muted">Missing: <bdi>${missing}</bdi>.</p>
+  @for(var missing : incident.missing())
+    <p class="muted">Missing: <bdi>${MissingText.of(missing).full()}</bdi>.</p>
   @endfor
   @if(incident.experience().isPresent())
     <p class="muted">${incident.experience().get()}</p>

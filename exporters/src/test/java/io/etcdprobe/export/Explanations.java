@@ -9,6 +9,7 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Working;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.Event.Origin;
@@ -129,7 +130,7 @@ public final class Explanations {
                 Incident.Kind.LEADERSHIP,
                 1,
                 List.of(new Suspect("m1", Cause.CPU_STARVED, null, List.of(elected))),
-                List.of("logs of m1 (to see the order of events)"),
+                List.of(MissingInput.of(MissingInput.Kind.LOGS, "m1")),
                 null,
                 List.of(elected),
                 0,
@@ -179,7 +180,7 @@ public final class Explanations {
                 0,
                 List.of(
                     new Suspect(name, Cause.NETWORK_PARTITION, Confidence.MEDIUM, List.of(trace))),
-                List.of("logs of " + name),
+                List.of(MissingInput.of(MissingInput.Kind.LOGS, name)),
                 null,
                 List.of(trace),
                 0,

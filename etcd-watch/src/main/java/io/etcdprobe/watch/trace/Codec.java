@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
@@ -69,7 +70,9 @@ interface Codec {
         return new ReadResultCodec(element);
       }
     } else if (type instanceof Class<?> plain) {
-      return plain.isRecord() ? new RecordCodec(plain) : ValueCodecs.of(plain, nanos);
+      return plain.isRecord() && plain != ReadError.class
+          ? new RecordCodec(plain)
+          : ValueCodecs.of(plain, nanos);
     }
     throw new IllegalArgumentException("a trace cannot hold a " + type);
   }

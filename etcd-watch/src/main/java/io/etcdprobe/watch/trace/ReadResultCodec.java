@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ReadResultCodec(Codec response) implements Codec {
 
-  private static final Codec ERROR = new RecordCodec(ReadError.class);
+  private static final Codec ERROR = Codec.of(ReadError.class, false);
 
   @Override
   public void write(JsonGenerator out, @Nullable Object previous, Object value) throws IOException {

@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.ReadError;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +78,13 @@ final class ValueCodecs {
           time -> ChronoUnit.MICROS.between(Instant.EPOCH, time),
           micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS),
           whole,
+          null);
+    } else if (type == ReadError.class) {
+      return new Converted<>(
+          ReadError.class,
+          StoredError::of,
+          StoredError::restore,
+          new RecordCodec(StoredError.class),
           null);
     } else if (type == Buckets.class) {
       return new Converted<>(
@@ -249,6 +259,23 @@ final class ValueCodecs {
     public Object read(JsonParser in, @Nullable Object previous) throws IOException {
       Codec.expect(in, JsonToken.VALUE_STRING);
       return OneLine.prose(in.getText());
+    }
+  }
+
+  /** An error as a trace stores it. Early traces have the request at the start of the text. */
+  record StoredError(ReadError.Kind kind, String request, String text) {
+
+    private static final Pattern EARLY = Pattern.compile("(https?://\\S+(?: \\w+)?): (.*)");
+
+    static StoredError of(ReadError error) {
+      return new StoredError(error.kind(), error.request(), error.reason());
+    }
+
+    ReadError restore() {
+      Matcher early = EARLY.matcher(text);
+      return early.matches()
+          ? new ReadError(kind, early.group(1), early.group(2))
+          : new ReadError(kind, request, text);
     }
   }
 }

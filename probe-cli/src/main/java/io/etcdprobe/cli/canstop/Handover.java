@@ -121,7 +121,7 @@ final class Handover {
       return fail(
           yes,
           successor,
-          error.textWithout(endpoint),
+          error.reason(),
           error.refusal()
               ? List.of(Step.of("Log in as a user with the root role, or remove --move-leader."))
               : List.of());

@@ -75,7 +75,7 @@ final class ConnectionCheck {
 
     /** Returns the error message without its leading endpoint and method name. */
     String reason() {
-      return Objects.requireNonNull(status.error()).text().replaceFirst("^\\S+ Status: ", "");
+      return Objects.requireNonNull(status.error()).reason();
     }
   }
 

@@ -38,7 +38,7 @@ public record Incident(
     Kind kind,
     int elections,
     List<Suspect> suspects,
-    List<String> missing,
+    List<MissingInput> missing,
     @Nullable LeaderOutage outage,
     @JsonProperty("events") List<Event> course,
     @JsonProperty("omitted_events") int leftOut,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason the reason for the decision
  * @param member the name of the member that has the problem
  * @param target the name of the member that should lead instead; null if none was chosen
- * @param text a description in full sentences, with commands in backticks
+ * @param text a description in full sentences
  * @param writeBeforeNanos the median latency of test writes before the decision, in nanoseconds.
  *     The writes are sent through the other members. It is null if no write was measured
  * @param writeAfterNanos the median latency of those test writes 10s after the leadership was

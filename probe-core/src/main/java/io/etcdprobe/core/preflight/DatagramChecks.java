@@ -78,17 +78,19 @@ final class DatagramChecks {
       status = status.worse(one);
     }
     return PathCheck.of(
-        Name.LOSS,
-        status,
-        String.join("; ", reasons),
-        status == UNKNOWN
-            ? PathCheck.RUN_LONGER
-            : hostDrops(path)
-                ? Step.run(
-                    "Check the packets that the hosts themselves dropped",
-                    "cat /proc/net/softnet_stat")
-                : Step.run(
-                    "Check the NICs, switches and tunnels on this link for errors", "ip -s link"));
+            Name.LOSS,
+            status,
+            String.join("; ", reasons),
+            status == UNKNOWN
+                ? PathCheck.RUN_LONGER
+                : hostDrops(path)
+                    ? Step.run(
+                        "Check the packets that the hosts themselves dropped",
+                        "cat /proc/net/softnet_stat")
+                    : Step.run(
+                        "Check the NICs, switches and tunnels on this link for errors",
+                        "ip -s link"))
+        .withDirection(true);
   }
 
   PathCheck burst(PathMeasurement path) {
@@ -106,10 +108,11 @@ final class DatagramChecks {
     String text = worst.name() + ": all packets were lost for " + LatencyText.of(burst);
     Status status = limits.burst().judge(burst);
     return PathCheck.of(
-        Name.BURST,
-        status,
-        text,
-        Step.run("Check for a flapping link or a changing route", "ip monitor link route"));
+            Name.BURST,
+            status,
+            text,
+            Step.run("Check for a flapping link or a changing route", "ip monitor link route"))
+        .withDirection(true);
   }
 
   PathCheck roundTrip(PathMeasurement path) {
@@ -204,12 +207,16 @@ final class DatagramChecks {
           Step.of("Check why the listener exited or the connection closed, then run again."));
     }
     return PathCheck.of(
-        name,
-        UNKNOWN,
-        path.udp().up().received() > 0
-            ? path.from() + " to " + path.to() + ": UDP packets arrive, but no response comes back"
-            : "no UDP packet got a response",
-        PathCheck.ALLOW_UDP);
+            name,
+            UNKNOWN,
+            path.udp().up().received() > 0
+                ? path.from()
+                    + " to "
+                    + path.to()
+                    + ": UDP packets arrive, but no response comes back"
+                : "no UDP packet got a response",
+            PathCheck.ALLOW_UDP)
+        .withDirection(path.udp().up().received() > 0);
   }
 
   private static boolean hostDrops(PathMeasurement path) {

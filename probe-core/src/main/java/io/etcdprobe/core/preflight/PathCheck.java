@@ -14,9 +14,11 @@ import java.util.List;
  * @param reason the reason for the status, as a sentence without a final period
  * @param advice the recommended steps; empty if there is nothing to do
  * @param ignored whether the user chose to ignore this check
+ * @param directed whether the reason starts with its own direction, which may be the reverse of the
+ *     link's
  */
 public record PathCheck(
-    Name name, Status status, String reason, List<Step> advice, boolean ignored) {
+    Name name, Status status, String reason, List<Step> advice, boolean ignored, boolean directed) {
 
   public PathCheck {
     advice = List.copyOf(advice);
@@ -62,7 +64,7 @@ public record PathCheck(
   /** Creates a result. The advice is dropped if the check passed. */
   static PathCheck of(Name name, Status status, String reason, Step... advice) {
     return new PathCheck(
-        name, status, reason, status == Status.OK ? List.of() : List.of(advice), false);
+        name, status, reason, status == Status.OK ? List.of() : List.of(advice), false, false);
   }
 
   static PathCheck pass(Name name, String reason) {
@@ -76,7 +78,12 @@ public record PathCheck(
 
   /** Returns a copy that is marked as ignored by the user. */
   PathCheck waive() {
-    return new PathCheck(name, status, reason, advice, true);
+    return new PathCheck(name, status, reason, advice, true, directed);
+  }
+
+  /** Returns a copy that states whether its reason starts with a direction. */
+  PathCheck withDirection(boolean named) {
+    return new PathCheck(name, status, reason, advice, ignored, named);
   }
 
   /**

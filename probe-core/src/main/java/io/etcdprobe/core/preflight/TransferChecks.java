@@ -100,7 +100,7 @@ final class TransferChecks {
     } else if (unknown) {
       advice.add(PathCheck.ALLOW_UDP);
     }
-    return new PathCheck(Name.MTU, status, String.join("; ", reasons), advice, false);
+    return new PathCheck(Name.MTU, status, String.join("; ", reasons), advice, false, true);
   }
 
   private static int smaller(int advised, int bytes) {
@@ -113,15 +113,16 @@ final class TransferChecks {
     for (PathDirection direction : PathDirection.of(path)) {
       if (!direction.request().complete() && direction.mtu().kind() != PathMtu.Kind.SILENT) {
         return PathCheck.of(
-            Name.BANDWIDTH,
-            CRITICAL,
-            direction.name() + ": a request of 1.5 MB did not get through within 5s",
-            Step.of(
-                "Check this link for low bandwidth, packet loss, or a NIC that drops large"
-                    + " segments."
-                    + (direction.mtu().kind() == PathMtu.Kind.UNKNOWN
-                        ? " Also try a smaller MTU."
-                        : "")));
+                Name.BANDWIDTH,
+                CRITICAL,
+                direction.name() + ": a request of 1.5 MB did not get through within 5s",
+                Step.of(
+                    "Check this link for low bandwidth, packet loss, or a NIC that drops large"
+                        + " segments."
+                        + (direction.mtu().kind() == PathMtu.Kind.UNKNOWN
+                            ? " Also try a smaller MTU."
+                            : "")))
+            .withDirection(true);
       }
     }
     if (up.equals(Transfer.SKIPPED) && down.equals(Transfer.SKIPPED)) {
@@ -182,11 +183,12 @@ final class TransferChecks {
     return reasons.isEmpty()
         ? PathCheck.pass(Name.INTEGRITY, "no data was corrupted")
         : PathCheck.of(
-            Name.INTEGRITY,
-            CRITICAL,
-            String.join("; ", reasons),
-            Step.of(
-                "Turn off the NIC's offloads with ethtool -K, and update its driver or the"
-                    + " hypervisor."));
+                Name.INTEGRITY,
+                CRITICAL,
+                String.join("; ", reasons),
+                Step.of(
+                    "Turn off the NIC's offloads with ethtool -K, and update its driver or the"
+                        + " hypervisor."))
+            .withDirection(corrupted == 0);
   }
 }

@@ -175,7 +175,8 @@ public final class Credentials {
     List<String> notices = concerned ? notices() : List.of();
     return notices.isEmpty()
         ? error
-        : new ReadError(error.kind(), error.text() + "; " + String.join("; ", notices));
+        : new ReadError(
+            error.kind(), error.request(), error.reason() + "; " + String.join("; ", notices));
   }
 
   public Access access() {

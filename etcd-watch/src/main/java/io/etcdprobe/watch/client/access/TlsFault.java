@@ -26,20 +26,20 @@ public final class TlsFault {
    */
   public static String explain(String host, List<Throwable> causes) {
     if (any(causes, CertificateExpiredException.class)) {
-      return "the member's certificate has expired. Renew it, or fix this host's clock";
+      return "the server's certificate has expired. Renew it, or fix this host's clock";
     }
     if (any(causes, CertificateNotYetValidException.class)) {
-      return "the member's certificate is not valid yet. Check the clocks of this host and of the"
+      return "the server's certificate is not valid yet. Check the clocks of this host and of the"
           + " issuer";
     }
     if (mentions(causes, "subject alternative") || mentions(causes, "no name matching")) {
-      return "the member's certificate is not valid for "
+      return "the server's certificate is not valid for "
           + host
           + ". Connect to a name or address that it lists";
     }
     if (any(causes, CertPathBuilderException.class)
         || any(causes, CertPathValidatorException.class)) {
-      return "the member's certificate is signed by an unknown CA. Pass the CA with --cacert";
+      return "the server's certificate is signed by an unknown CA. Pass the CA with --cacert";
     }
     if (mentions(causes, "unrecognized ssl message")) {
       return "this port does not use TLS. Use http:// instead of https://";
@@ -51,14 +51,14 @@ public final class TlsFault {
   private static String alert(List<Throwable> causes) {
     if (mentions(causes, "received fatal alert")) {
       if (mentions(causes, "protocol_version")) {
-        return "the member and etcd-probe have no TLS version in common";
+        return "the server and etcd-probe have no TLS version in common";
       }
       if (mentions(causes, "certificate") || mentions(causes, "unknown_ca")) {
-        return "the member requires a client certificate from its trusted CA. Pass one with --cert"
+        return "the server requires a client certificate from its trusted CA. Pass one with --cert"
             + " and --key";
       }
       if (mentions(causes, "handshake_failure")) {
-        return "the member rejected the TLS handshake. It requires a client certificate (--cert and"
+        return "the server rejected the TLS handshake. It requires a client certificate (--cert and"
             + " --key), or ciphers that etcd-probe lacks";
       }
     }
@@ -68,7 +68,7 @@ public final class TlsFault {
         || mentions(causes, "received no bytes")) {
       // The member closed the connection while the probe was still writing, so the probe never
       // received the TLS alert with the reason.
-      return "the member aborted the TLS handshake ("
+      return "the server aborted the TLS handshake ("
           + reason(causes)
           + "). Check the client certificate (--cert and --key)";
     }

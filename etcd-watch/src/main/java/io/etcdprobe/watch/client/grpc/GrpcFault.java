@@ -63,7 +63,8 @@ final class GrpcFault {
     return credentials.explained(
         new ReadError(
             error.kind(),
-            endpoint + " " + method.substring(method.lastIndexOf('/') + 1) + ": " + error.text()));
+            endpoint + " " + method.substring(method.lastIndexOf('/') + 1),
+            error.reason()));
   }
 
   private static List<Throwable> causes(Status status) {

@@ -188,10 +188,8 @@ public final class KeyWatch {
             ? error
             : new ReadError(
                 error.kind(),
-                url
-                    + " Watch: "
-                    + (user == null ? "the probe" : "the user " + user)
-                    + " may not read these keys"));
+                url + " Watch",
+                (user == null ? "the probe" : "the user " + user) + " may not read these keys"));
   }
 
   /**

@@ -183,15 +183,10 @@ public final class MemberHttp implements AutoCloseable {
     try {
       return answer(path, reading, System.nanoTime() + timeout.toNanos());
     } catch (SourceException fault) {
-      throw at(path, fault);
+      throw fault.at(endpoint + path);
     } catch (IOException closed) {
-      throw at(path, TransportFault.of(endpoint, closed));
+      throw TransportFault.of(endpoint, closed).at(endpoint + path);
     }
-  }
-
-  private SourceException at(String path, SourceException fault) {
-    return new SourceException(
-        fault.kind(), endpoint + path + ": " + fault.getMessage(), fault.getCause());
   }
 
   /** Signals that a pooled connection was closed before a response arrived. */

@@ -49,17 +49,15 @@ public final class SidecarHttp {
       return listener.get(
           inspect ? PAGE + INSPECT : PAGE, response -> verdict(response, maxAge.toSeconds()));
     } catch (SourceException fault) {
-      throw new SourceException(fault.kind(), explained(address, fault), fault);
+      SourceException explained =
+          fault.kind() == Kind.REFUSED
+              ? new SourceException(
+                  Kind.REFUSED,
+                  "no sidecar is listening. Check that it is running, and its --listen address",
+                  fault)
+              : fault;
+      throw explained.at(address.toString());
     }
-  }
-
-  private static String explained(URI address, SourceException fault) {
-    return fault.kind() == Kind.REFUSED
-        ? address + ": no sidecar is listening. Check that it is running, and its --listen address"
-        : String.valueOf(fault.getMessage())
-            .replace(PAGE, "")
-            .replace(INSPECT, "")
-            .replace("the member", "the sidecar");
   }
 
   private static String login(Credentials credentials) {

@@ -14,14 +14,27 @@ public final class SourceException extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final Kind kind;
+  private final String request;
+  private final String reason;
 
   public SourceException(Kind kind, String message) {
     this(kind, message, null);
   }
 
   public SourceException(Kind kind, String message, @Nullable Throwable cause) {
-    super(message, cause);
-    this.kind = kind;
+    this(new ReadError(kind, message), cause);
+  }
+
+  private SourceException(ReadError error, @Nullable Throwable cause) {
+    super(error.text(), cause);
+    this.kind = error.kind();
+    this.request = error.request();
+    this.reason = error.reason();
+  }
+
+  /** Returns the same failure with a message that starts with this URL, and with no other. */
+  public SourceException at(String url) {
+    return new SourceException(new ReadError(kind, url, reason), getCause());
   }
 
   /** Returns the kind of failure. */
@@ -34,6 +47,6 @@ public final class SourceException extends Exception {
    * result of a measurement, so callers handle it as a value.
    */
   public ReadError error() {
-    return new ReadError(kind, String.valueOf(getMessage()));
+    return new ReadError(kind, request, reason);
   }
 }

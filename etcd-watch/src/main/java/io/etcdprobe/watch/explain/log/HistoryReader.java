@@ -76,7 +76,6 @@ public final class HistoryReader {
 
   private static final String TRUNCATED = "cannot be read completely: ";
 
-  private static final String NO_ETCD = "has no etcd log in its ";
   private static final String COLLECT = "Collect it from a node that runs etcd";
 
   /** Limits the nesting depth, because an archive may contain itself. */
@@ -106,6 +105,12 @@ public final class HistoryReader {
   private final LogReader logs;
   private final List<SourceFacts> sources = new ArrayList<>();
   private final MetricsSources metrics = new MetricsSources();
+
+  /** The directories and archives that have no etcd log. */
+  private final Set<SourceFacts> withoutEtcd = new HashSet<>();
+
+  /** The names of the logs that are truncated. Several threads read logs. */
+  private final Set<String> truncatedLogs = ConcurrentHashMap.newKeySet();
 
   /** The names of the logs that have a failed health check or an unrecognized error. */
   private final Set<String> withErrors = ConcurrentHashMap.newKeySet();
@@ -284,8 +289,8 @@ public final class HistoryReader {
       skipped++;
       String problem = facts.problem();
       if (problem != null
-          && !problem.startsWith(NO_ETCD)
-          && (facts.kind() == Kind.OTHER || problem.startsWith(TRUNCATED))
+          && !withoutEtcd.contains(facts)
+          && (facts.kind() == Kind.OTHER || truncatedLogs.contains(facts.name()))
           && unread++ == 0) {
         firstUnread = facts.name() + " " + problem;
       }
@@ -300,8 +305,15 @@ public final class HistoryReader {
    */
   private SourceFacts others(String where, int files, int listed) {
     if (sources.size() == listed && unread == 0) {
-      return SourceFacts.unread(
-          where, NO_ETCD + (files == 1 ? "only file" : files + " files") + ". " + COLLECT);
+      SourceFacts empty =
+          SourceFacts.unread(
+              where,
+              "has no etcd log in its "
+                  + (files == 1 ? "only file" : files + " files")
+                  + ". "
+                  + COLLECT);
+      withoutEtcd.add(empty);
+      return empty;
     }
     return SourceFacts.unread(
         where + ": " + files + (files == 1 ? " other file" : " other files"), null);
@@ -446,6 +458,7 @@ public final class HistoryReader {
       // The etcd data is still complete if the truncated file is only a manifest or another
       // program's log.
       truncated |= LogName.of(path).program() != Program.OTHER;
+      truncatedLogs.add(name);
       problem = TRUNCATED + Decompression.reason(cut);
     }
     if (logs.hasUnexplainedError()) {
@@ -474,10 +487,8 @@ public final class HistoryReader {
     MemberLogs assigned = logs.finish();
     if (sources.stream().anyMatch(SourceFacts::useful)) {
       // Don't warn about a directory without an etcd log when another source has useful data.
-      sources.replaceAll(each ->
-          each.problem() != null && each.problem().startsWith(NO_ETCD)
-              ? SourceFacts.unread(each.name(), null)
-              : each);
+      sources.replaceAll(
+          each -> withoutEtcd.contains(each) ? SourceFacts.unread(each.name(), null) : each);
     }
     sources.addAll(assigned.notes());
     List<SourceSummary> summaries = new ArrayList<>(assigned.summaries());

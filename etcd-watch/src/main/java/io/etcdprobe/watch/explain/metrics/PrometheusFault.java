@@ -166,14 +166,10 @@ final class PrometheusFault {
                   + server.timeout().toMillis() / 1e3
                   + "s. Use a longer --timeout or a shorter time range";
           case JacksonException _ -> "the response is truncated or is not valid JSON";
-          case SSLException _ -> tls(TlsFault.explain(host, causes));
+          case SSLException _ -> TlsFault.explain(host, causes);
           default -> OneLine.brief(String.valueOf(failure.getMessage()));
         };
     return new SourceException(Kind.OTHER, server.name() + ": " + text, failure);
-  }
-
-  private static String tls(String text) {
-    return text.replace("the member", "the server");
   }
 
   private static SourceException fault(PrometheusServer server, Kind kind, String text) {

@@ -95,7 +95,7 @@ final class LeaderProtection implements AutoCloseable {
     if (result != null) {
       move = null;
       ReadError error = result.error();
-      current.finished(now, error == null ? null : error.textWithout("http"));
+      current.finished(now, error == null ? null : error.reason());
     }
     if (current.needsFastPolling()) {
       quiet.hurry();

@@ -175,10 +175,10 @@ class MemberAddressIT {
     try (MemberGrpc grpc = grpc("etcd_3", null, names, GrpcTestSupport.LONG_TIMEOUT);
         MemberHttp http = http("etcd_3", null, names, GrpcTestSupport.LONG_TIMEOUT)) {
       assertThat(error(grpc.status(), Kind.TLS).text())
-          .contains("the member's certificate is not valid for etcd_3");
+          .contains("the server's certificate is not valid for etcd_3");
       SourceException fault = catchThrowableOfType(SourceException.class, http::health);
       assertThat(fault.kind()).isEqualTo(Kind.TLS);
-      assertThat(fault).hasMessageContaining("the member's certificate is not valid for etcd_3");
+      assertThat(fault).hasMessageContaining("the server's certificate is not valid for etcd_3");
     }
   }
 

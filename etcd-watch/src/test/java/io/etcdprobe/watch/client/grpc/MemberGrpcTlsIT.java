@@ -136,7 +136,7 @@ class MemberGrpcTlsIT {
   @ParameterizedTest
   @ValueSource(strings = {"etcd-1.etcd", "a.b.wild.test", "wild.test", "127.0.0.2"})
   void rejectsCertificateThatDoesNotMatchServerName(String name) throws Exception {
-    assertTlsError(access(pki, probe, name), "the member's certificate is not valid for " + name);
+    assertTlsError(access(pki, probe, name), "the server's certificate is not valid for " + name);
     SourceException fault =
         Assertions.catchThrowableOfType(
             SourceException.class, () -> readOverHttp(access(pki, probe, name)));

@@ -106,11 +106,11 @@ class MemberTlsIT {
       assertTlsFault(
           Keys.withoutKeys(other),
           server.https("127.0.0.1"),
-          "the member's certificate is not valid for 127.0.0.1");
+          "the server's certificate is not valid for 127.0.0.1");
       assertTlsFault(
           Keys.withoutKeys(other),
           server.https("localhost"),
-          "the member's certificate is not valid for localhost");
+          "the server's certificate is not valid for localhost");
     }
   }
 

@@ -4,6 +4,7 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -76,8 +77,10 @@ final class Answer {
     }
     if (incident.culprit().isEmpty()) {
       incident.missing().stream()
-          .filter(missing -> missing.matches("the (log|name) of .*"))
-          .map(missing -> ", ask " + missing.split("[ :]")[3])
+          .filter(missing ->
+              missing.kind() == MissingInput.Kind.LOG
+                  || missing.kind() == MissingInput.Kind.MEMBER_NAME)
+          .map(missing -> ", ask " + missing.members().getFirst().split("[ :]", -1)[0])
           .forEach(text::append);
     }
     return text.toString();

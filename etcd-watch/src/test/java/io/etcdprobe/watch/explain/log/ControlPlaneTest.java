@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Status;
 import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.finding.Cause;
@@ -100,8 +101,7 @@ class ControlPlaneTest {
     assertThat(incident.culprit().orElseThrow().member()).isEqualTo("f66c2326");
     assertThat(incident.culprit().orElseThrow().cause()).isEqualTo(Cause.CPU_STARVED);
     assertThat(incident.missing())
-        .containsExactly(
-            "the name of f66c2326 (it may be m1, whose log has no member ID): etcdctl member list");
+        .containsExactly(MissingInput.of(MissingInput.Kind.MEMBER_NAME, "f66c2326", "m1"));
     assertThat(incident.impact()).contains("kube-scheduler lost its lease");
   }
 
@@ -134,7 +134,7 @@ class ControlPlaneTest {
     assertThat(incident.suspects())
         .isNotEmpty()
         .noneMatch(each -> each.cause() == Cause.CPU_STARVED);
-    assertThat(incident.missing()).first().asString().startsWith("the log of ");
+    assertThat(incident.missing()).extracting(MissingInput::kind).startsWith(MissingInput.Kind.LOG);
   }
 
   @Test
@@ -146,7 +146,7 @@ class ControlPlaneTest {
     assertThat(explanation.members()).isEmpty();
     assertThat(incident.suspects()).isEmpty();
     assertThat(incident.impact()).startsWith("At least 52 API requests");
-    assertThat(incident.missing()).singleElement().asString().contains("logs of all etcd members");
+    assertThat(incident.missing()).containsExactly(MissingInput.of(MissingInput.Kind.ETCD_LOGS));
     assertThat(incident + " " + explanation.unseen()).doesNotContain("192.0.2.");
   }
 

@@ -2,6 +2,7 @@ package io.etcdprobe.watch.explain.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.explain.MissingInput;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -120,7 +121,9 @@ class StatedCausesTest {
     String process =
         "Dec  1 06:30:00 m1 kernel: Memory cgroup out of memory: Kill process 812 (%s) score 990\n";
 
-    assertThat(Answer.of(killed)).isEqualTo("OPEN\nnobody, ask the");
+    assertThat(Answer.of(killed)).isEqualTo("OPEN\nnobody");
+    assertThat(Answer.explained(killed).incidents().getFirst().missing())
+        .contains(MissingInput.of(MissingInput.Kind.CONTAINER_NAME));
     assertThat(Answer.of(killed + process.formatted("java"))).isEqualTo("UNKNOWN");
     assertThat(
             Answer.of(killed + "Dec  1 06:30:00 m1 kernel: Killed process 812 (java) total-vm:9\n"))

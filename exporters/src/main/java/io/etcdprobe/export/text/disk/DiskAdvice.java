@@ -109,7 +109,8 @@ public final class DiskAdvice {
   private List<Step> fixTarget() {
     return thenAgain(
         report.warnings().stream()
-            .filter(warning -> warning.text().equals(main.text()))
+            .filter(TargetWarning::judged)
+            .limit(1)
             .map(TargetWarning::advice)
             .filter(advice -> !advice.isEmpty())
             .findFirst()

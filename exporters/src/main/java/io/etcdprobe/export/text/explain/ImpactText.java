@@ -65,10 +65,7 @@ public record ImpactText(Explanation explanation, Incident incident) {
       return Optional.of("The cluster held " + elections + ".");
     }
     if (outage != null && !outage.ended()) {
-      return Optional.of(
-          incident.impact().contains(outage.member() + " had no leader")
-              ? "No log shows that it recovered."
-              : "No log shows that " + outage.member() + " found a leader.");
+      return Optional.of("No log shows that " + outage.member() + " found a leader.");
     }
     if (incident.kind() == Incident.Kind.LEADERSHIP
         && (outage == null || incident.impact().isEmpty())) {

@@ -66,7 +66,7 @@ public final class IncidentSummary {
     return incidents.stream().min(Incident.WORST_FIRST).stream()
         .flatMap(worst -> worst.missing().stream())
         .findFirst()
-        .map(missing -> "; add " + missing.split(" from that | \\(to |: ", 2)[0])
+        .map(missing -> "; add " + MissingText.of(missing).what())
         .orElse("");
   }
 

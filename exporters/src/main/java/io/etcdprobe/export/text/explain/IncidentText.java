@@ -8,6 +8,8 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.MissingInput;
+import io.etcdprobe.core.explain.MissingInput.Kind;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventText;
@@ -19,10 +21,9 @@ import io.etcdprobe.export.text.explain.ScreenLayout.Priority;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -42,7 +43,7 @@ record IncidentText(
    */
   private static final int LOCATION_COLUMNS = 64;
 
-  private static final Pattern MISSING_LOG = Pattern.compile("the log of (.*) from that minute");
+  private static final Set<Kind> WHOLE_LOGS = Set.of(Kind.LOG, Kind.ETCD_LOGS, Kind.ALL_LOGS);
 
   private static final List<Step> WHERE_LOGS_ARE =
       List.of(
@@ -108,7 +109,7 @@ record IncidentText(
     incident.missing().stream()
         .skip(culprit == null ? Math.max(1, missingLogs().size()) : 0)
         .limit(layout.verbose() ? Long.MAX_VALUE : 1)
-        .forEach(missing -> optional(Priority.DETAIL, "missing", missing));
+        .forEach(missing -> optional(Priority.DETAIL, "missing", MissingText.of(missing).full()));
     incident.clients().stream()
         .limit(layout.verbose() ? Long.MAX_VALUE : 1)
         .forEach(client -> optional(Priority.DETAIL, "client", client.text()));
@@ -193,24 +194,29 @@ record IncidentText(
    */
   private List<String> missingLogs() {
     return incident.missing().stream()
-        .map(MISSING_LOG::matcher)
-        .takeWhile(Matcher::matches)
-        .map(log -> log.group(1))
+        .takeWhile(missing -> missing.kind() == Kind.LOG)
+        .flatMap(missing -> missing.members().stream())
         .toList();
   }
 
   private void missing() {
     List<String> logs = missingLogs();
-    String first =
-        logs.size() > 1
-            ? "the logs of " + WordList.of(logs) + " from that minute"
-            : incident.missing().stream().findFirst().orElse("the logs and metrics of all members");
+    Optional<MissingInput> first =
+        logs.isEmpty()
+            ? incident.missing().stream().findFirst()
+            : Optional.of(new MissingInput(Kind.LOG, logs));
+    String text =
+        first
+            .map(MissingText::of)
+            .map(MissingText::full)
+            .orElse("the logs and metrics of all members");
+    boolean wholeLogs = first.filter(missing -> WHOLE_LOGS.contains(missing.kind())).isPresent();
     layout.required(
         Priority.NEXT_STEP,
-        "Get " + first + ".",
+        "Get " + text + ".",
         7,
         5,
-        footer("Next", first.matches("the logs? of .*") ? WHERE_LOGS_ARE : List.of()));
+        footer("Next", wholeLogs ? WHERE_LOGS_ARE : List.of()));
   }
 
   private static BiConsumer<Page, String> footer(String label, List<Step> after) {

@@ -240,13 +240,7 @@ public final class PreflightText {
 
   private void problem(Problem problem) {
     PathResult link = problem.link();
-    String reason = problem.check().reason();
-    // Some reasons already start with a direction such as "a to b". It may be the reverse of this
-    // link's direction. Do not put the link's direction in front of such a reason.
-    boolean directed =
-        link.ends().index() == 0
-            && (reason.startsWith(link.ends().from() + " to ")
-                || reason.startsWith(link.ends().to() + " to "));
+    boolean directed = link.ends().index() == 0 && problem.check().directed();
     check(directed ? "" : link.ends().from() + " to " + link.target() + ", ", problem.check());
   }
 

@@ -8,6 +8,7 @@ import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.Event.Origin;
@@ -165,7 +166,9 @@ class OneScreenTest {
                   new Suspect(name, each, level, events),
                   new Suspect(name, second, level, events),
                   new Suspect(name + 2, each, null, events)),
-              List.of("the log of " + name + " from that minute", "metrics of " + name),
+              List.of(
+                  MissingInput.of(MissingInput.Kind.LOG, name),
+                  MissingInput.of(MissingInput.Kind.METRICS, name)),
               new LeaderOutage(TIME, true, name, name + 2, true, 5, List.of(name + 2, name + 3)),
               events,
               0,

@@ -43,8 +43,6 @@ public record ClientLogError(long line, @Nullable String address, String error) 
   private static final Pattern VALIDITY =
       Pattern.compile("x509: certificate has expired.{0,80}? is (after|before) ([\\w:+-]{1,30})");
 
-  private static final String CERTIFICATE = "the server's certificate ";
-
   /**
    * Matches a canceled connection attempt. Clients cancel spare attempts even when etcd is healthy.
    */
@@ -75,7 +73,7 @@ public record ClientLogError(long line, @Nullable String address, String error) 
   private static final Pattern NOT_A_MEMBER_ERROR =
       Pattern.compile("not a member of the etcd cluster.{1,2000}expect: ([^\\s\"\\\\]{1,200})");
 
-  private static final String NO_MEMBER = "etcd has no member of this name and address";
+  private static final String NO_MEMBER = "not a member of the etcd cluster";
 
   private record Rule(Pattern words, List<Step> advice) {}
 
@@ -89,13 +87,13 @@ public record ClientLogError(long line, @Nullable String address, String error) 
                       + " address, or remove it with etcdctl member remove, empty its data"
                       + " directory, and let it join again.")),
           rule(
-              "^" + CERTIFICATE + "expired",
+              "^x509: .* is after ",
               Step.run(
                   "If the server is etcd, renew its serving certificate and restart it. With"
                       + " kubeadm, run",
                   "kubeadm certs renew etcd-server")),
           rule(
-              "^" + CERTIFICATE,
+              "^x509: .* is before ",
               Step.run(
                   "Check the clocks of the client and of the host that issued the certificate",
                   "timedatectl")),
@@ -200,8 +198,7 @@ public record ClientLogError(long line, @Nullable String address, String error) 
   private static Optional<String> handshake(String error) {
     Matcher validity = VALIDITY.matcher(error);
     if (validity.find()) {
-      String state = validity.group(1).equals("after") ? "expired at " : "is not valid until ";
-      return Optional.of(CERTIFICATE + state + validity.group(2));
+      return Optional.of(validity.group());
     }
     return CANCELED.matcher(error).find() ? Optional.empty() : Optional.of(shortened(error));
   }
@@ -225,10 +222,13 @@ public record ClientLogError(long line, @Nullable String address, String error) 
   @JsonProperty(access = READ_ONLY)
   public String text() {
     if (error.equals(NO_MEMBER)) {
-      return error + ": " + address;
+      return "etcd has no member of this name and address: " + address;
     }
-    if (error.startsWith(CERTIFICATE)) {
-      return "a client's TLS handshake failed because " + error;
+    Matcher validity = VALIDITY.matcher(error);
+    if (validity.matches()) {
+      return "a client's TLS handshake failed because the server's certificate "
+          + (validity.group(1).equals("after") ? "expired at " : "is not valid until ")
+          + validity.group(2);
     }
     String where = address == null ? "etcd" : address;
     return error.startsWith("etcdserver: ")

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.explain.scoring;
 
 import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
@@ -179,10 +180,11 @@ public final class ControlPlaneImpact {
     TimeRange time = burst.stream().map(Event::time).reduce(TimeRange::and).orElseThrow();
     boolean logged =
         members.stream().allMatch(member -> member.logs(time.fromNanos(), time.toNanos()));
-    String missing =
-        members.isEmpty()
-            ? "the logs of all etcd members from that time, as no line is etcd's own"
-            : "the " + (logged ? "metrics" : "logs") + " of all etcd members from that time";
+    MissingInput missing =
+        MissingInput.of(
+            members.isEmpty()
+                ? MissingInput.Kind.ETCD_LOGS
+                : logged ? MissingInput.Kind.ALL_METRICS : MissingInput.Kind.ALL_LOGS);
     return new Incident(
         time, Incident.Kind.SLOW, 0, List.of(), List.of(missing), null, List.of(), 0, List.of());
   }

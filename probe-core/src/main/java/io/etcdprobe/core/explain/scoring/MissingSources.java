@@ -1,6 +1,8 @@
 package io.etcdprobe.core.explain.scoring;
 
 import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.MissingInput;
+import io.etcdprobe.core.explain.MissingInput.Kind;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
@@ -17,6 +19,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +64,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
    * @param course the events of the incident
    * @param leader the leader before the incident; empty if unknown
    */
-  List<String> of(
+  List<MissingInput> of(
       List<Candidate> suspects, @Nullable LeaderOutage outage, List<Event> course, String leader) {
     Candidate first = suspects.isEmpty() ? null : suspects.getFirst();
     boolean named = first != null && first.share() >= Candidate.NAMED;
@@ -79,7 +82,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
           .map(member -> identityOf(member, course).orElse(logOf(member)))
           .toList();
     }
-    List<String> missing = new ArrayList<>();
+    List<MissingInput> missing = new ArrayList<>();
     if (!named) {
       concerned(course, leader).stream()
           .filter(this::unread)
@@ -87,10 +90,10 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
           .forEach(member -> missing.add(logOf(member)));
       if (missing.isEmpty()
           && course.stream().anyMatch(event -> event.is(EventType.NOT_PUBLISHED))) {
-        missing.add("the first log lines after etcd started (to see which members it waits for)");
+        missing.add(MissingInput.of(Kind.STARTUP_LOG));
       }
       if (course.stream().anyMatch(event -> event.is(EventType.CONTAINER_KILLED))) {
-        missing.add("the name of the killed container: docker ps -a --no-trunc, or crictl ps -a");
+        missing.add(MissingInput.of(Kind.CONTAINER_NAME));
       }
     }
     if (first != null && !SLOWNESS.contains(first.cause())) {
@@ -98,14 +101,11 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
     }
     add(
         missing,
-        "logs or metrics of % from that time",
+        Kind.LOGS_OR_METRICS,
         member -> !member.logs(from, to) && !member.measured(from, to));
     if (!sure) {
-      add(
-          missing,
-          "metrics of % (to tell a slow disk from CPU starvation)",
-          member -> !member.measured(from, to));
-      add(missing, "logs of % (to see the order of events)", member -> !member.logs(from, to));
+      add(missing, Kind.METRICS, member -> !member.measured(from, to));
+      add(missing, Kind.LOGS, member -> !member.logs(from, to));
     }
     return missing;
   }
@@ -154,11 +154,11 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
   }
 
   /**
-   * Returns a message that asks the user to look up the name for a member ID. The message is
-   * returned only if one of the logs may belong to that member. A log may belong to the member if
-   * it has no member ID of its own and does not mention the member as a peer.
+   * Returns a request to look up the name for a member ID. It is returned only if one of the logs
+   * may belong to that member. A log may belong to the member if it has no member ID of its own and
+   * does not mention the member as a peer.
    */
-  private Optional<String> identityOf(String member, List<Event> course) {
+  private Optional<MissingInput> identityOf(String member, List<Event> course) {
     if (others.stream()
         .noneMatch(other -> other.name().equals(member) && other.id().startsWith(member))) {
       return Optional.empty();
@@ -168,41 +168,34 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
             .filter(event -> event.peer().equals(member))
             .map(Event::member)
             .collect(Collectors.toSet());
-    String unidentified =
+    List<String> unidentified =
         members.stream()
             .filter(known -> known.id() == null && known.log() != null)
             .map(MemberCoverage::member)
             .filter(name -> !peers.contains(name) && !name.equals(MemberCoverage.UNKNOWN))
-            .collect(Collectors.joining(" or "));
+            .toList();
     return unidentified.isEmpty() || peers.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the name of %s (it may be %s, whose log has no member ID): etcdctl member list"
-                .formatted(member, unidentified));
+            new MissingInput(
+                Kind.MEMBER_NAME,
+                Stream.concat(Stream.of(member), unidentified.stream()).toList()));
   }
 
-  private String logOf(String member) {
+  private MissingInput logOf(String member) {
     String place =
         others.stream()
             .filter(other -> other.name().equals(member))
             .map(UnreadMember::place)
             .findFirst()
             .orElse(member);
-    return "the log of " + place + " from that minute";
+    return MissingInput.of(Kind.LOG, place);
   }
 
-  /**
-   * Adds the sentence to {@code missing} if any member matches {@code lacks}. The {@code %} in the
-   * sentence is replaced with the names of those members.
-   */
-  private void add(List<String> missing, String sentence, Predicate<MemberCoverage> lacks) {
-    String names =
-        members.stream()
-            .filter(lacks)
-            .map(MemberCoverage::member)
-            .collect(Collectors.joining(", "));
+  private void add(List<MissingInput> missing, Kind kind, Predicate<MemberCoverage> lacks) {
+    List<String> names = members.stream().filter(lacks).map(MemberCoverage::member).toList();
     if (!names.isEmpty()) {
-      missing.add(sentence.replace("%", names));
+      missing.add(new MissingInput(kind, names));
     }
   }
 }

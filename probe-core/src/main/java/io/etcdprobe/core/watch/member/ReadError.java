@@ -4,9 +4,15 @@ package io.etcdprobe.core.watch.member;
  * The error of a failed request to a member.
  *
  * @param kind the type of failure
- * @param text a one-line message for the user
+ * @param request the URL, or the endpoint and the gRPC method; empty if the error names none
+ * @param reason why the request failed, in one line
  */
-public record ReadError(Kind kind, String text) {
+public record ReadError(Kind kind, String request, String reason) {
+
+  /** Creates an error that names no request. */
+  public ReadError(Kind kind, String reason) {
+    this(kind, "", reason);
+  }
 
   /** Kinds of failures. */
   public enum Kind {
@@ -69,9 +75,13 @@ public record ReadError(Kind kind, String text) {
     };
   }
 
-  /** Returns the error text without its endpoint prefix, if it has one. */
+  /** Returns the request and the reason, in one line. */
+  public String text() {
+    return request.isEmpty() ? reason : request + ": " + reason;
+  }
+
+  /** Returns the reason, and the request too if it went to another endpoint than this one. */
   public String textWithout(String endpoint) {
-    int reason = text.indexOf(": ");
-    return text.startsWith(endpoint) && reason >= 0 ? text.substring(reason + 2) : text;
+    return request.startsWith(endpoint) ? reason : text();
   }
 }

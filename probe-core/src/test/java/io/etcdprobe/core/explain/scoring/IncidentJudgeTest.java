@@ -7,6 +7,7 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.Incident.Kind;
 import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.finding.Cause;
@@ -270,7 +271,8 @@ class IncidentJudgeTest {
             .then(600, "a", EventType.STREAM_LOST, "c")
             .then(600, "b", EventType.STREAM_LOST, "c");
 
-    assertThat(only(story).missing()).contains("logs or metrics of c from that time");
+    assertThat(only(story).missing())
+        .contains(MissingInput.of(MissingInput.Kind.LOGS_OR_METRICS, "c"));
   }
 
   @Test
@@ -443,7 +445,7 @@ class IncidentJudgeTest {
 
     assertThat(incident.culprit()).isEmpty();
     assertThat(incident.experience()).hasValue(LeaderOutage.EXPERIENCE);
-    assertThat(incident.missing()).singleElement().asString().startsWith("the log of a ");
+    assertThat(incident.missing()).containsExactly(MissingInput.of(MissingInput.Kind.LOG, "a"));
   }
 
   /**

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.testing.Steps;
 import java.util.List;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
 /** Tests which conclusions can be drawn from the log of a single member. */
@@ -111,8 +111,8 @@ class OneSourceTest {
 
     assertThat(answer(story)).isEqualTo("nobody");
     assertThat(story.judged().getFirst().missing())
-        .anySatisfy(missing -> assertThat(missing).startsWith("the log of b "))
-        .anySatisfy(missing -> assertThat(missing).startsWith("the log of c "));
+        .contains(MissingInput.of(MissingInput.Kind.LOG, "b"))
+        .contains(MissingInput.of(MissingInput.Kind.LOG, "c"));
   }
 
   @Test
@@ -121,8 +121,7 @@ class OneSourceTest {
 
     assertThat(answer(story)).isEqualTo("nobody");
     assertThat(story.judged().getFirst().missing())
-        .first(InstanceOfAssertFactories.STRING)
-        .startsWith("the log of b ");
+        .startsWith(MissingInput.of(MissingInput.Kind.LOG, "b"));
   }
 
   /** Late heartbeats alone cannot distinguish a slow disk from CPU starvation. */
@@ -164,7 +163,7 @@ class OneSourceTest {
 
     assertThat(answer(story)).isEqualTo("nobody");
     assertThat(story.judged().getFirst().missing())
-        .anySatisfy(missing -> assertThat(missing).startsWith("the log of a "));
+        .contains(MissingInput.of(MissingInput.Kind.LOG, "a"));
   }
 
   @Test
@@ -238,6 +237,6 @@ class OneSourceTest {
 
     assertThat(story.judged().getFirst().missing())
         .isNotEmpty()
-        .noneSatisfy(missing -> assertThat(missing).contains("leader"));
+        .noneSatisfy(missing -> assertThat(missing.members()).contains("the leader"));
   }
 }
