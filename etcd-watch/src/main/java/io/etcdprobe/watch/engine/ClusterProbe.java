@@ -2,8 +2,8 @@ package io.etcdprobe.watch.engine;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.common.text.Etcdctl;
+import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.member.ReadError;
@@ -290,7 +290,8 @@ public final class ClusterProbe implements AutoCloseable {
     report =
         report.withFindings(
             report.findings().stream()
-                .map(found -> found.withAdvice(Etcdctl.withCertificates(found.advice(), setup.etcdctl)))
+                .map(found ->
+                    found.withAdvice(Etcdctl.withCertificates(found.advice(), setup.etcdctl)))
                 .toList());
     if (host != null) {
       LocalHostPoller machine = host.machine();

@@ -44,7 +44,10 @@ final class ProbeLog {
       if (!warnings.contains(warning)) {
         log.write(
             "volume " + warning.code(),
-            "volume of " + (directory == null ? "etcd" : directory) + ": " + StepText.line(warning.text(), warning.advice()));
+            "volume of "
+                + (directory == null ? "etcd" : directory)
+                + ": "
+                + StepText.line(warning.text(), warning.advice()));
       }
     }
     warnings = now;

@@ -1,7 +1,5 @@
 package io.etcdprobe.export.text.check;
 
-import java.util.stream.Stream;
-import java.util.Optional;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.common.limit.Status;
@@ -17,6 +15,8 @@ import io.etcdprobe.export.text.watch.WatchText;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -50,7 +50,8 @@ class FleetReportTest {
 
   private static ClusterState unreachable(String name) {
     Finding down =
-        new Finding("m1", Cause.MEMBER_DOWN, Severity.CRITICAL, NOW, "refused", List.of(), List.of());
+        new Finding(
+            "m1", Cause.MEMBER_DOWN, Severity.CRITICAL, NOW, "refused", List.of(), List.of());
 
     return new ClusterState(
         name, Map.of(), WatchReport.unknown(NOW).withFindings(List.of(down)), "");
