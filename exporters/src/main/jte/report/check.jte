@@ -1,12 +1,12 @@
 @import io.etcdprobe.export.html.StatusStyle
 @import io.etcdprobe.export.text.check.CheckText
 @import io.etcdprobe.export.report.CheckChapter
+@import io.etcdprobe.export.text.CulpritText
 
 @param CheckChapter chapter
 @param String id
 !{var result = chapter.result();}
-@template.report.footer("Impact", result.impact())
-@template.report.footer("Next", result.next())
+@template.report.footer(result.impact(), result.next())
 <section aria-labelledby="${id}-checks">
   <h3 id="${id}-checks">Checks</h3>
   <ul class="card overview checklist">
@@ -51,7 +51,7 @@
   <section aria-labelledby="${id}-others">
     <h3 id="${id}-others">Other findings</h3>
     @for(var finding : chapter.otherFindings())
-      <p class="lead"><strong><bdi>${CheckChapter.title(finding)}</bdi> (${finding.severity().key()}):</strong> <bdi>${finding.text()}</bdi>. @template.report.advice(finding.advice())</p>
+      <p class="lead"><strong><bdi>${CheckChapter.title(finding)}</bdi> (${finding.severity().key()}):</strong> <bdi>${CulpritText.detail(finding)}</bdi>. @template.report.advice(finding.advice())</p>
     @endfor
   </section>
 @endif

@@ -1,6 +1,7 @@
 @import io.etcdprobe.export.report.IncidentCard
 @import io.etcdprobe.export.report.Sentence
 @import io.etcdprobe.export.text.explain.IncidentSummary
+@import io.etcdprobe.export.text.explain.MissingText
 
 @param IncidentCard card
 !{var incident = card.incident();}
@@ -19,14 +20,14 @@
         <li><bdi>${event.member()} ${event.text()}</bdi> <span class="muted">(<bdi>${event.origin().text()}</bdi>)</span></li>
       @endfor
     </ul>
-    <p><strong>What to do: </strong><bdi>${culprit.advice()}</bdi></p>
+    <p><strong>What to do: </strong>@template.report.advice(culprit.advice())</p>
   @endif
   <p><strong>Impact: </strong><bdi>${card.impact()}</bdi></p>
   @for(var suspect : card.otherSuspects())
     <p>${card.likelihood(suspect)}: <bdi>${IncidentSummary.suspect(suspect.member(), suspect)}</bdi>.</p>
   @endfor
-  @for(String missing : incident.missing())
-    <p class="muted">Missing: <bdi>${missing}</bdi>.</p>
+  @for(var missing : incident.missing())
+    <p class="muted">Missing: <bdi>${MissingText.of(missing).full()}</bdi>.</p>
   @endfor
   @if(incident.experience().isPresent())
     <p class="muted">${incident.experience().get()}</p>

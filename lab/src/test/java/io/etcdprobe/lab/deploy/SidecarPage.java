@@ -8,11 +8,13 @@ import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.PeersReport;
@@ -88,22 +90,23 @@ final class SidecarPage implements AutoCloseable {
             Severity.CRITICAL,
             Instant.now(),
             "fdatasync took 1.2s",
-            "",
-            List.of(),
-            "move the leader",
             null,
-            List.of(
-                new Contributor(
-                    Contributor.Use.DISK_WRITES,
-                    "tar",
-                    4711,
-                    "backup.service",
-                    null,
-                    null,
-                    31e6,
-                    0.94,
-                    null,
-                    null)));
+            List.of(),
+            List.of(Step.of("move the leader")),
+            null,
+            Culprit.of(
+                List.of(
+                    new Contributor(
+                        Contributor.Use.DISK_WRITES,
+                        "tar",
+                        4711,
+                        "backup.service",
+                        null,
+                        null,
+                        31e6,
+                        0.94,
+                        null,
+                        null))));
     WatchReport watch =
         new WatchReport(
             Instant.now(),

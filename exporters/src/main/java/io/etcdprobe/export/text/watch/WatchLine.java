@@ -11,8 +11,11 @@ import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.export.text.CulpritText;
+import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -205,9 +208,9 @@ public final class WatchLine {
     Finding finding = event.finding();
     String label = finding.severity().name();
     String title = Headline.title(finding);
-    String text = " - " + finding.text() + ".";
-    String impact = sentence("Impact", finding.impact());
-    String next = sentence("Next", finding.advice());
+    String text = " - " + CulpritText.detail(finding) + ".";
+    String impact = sentence("Impact", FindingImpactText.of(finding));
+    String next = sentence("Next", StepText.line(finding.advice()));
     String key = " [" + finding.cause().key() + "]";
     boolean notable = finding.severity() != Severity.INFO;
     return switch (event.event()) {

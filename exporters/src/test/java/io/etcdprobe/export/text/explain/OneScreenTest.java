@@ -8,6 +8,7 @@ import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.Event.Origin;
@@ -20,6 +21,7 @@ import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
 import java.time.ZoneId;
@@ -80,7 +82,8 @@ class OneScreenTest {
     if (incidents > 0 && confidence != null) {
       assertThat(joined(text)).contains(cause.text(), "(" + confidence.key() + " confidence)");
       // Check that no command is truncated.
-      String advice = explanation.incidents().getFirst().culprit().orElseThrow().advice();
+      String advice =
+          StepText.line(explanation.incidents().getFirst().culprit().orElseThrow().advice());
       assertThat(text.substring(text.indexOf("\nNext ")).lines())
           .filteredOn(line -> line.matches(" {10}\\S.*[^\\\\]"))
           .allSatisfy(command -> assertThat(advice).contains("`" + command.strip() + "`"));
@@ -97,7 +100,8 @@ class OneScreenTest {
     String text = text(explanation, true);
 
     assertFits(text);
-    String advice = explanation.incidents().getFirst().culprit().orElseThrow().advice();
+    String advice =
+        StepText.line(explanation.incidents().getFirst().culprit().orElseThrow().advice());
     assertThat(joined(text))
         .contains(ERROR, "previous.log:4711)")
         .contains(joined(advice.replaceAll("`[.,;]?", " ")).strip());
@@ -162,7 +166,9 @@ class OneScreenTest {
                   new Suspect(name, each, level, events),
                   new Suspect(name, second, level, events),
                   new Suspect(name + 2, each, null, events)),
-              List.of("the log of " + name + " from that minute", "metrics of " + name),
+              List.of(
+                  MissingInput.of(MissingInput.Kind.LOG, name),
+                  MissingInput.of(MissingInput.Kind.METRICS, name)),
               new LeaderOutage(TIME, true, name, name + 2, true, 5, List.of(name + 2, name + 3)),
               events,
               0,

@@ -1,16 +1,20 @@
-package io.etcdprobe.core.check;
+package io.etcdprobe.export.text.check;
 
 import static io.etcdprobe.core.common.limit.Status.OK;
 import static io.etcdprobe.core.common.limit.Status.UNKNOWN;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability;
+import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
+import io.etcdprobe.core.check.MachineReading;
+import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Plural;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
@@ -24,6 +28,8 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.member.ApiServer;
+import io.etcdprobe.export.text.CulpritText;
+import io.etcdprobe.export.text.FindingImpactText;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -84,7 +90,7 @@ public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machi
         lead.map(this::problems).orElseGet(() -> withoutProblem(headline, items)),
         subject(place),
         items,
-        lead.map(Finding::impact).orElse(""),
+        lead.map(FindingImpactText::of).orElse(""),
         lead.map(Finding::advice).orElseGet(this::nextWithoutProblem),
         watch,
         null);
@@ -132,17 +138,17 @@ public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machi
 
   private static String text(List<Finding> same) {
     Finding first = same.getFirst();
-    if (same.stream().map(Finding::text).distinct().count() > 1) {
+    if (same.stream().map(CulpritText::detail).distinct().count() > 1) {
       return first.member()
           + ": "
-          + first.text()
+          + CulpritText.detail(first)
           + " (also "
           + members(same.subList(1, same.size()))
           + ")";
     }
     return first.member().equals(Finding.CLUSTER)
-        ? first.text()
-        : members(same) + ": " + first.text();
+        ? CulpritText.detail(first)
+        : members(same) + ": " + CulpritText.detail(first);
   }
 
   /**
@@ -160,22 +166,24 @@ public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machi
         : "No problem found. No data for: " + String.join(", ", unknown);
   }
 
-  private String nextWithoutProblem() {
+  private List<Step> nextWithoutProblem() {
     if (doubts(Doubt.Kind.PROXY)) {
-      return "Pass the members' own client URLs with --endpoints.";
+      return List.of(Step.of("Pass the members' own client URLs with --endpoints."));
     }
     if (watch.status() == UNKNOWN) {
-      return "Run the same command with --duration 1m, to check for longer.";
+      return List.of(Step.of("Run the same command with --duration 1m, to check for longer."));
     }
     if (responding().anyMatch(MemberReport::diskUnseen)) {
-      return "To see the disks, pass --metrics-endpoints, or run on each member: `sudo etcd-probe"
-          + " check`";
+      return List.of(
+          Step.run(
+              "To see the disks, pass --metrics-endpoints, or run on each member",
+              "sudo etcd-probe check"));
     }
     return watch.findings().stream()
         .filter(found -> found.cause().permanent())
         .findFirst()
         .map(Finding::advice)
-        .orElse("");
+        .orElse(List.of());
   }
 
   private String subject(String place) {
