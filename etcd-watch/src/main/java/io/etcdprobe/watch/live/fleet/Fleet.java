@@ -353,7 +353,7 @@ public final class Fleet implements AutoCloseable {
     if (running != null) {
       running.interrupt();
       try {
-        running.join(IDLE_NANOS / 1_000_000);
+        clock.join(running, IDLE_NANOS);
       } catch (InterruptedException hurried) {
         Thread.currentThread().interrupt();
       }

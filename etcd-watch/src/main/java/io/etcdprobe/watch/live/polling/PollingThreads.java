@@ -3,7 +3,6 @@ package io.etcdprobe.watch.live.polling;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -81,9 +80,8 @@ public final class PollingThreads implements AutoCloseable {
   private void poll(SourceInterval interval, Request request, BooleanSupplier soon)
       throws InterruptedException {
     // Send the first request within 500ms, even if the interval is long.
-    clock.sleep(random(Math.min(interval.nanos(), SECOND) / 2));
-    PollingTimer timer =
-        new PollingTimer(clock.nanoTime(), interval, rounds, PollingThreads::random);
+    clock.sleep(clock.jitter(Math.min(interval.nanos(), SECOND) / 2));
+    PollingTimer timer = new PollingTimer(clock.nanoTime(), interval, rounds, clock::jitter);
     long sent = clock.nanoTime();
     while (!closed) {
       await(timer, sent + interval.rounds() * SECOND);
@@ -132,16 +130,11 @@ public final class PollingThreads implements AutoCloseable {
     }
   }
 
-  private static long random(long nanos) {
-    return ThreadLocalRandom.current().nextLong(nanos);
-  }
-
   /** Wakes the sleeping threads, so that they recompute the time of their next request. */
   private void wake() {
     threads.forEach(clock::wake);
   }
 
-  /** Returns whether polling has been stopped. */
   public boolean closed() {
     return closed;
   }

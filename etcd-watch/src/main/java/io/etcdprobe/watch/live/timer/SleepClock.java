@@ -3,6 +3,8 @@ package io.etcdprobe.watch.live.timer;
 import io.etcdprobe.core.common.timing.NanoClock;
 import java.time.Instant;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -15,6 +17,9 @@ public interface SleepClock extends NanoClock {
 
   /** Returns the wall-clock time that goes with this clock, for timestamps. */
   Instant instant();
+
+  /** Returns a random delay from 0 to just below {@code nanos}, to spread requests over time. */
+  long jitter(long nanos);
 
   /** The real clock of this machine. */
   SleepClock SYSTEM = new SystemClock();
@@ -39,6 +44,9 @@ public interface SleepClock extends NanoClock {
    * if the thread is awake.
    */
   void wake(Thread sleeper);
+
+  /** Waits up to {@code nanos} for an interrupted thread to exit. */
+  void join(Thread thread, long nanos) throws InterruptedException;
 
   /**
    * Sleeps for the full given time, without waking up early.
@@ -71,6 +79,11 @@ public interface SleepClock extends NanoClock {
     }
 
     @Override
+    public long jitter(long nanos) {
+      return ThreadLocalRandom.current().nextLong(nanos);
+    }
+
+    @Override
     public Thread start(Thread.Builder thread, Runnable task) {
       return thread.start(task);
     }
@@ -99,6 +112,11 @@ public interface SleepClock extends NanoClock {
       if (due - System.nanoTime() > 0) {
         waking.cancel(false);
       }
+    }
+
+    @Override
+    public void join(Thread thread, long nanos) throws InterruptedException {
+      TimeUnit.NANOSECONDS.timedJoin(thread, nanos);
     }
 
     @Override

@@ -84,6 +84,16 @@ class WatchByScriptTest {
     return List.copyOf(found);
   }
 
+  /**
+   * Stalls the leader's disk for 1.2s and returns the findings, except for stalled writes. Writes
+   * do stall, but the watch sees that only if it happens to send a request as the stall begins.
+   */
+  private List<String> foundAfterLeaderStall() {
+    member("1").stall(1.2);
+    seconds(5);
+    return found(3).stream().filter(finding -> !finding.equals("cluster writes-stalled")).toList();
+  }
+
   @Test
   void reportsOkAndHalvesPollingRateWhileNothingIsUnusual() {
     seconds(20);
@@ -204,9 +214,7 @@ class WatchByScriptTest {
     seconds(10);
     assertThat(found(50)).as("a snapshot without a stall causes no finding").isEmpty();
 
-    member("1").stall(1.2);
-    seconds(5);
-    assertThat(found(3)).containsExactly("m1 maintenance");
+    assertThat(foundAfterLeaderStall()).containsExactly("m1 maintenance");
   }
 
   /**
@@ -399,9 +407,7 @@ class WatchByScriptTest {
     }
     assertThat(found(reports.size())).isEmpty();
 
-    member("1").stall(1.2);
-    seconds(5);
-    assertThat(found(3)).containsExactly("m1 disk-stall");
+    assertThat(foundAfterLeaderStall()).containsExactly("m1 disk-stall");
   }
 
   /** Simulates a brief VPN outage, in which no member responds and no connection is refused. */
@@ -469,10 +475,7 @@ class WatchByScriptTest {
   @Test
   void detectsDiskStallInTheLeadersMetrics() {
     seconds(40);
-    member("1").stall(1.2);
-    seconds(5);
-
-    assertThat(found(3)).containsExactly("m1 disk-stall");
+    assertThat(foundAfterLeaderStall()).containsExactly("m1 disk-stall");
     assertThat(watch.quiet()).isFalse();
   }
 

@@ -4,15 +4,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A clock that the test advances. Threads that sleep on it run one at a time, in the order in which
  * they are due. This makes tests deterministic and lets hours pass in milliseconds.
+ *
+ * <p>A new or interrupted thread also waits for its turn. The jitter comes from a fixed seed. Use
+ * {@code -Dclock.seed=N} to try another one.
  */
 public final class ScriptedClock implements SleepClock {
 
@@ -27,18 +30,15 @@ public final class ScriptedClock implements SleepClock {
   /** The test fails if a thread runs for this many real seconds without sleeping. */
   private static final long PATIENCE_SECONDS = 30;
 
-  private final ReentrantLock lock = new ReentrantLock();
+  /** Guards all state. Only the test thread waits on it. The others park, to be woken alone. */
+  private final Object lock = new Object();
 
-  /**
-   * Only the test thread waits on this condition. Each sleeping thread has its own condition, so
-   * that it can be woken alone.
-   */
-  private final Condition changed = lock.newCondition();
+  private final SplittableRandom random = new SplittableRandom(Long.getLong("clock.seed", 0));
 
   private final Map<Thread, Sleeper> sleepers = new LinkedHashMap<>();
   private final long origin;
   private volatile Duration wallClockError = Duration.ZERO;
-  private long passed;
+  private volatile long passed;
   private int awake;
   private long wakeUps;
 
@@ -49,12 +49,11 @@ public final class ScriptedClock implements SleepClock {
   private long end = -1;
 
   private static final class Sleeper {
-    private final Condition ready;
     private long due;
-    private boolean woken;
+    private boolean interrupted;
+    private volatile boolean woken;
 
-    private Sleeper(Condition ready, long due) {
-      this.ready = ready;
+    private Sleeper(long due) {
       this.due = due;
     }
   }
@@ -66,12 +65,7 @@ public final class ScriptedClock implements SleepClock {
 
   @Override
   public long nanoTime() {
-    lock.lock();
-    try {
-      return origin + passed;
-    } finally {
-      lock.unlock();
-    }
+    return origin + passed;
   }
 
   /** Returns the wall-clock time of the simulated local machine, which may jump. */
@@ -94,33 +88,40 @@ public final class ScriptedClock implements SleepClock {
   }
 
   @Override
-  public Thread start(Thread.Builder thread, Runnable task) {
-    lock.lock();
-    try {
-      awake++;
-    } finally {
-      lock.unlock();
+  public long jitter(long nanos) {
+    synchronized (lock) {
+      return random.nextLong(nanos);
     }
-    return thread.start(() -> {
-      try {
-        task.run();
-      } finally {
-        sleepsOrEnds();
-      }
-    });
+  }
+
+  @Override
+  public Thread start(Thread.Builder builder, Runnable task) {
+    synchronized (lock) {
+      Sleeper sleeper = new Sleeper(passed);
+      Thread thread =
+          builder.start(() -> {
+            if (awaitTurn(sleeper)) {
+              Thread.currentThread().interrupt();
+            }
+            try {
+              task.run();
+            } finally {
+              sleepsOrEnds();
+            }
+          });
+      sleepers.put(thread, sleeper);
+      return thread;
+    }
   }
 
   private void sleepsOrEnds() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       awake--;
       // Wake the next thread directly instead of through the test thread. This saves a thread
       // switch, and on a busy machine each switch must wait for a CPU.
       if (awake == 0 && !wakeNext()) {
-        changed.signalAll();
+        lock.notifyAll();
       }
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -140,70 +141,67 @@ public final class ScriptedClock implements SleepClock {
     try {
       sleeps = shouldSleep.getAsBoolean();
     } finally {
-      lock.lock();
-      try {
-        if (sleeps) {
-          sleep(thread, sleeper);
-        } else {
+      if (!sleeps) {
+        synchronized (lock) {
           sleepers.remove(thread);
         }
-      } finally {
-        lock.unlock();
+      }
+    }
+    if (sleeps) {
+      sleepsOrEnds();
+      if (awaitTurn(sleeper)) {
+        throw new InterruptedException();
       }
     }
   }
 
   /** Registers a thread as a sleeper, so that it can be woken even before it starts to sleep. */
   private Sleeper register(Thread thread, long nanos) {
-    lock.lock();
-    try {
-      Sleeper sleeper = new Sleeper(lock.newCondition(), passed + nanos);
+    synchronized (lock) {
+      Sleeper sleeper = new Sleeper(passed + nanos);
       sleepers.put(thread, sleeper);
       return sleeper;
-    } finally {
-      lock.unlock();
     }
   }
 
-  private void sleep(Thread thread, Sleeper sleeper) throws InterruptedException {
-    sleepsOrEnds();
-    try {
-      while (!sleeper.woken) {
-        sleeper.ready.await();
-      }
-    } finally {
-      if (!sleeper.woken) {
-        sleepers.remove(thread);
-        awake++;
+  /** Parks until the clock wakes this thread. Returns and clears the thread's interrupt status. */
+  private boolean awaitTurn(Sleeper sleeper) {
+    while (!sleeper.woken) {
+      LockSupport.park(this);
+      if (Thread.currentThread().isInterrupted()) {
+        // With the lock, next() sees the interrupt either in the thread or in the sleeper.
+        synchronized (lock) {
+          sleeper.interrupted = Thread.interrupted();
+        }
       }
     }
+    return Thread.interrupted() || sleeper.interrupted;
+  }
+
+  @Override
+  public void join(Thread thread, long nanos) {
+    run(0);
   }
 
   @Override
   public void wake(Thread thread) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       Sleeper sleeper = sleepers.get(thread);
       if (sleeper != null) {
         sleeper.due = Math.min(sleeper.due, passed);
       }
-    } finally {
-      lock.unlock();
     }
   }
 
   /** Advances the clock and runs the threads that become due. */
   public void run(long nanos) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       end = passed + nanos;
       do {
         awaitAllAsleep();
       } while (wakeNext());
       passed = end;
-    } finally {
       end = -1;
-      lock.unlock();
     }
   }
 
@@ -219,7 +217,7 @@ public final class ScriptedClock implements SleepClock {
     sleeper.woken = true;
     awake++;
     wakeUps++;
-    sleeper.ready.signal();
+    LockSupport.unpark(next.getKey());
     return true;
   }
 
@@ -236,18 +234,19 @@ public final class ScriptedClock implements SleepClock {
   /** Advances the clock without running any thread, as if the whole process were paused. */
   public void pauseProcess(long nanos) {
     run(0);
-    lock.lock();
-    try {
+    synchronized (lock) {
       passed += nanos;
-    } finally {
-      lock.unlock();
     }
   }
 
   private Map.@Nullable Entry<Thread, Sleeper> next() {
     Map.Entry<Thread, Sleeper> next = null;
     for (Map.Entry<Thread, Sleeper> entry : sleepers.entrySet()) {
-      if (next == null || entry.getValue().due < next.getValue().due) {
+      Sleeper sleeper = entry.getValue();
+      if (sleeper.interrupted || entry.getKey().isInterrupted()) {
+        sleeper.due = Math.min(sleeper.due, passed);
+      }
+      if (next == null || sleeper.due < next.getValue().due) {
         next = entry;
       }
     }
@@ -258,7 +257,9 @@ public final class ScriptedClock implements SleepClock {
     try {
       while (awake > 0) {
         long before = wakeUps;
-        if (!changed.await(PATIENCE_SECONDS, TimeUnit.SECONDS) && wakeUps == before) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        TimeUnit.SECONDS.timedWait(lock, PATIENCE_SECONDS);
+        if (awake > 0 && System.nanoTime() - deadline >= 0 && wakeUps == before) {
           throw new AssertionError(awake + " threads are still running instead of sleeping");
         }
       }
