@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.watch.member.EtcdVersion;
 import io.etcdprobe.core.watch.member.VersionedOptions;
 import java.util.ArrayList;
 import java.util.List;

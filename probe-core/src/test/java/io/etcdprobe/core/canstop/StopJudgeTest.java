@@ -17,6 +17,7 @@ import io.etcdprobe.core.canstop.MemberAvailability.Impairment;
 import io.etcdprobe.core.canstop.MemberAvailability.Links;
 import io.etcdprobe.core.canstop.MemberAvailability.Service;
 import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.EtcdVersion;
 import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.V2Store;
 import io.etcdprobe.core.watch.member.VersionedOptions;

@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.fact;
 
-import io.etcdprobe.core.canstop.EtcdVersion;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.EtcdVersion;
 import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.window.Lookback;

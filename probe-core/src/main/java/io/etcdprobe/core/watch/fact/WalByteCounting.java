@@ -1,13 +1,10 @@
 package io.etcdprobe.core.watch.fact;
 
-import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.EtcdVersion;
 import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * How a member counts the bytes written to its WAL. etcd 3.4 and 3.5 count each byte twice, while
@@ -22,7 +19,7 @@ public enum WalByteCounting {
   TWICE,
   UNKNOWN;
 
-  private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\..*");
+  private static final EtcdVersion COUNTS_ONCE = new EtcdVersion(3, 6, 0);
 
   /**
    * Returns whether the member counts each WAL byte once or twice. Uses the etcd version from the
@@ -34,20 +31,14 @@ public enum WalByteCounting {
       return of(status.version());
     }
     MetricsReading metrics = Lookback.last(member.metrics());
-    Map<String, Double> versions =
-        metrics == null ? Map.of() : metrics.byLabel(EtcdMetric.SERVER_VERSION);
-    return versions.isEmpty() ? UNKNOWN : of(versions.keySet().iterator().next());
+    return metrics == null ? UNKNOWN : of(metrics.serverVersion());
   }
 
   /** Returns whether an etcd version counts each WAL byte once or twice. */
   public static WalByteCounting of(String version) {
-    Matcher matcher = VERSION.matcher(version);
-    if (!matcher.matches()) {
-      return UNKNOWN;
-    }
-    int major = Integer.parseInt(matcher.group(1));
-    int minor = Integer.parseInt(matcher.group(2));
-    return major > 3 || (major == 3 && minor >= 6) ? ONCE : TWICE;
+    return EtcdVersion.parse(version)
+        .map(it -> it.compareTo(COUNTS_ONCE) >= 0 ? ONCE : TWICE)
+        .orElse(UNKNOWN);
   }
 
   /**

@@ -3,7 +3,6 @@ package io.etcdprobe.core.watch.judge;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.ClusterAvailability.HoldReading;
 import io.etcdprobe.core.canstop.ClusterAvailability.KubernetesState;
-import io.etcdprobe.core.canstop.EtcdVersion;
 import io.etcdprobe.core.canstop.MemberAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability.Links;
 import io.etcdprobe.core.canstop.MemberAvailability.Service;
@@ -16,6 +15,7 @@ import io.etcdprobe.core.watch.fact.LinkHeartbeats;
 import io.etcdprobe.core.watch.fact.RaisedAlarms;
 import io.etcdprobe.core.watch.member.ApiServerKeys;
 import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.EtcdVersion;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.PeerCertificate;
@@ -134,7 +134,7 @@ public final class AvailabilityFacts {
     return window.members().stream()
         .map(AvailabilityFacts::clusterVersion)
         .filter(version -> !version.isEmpty())
-        .max(MetricsReading.VERSION_ORDER)
+        .max(EtcdVersion.TEXT_ORDER)
         .orElse(null);
   }
 

@@ -1,11 +1,8 @@
 package io.etcdprobe.core.watch.member;
 
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BinaryOperator;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +24,6 @@ public record MetricsReading(
     Map<String, Buckets> histograms,
     Map<String, Map<String, Buckets>> histogramsByLabel,
     @Nullable Long serverSeconds) {
-
-  /** Orders versions by their numbers, so that 3.10 is newer than 3.9. */
-  public static final Comparator<String> VERSION_ORDER =
-      Comparator.comparing(MetricsReading::numbers, Arrays::compare);
-
-  private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
   /** The quota of a member without {@code --quota-backend-bytes} (2 GiB). */
   private static final double DEFAULT_QUOTA = 2147483648.0;
@@ -167,15 +158,11 @@ public record MetricsReading(
     return current(EtcdMetric.CLUSTER_VERSION);
   }
 
-  private static int[] numbers(String version) {
-    return NUMBER.matcher(version).results().mapToInt(it -> Integer.parseInt(it.group())).toArray();
-  }
-
   private String current(String family) {
     return byLabel(family).entrySet().stream()
         .filter(series -> series.getValue() == 1)
         .map(Map.Entry::getKey)
-        .max(VERSION_ORDER)
+        .max(EtcdVersion.TEXT_ORDER)
         .orElse("");
   }
 

@@ -3,13 +3,12 @@ package io.etcdprobe.core.watch.rule.process;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.EtcdVersion;
 import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.rule.MemberRule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VersionRule implements MemberRule {
 
-  private static final Pattern VERSION = Pattern.compile("3\\.([45])\\.(\\d{1,4})([^.\\d].*)?");
-  private static final int FIXED_IN_34 = 31;
-  private static final int FIXED_IN_35 = 13;
-  private static final int READY_FOR_36 = 26;
+  private static final EtcdVersion FIXED_IN_34 = new EtcdVersion(3, 4, 31);
+  private static final EtcdVersion FIXED_IN_35 = new EtcdVersion(3, 5, 13);
+  private static final EtcdVersion READY_FOR_36 = new EtcdVersion(3, 5, 26);
 
   @Override
   public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
@@ -53,19 +51,15 @@ public final class VersionRule implements MemberRule {
 
   /** Returns whether a version can wrongly revoke leases after a disk stall (etcd issue 15247). */
   static boolean revokesLeases(String version) {
-    Matcher matcher = VERSION.matcher(version);
-    if (!matcher.matches()) {
-      return false;
-    }
-    int patch = Integer.parseInt(matcher.group(2));
-    return patch < (matcher.group(1).equals("4") ? FIXED_IN_34 : FIXED_IN_35);
+    return lacks(version, FIXED_IN_34) || lacks(version, FIXED_IN_35);
   }
 
   /** Returns whether an upgrade from this version to 3.6 can corrupt the member list. */
   static boolean breaksUpgradeTo36(String version) {
-    Matcher matcher = VERSION.matcher(version);
-    return matcher.matches()
-        && matcher.group(1).equals("5")
-        && Integer.parseInt(matcher.group(2)) < READY_FOR_36;
+    return lacks(version, READY_FOR_36);
+  }
+
+  private static boolean lacks(String version, EtcdVersion fix) {
+    return EtcdVersion.parse(version).filter(it -> it.isEarlierPatchThan(fix)).isPresent();
   }
 }

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.rule.setup;
 
-import io.etcdprobe.core.canstop.EtcdVersion;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -11,6 +10,7 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.MemberFacts;
 import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.EtcdVersion;
 import io.etcdprobe.core.watch.member.FlagsReading;
 import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.RaftReading;

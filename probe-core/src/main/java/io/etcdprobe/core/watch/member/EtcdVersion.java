@@ -1,4 +1,4 @@
-package io.etcdprobe.core.canstop;
+package io.etcdprobe.core.watch.member;
 
 import java.util.Comparator;
 import java.util.Optional;
@@ -15,6 +15,13 @@ public record EtcdVersion(int major, int minor, int patch) implements Comparable
       Comparator.comparingInt(EtcdVersion::major)
           .thenComparingInt(EtcdVersion::minor)
           .thenComparingInt(EtcdVersion::patch);
+
+  /**
+   * Orders texts such as {@code 3.9} and {@code 3.10.1} by their version. Other texts come first.
+   */
+  public static final Comparator<String> TEXT_ORDER =
+      Comparator.comparing(
+          text -> parse(text).or(() -> parse(text + ".0")).orElse(new EtcdVersion(0, 0, 0)));
 
   /** Parses a version such as {@code 3.5.26}. Returns empty if the text is not a version. */
   public static Optional<EtcdVersion> parse(String text) {
@@ -39,13 +46,18 @@ public record EtcdVersion(int major, int minor, int patch) implements Comparable
   /**
    * Returns the first release of this minor version. The minor version determines the data format.
    */
-  EtcdVersion firstOfSeries() {
+  public EtcdVersion firstOfSeries() {
     return new EtcdVersion(major, minor, 0);
   }
 
   /** Returns the major and minor version, such as {@code 3.5}. */
-  String series() {
+  public String series() {
     return major + "." + minor;
+  }
+
+  /** Returns whether this is an earlier patch release of the same minor version. */
+  public boolean isEarlierPatchThan(EtcdVersion other) {
+    return major == other.major && minor == other.minor && patch < other.patch;
   }
 
   @Override
