@@ -2,21 +2,18 @@ package io.etcdprobe.watch.preflight;
 
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.preflight.HostLoad;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.etcdprobe.fsync.host.facts.CpuTimes;
+import io.etcdprobe.fsync.host.facts.PressureTotals;
+import io.etcdprobe.fsync.host.facts.ProcFs;
+import io.etcdprobe.fsync.host.noise.PauseHistogram;
+import java.time.Duration;
 import java.util.List;
+import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kernel's counters since boot. A counter is -1 if it is unavailable.
+ * The kernel's counters since boot. A counter is null or -1 if it is unavailable.
  *
- * @param stealTicks CPU time that the hypervisor gave to other guests, in clock ticks (/proc/stat)
- * @param allTicks total CPU time, in clock ticks
- * @param pressureMicros time during which at least one task waited for a CPU, in microseconds
- *     (/proc/pressure/cpu)
  * @param atNanos the time of the reading on the monotonic clock
  * @param softnetDropped packets dropped before they reached a socket (/proc/net/softnet_stat)
  * @param softnetSqueezed the number of times that packet processing was deferred
@@ -24,58 +21,31 @@ import org.jspecify.annotations.Nullable;
  * @param interfaceDropped packets dropped by network interfaces (/proc/net/dev)
  */
 record HostCounters(
-    long stealTicks,
-    long allTicks,
-    long pressureMicros,
+    @Nullable CpuTimes cpu,
+    @Nullable PressureTotals pressure,
     long atNanos,
     long softnetDropped,
     long softnetSqueezed,
     long retransmits,
     long interfaceDropped) {
 
-  private static final int MAX_FILE_BYTES = 1 << 20;
-  private static final int STEAL_FIELD = 8;
-  private static final int LAST_FIELD = 8;
   private static final int RECEIVE_DROPPED = 3;
   private static final int SEND_DROPPED = 11;
 
-  static HostCounters read(Path proc, NanoClock clock) {
-    long steal = -1;
-    long all = -1;
-    for (String line : lines(proc.resolve("stat"))) {
-      String[] fields = line.trim().split("\\s+", -1);
-      if (fields[0].equals("cpu") && fields.length > LAST_FIELD) {
-        steal = number(fields[STEAL_FIELD], 10);
-        all = 0;
-        for (int i = 1; i <= LAST_FIELD; i++) {
-          all += number(fields[i], 10);
-        }
-      }
-    }
-    List<String> softnet = lines(proc.resolve("net/softnet_stat"));
+  static PauseHistogram startPauseMeter() {
+    return PauseHistogram.started(Duration.ofMillis(20));
+  }
+
+  static HostCounters read(ProcFs proc, NanoClock clock) {
+    List<String> softnet = proc.lines("net/softnet_stat");
     return new HostCounters(
-        steal,
-        all,
-        pressure(lines(proc.resolve("pressure/cpu"))),
+        proc.cpu(),
+        proc.pressure("cpu"),
         clock.nanoTime(),
         sum(softnet, 1),
         sum(softnet, 2),
-        retransmits(lines(proc.resolve("net/snmp"))),
-        interfaceDropped(lines(proc.resolve("net/dev"))));
-  }
-
-  /**
-   * Parses the total, in microseconds, from a line like {@code some avg10=0.00 avg60=0.00
-   * avg300=0.00 total=12345}.
-   */
-  private static long pressure(List<String> cpu) {
-    for (String line : cpu) {
-      int at = line.indexOf(" total=");
-      if (line.startsWith("some ") && at > 0) {
-        return number(line.substring(at + 7), 10);
-      }
-    }
-    return -1;
+        retransmits(proc.lines("net/snmp")),
+        interfaceDropped(proc.lines("net/dev")));
   }
 
   private static long sum(List<String> softnet, int column) {
@@ -125,40 +95,31 @@ record HostCounters(
    * @param pauseMeter the meter that recorded how late this process woke up during that time. It is
    *     null if these delays are unknown.
    */
-  HostLoad since(HostCounters before, Path proc, @Nullable PauseMeter pauseMeter) {
-    long ticks = allTicks - before.allTicks;
+  HostLoad since(HostCounters before, ProcFs proc, @Nullable PauseHistogram pauseMeter) {
+    Histogram late = pauseMeter == null ? null : pauseMeter.soFar();
     return new HostLoad(
-        ticks <= 0 || stealTicks < 0 ? -1 : (double) (stealTicks - before.stealTicks) / ticks,
-        pressureMicros < 0 || before.pressureMicros < 0
+        cpu == null || before.cpu == null || cpu.all().total() <= before.cpu.all().total()
             ? -1
-            : (pressureMicros - before.pressureMicros)
-                * 1e3
-                / Math.max(1, atNanos - before.atNanos),
+            : cpu.stealRatioSince(before.cpu),
+        pressure == null || before.pressure == null
+            ? -1
+            : pressure.someSince(before.pressure, atNanos - before.atNanos),
         change(before.softnetDropped, softnetDropped),
         change(before.softnetSqueezed, softnetSqueezed),
-        single(proc.resolve("sys/net/netfilter/nf_conntrack_count")),
-        single(proc.resolve("sys/net/netfilter/nf_conntrack_max")),
+        single(proc.lines("sys/net/netfilter/nf_conntrack_count")),
+        single(proc.lines("sys/net/netfilter/nf_conntrack_max")),
         change(before.retransmits, retransmits),
         change(before.interfaceDropped, interfaceDropped),
-        pauseMeter == null ? 0 : pauseMeter.longestNanos(),
-        pauseMeter == null ? 0 : pauseMeter.lateP99Nanos());
+        late == null ? 0 : late.getMaxValue(),
+        late == null ? 0 : late.getValueAtPercentile(99));
   }
 
   private static long change(long before, long after) {
     return before < 0 || after < 0 ? -1 : Math.max(0, after - before);
   }
 
-  private static long single(Path file) {
-    List<String> lines = lines(file);
+  private static long single(List<String> lines) {
     return lines.isEmpty() ? -1 : number(lines.getFirst().trim(), 10);
-  }
-
-  private static List<String> lines(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.US_ASCII).lines().toList();
-    } catch (IOException missing) {
-      return List.of();
-    }
   }
 
   private static long number(String text, int radix) {

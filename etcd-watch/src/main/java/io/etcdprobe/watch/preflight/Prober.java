@@ -3,10 +3,11 @@ package io.etcdprobe.watch.preflight;
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.preflight.HostLoad;
 import io.etcdprobe.core.preflight.PathRecord;
+import io.etcdprobe.fsync.host.facts.ProcFs;
+import io.etcdprobe.fsync.host.noise.PauseHistogram;
 import io.etcdprobe.watch.preflight.wire.Message;
 import io.etcdprobe.watch.preflight.wire.Token;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -26,7 +27,6 @@ final class Prober {
   private static final long SHORTEST_TAIL_NANOS = Duration.ofMillis(500).toNanos();
   private static final long STEP_NANOS = Duration.ofMillis(20).toNanos();
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
-  private static final Path PROC = Path.of("/proc");
 
   private final Token token;
   private final NanoClock clock;
@@ -75,8 +75,8 @@ final class Prober {
       List<PathProbe> paths, Message.Probe plan, SessionHandler.Progress progress)
       throws IOException, InterruptedException {
     int count = (int) (plan.durationNanos() / plan.datagramNanos());
-    HostCounters before = HostCounters.read(PROC, clock);
-    try (PauseMeter pauseMeter = new PauseMeter(clock)) {
+    HostCounters before = HostCounters.read(ProcFs.SYSTEM, clock);
+    try (PauseHistogram pauseMeter = HostCounters.startPauseMeter()) {
       for (PathProbe path : paths) {
         path.begin(count);
       }
@@ -91,7 +91,8 @@ final class Prober {
         send(streams, count, plan, progress);
         awaitLateResponses(paths, progress);
       }
-      HostLoad localLoad = HostCounters.read(PROC, clock).since(before, PROC, pauseMeter);
+      HostLoad localLoad =
+          HostCounters.read(ProcFs.SYSTEM, clock).since(before, ProcFs.SYSTEM, pauseMeter);
       for (PathProbe path : paths) {
         path.end();
       }

@@ -2,13 +2,14 @@ package io.etcdprobe.watch.preflight;
 
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.preflight.HostLoad;
+import io.etcdprobe.fsync.host.facts.ProcFs;
+import io.etcdprobe.fsync.host.noise.PauseHistogram;
 import io.etcdprobe.watch.preflight.wire.AuthenticatedConnection;
 import io.etcdprobe.watch.preflight.wire.Message;
 import io.etcdprobe.watch.preflight.wire.PreflightException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -35,14 +36,13 @@ final class SessionHandler implements AutoCloseable {
   private static final Duration MAX_BULK_DURATION = Duration.ofSeconds(60);
   private static final long MAX_BULK_BYTES = 1L << 40;
   private static final int ETHERNET_MTU = 1500;
-  private static final Path PROC = Path.of("/proc");
 
   private final AuthenticatedConnection connection;
   private final Sessions sessions;
   private final NanoClock clock;
   private final Message.Identity identity;
   private @Nullable UdpSession session;
-  private @Nullable PauseMeter pauseMeter;
+  private @Nullable PauseHistogram pauseMeter;
   private HostCounters before;
   private int readTimeoutMillis = READ_TIMEOUT_MILLIS;
 
@@ -55,7 +55,7 @@ final class SessionHandler implements AutoCloseable {
     this.sessions = sessions;
     this.clock = clock;
     this.identity = identity;
-    before = HostCounters.read(PROC, clock);
+    before = HostCounters.read(ProcFs.SYSTEM, clock);
   }
 
   /** Responds to requests until the client disconnects. */
@@ -122,8 +122,8 @@ final class SessionHandler implements AutoCloseable {
     }
     session = opened;
     readTimeoutMillis = READ_TIMEOUT_MILLIS + (int) (watch.nanos() / MILLI_NANOS);
-    pauseMeter = new PauseMeter(clock);
-    before = HostCounters.read(PROC, clock);
+    pauseMeter = HostCounters.startPauseMeter();
+    before = HostCounters.read(ProcFs.SYSTEM, clock);
     return new Message.SessionOpened(opened.number(), mtu(connection.socket().getLocalAddress()));
   }
 
@@ -138,7 +138,7 @@ final class SessionHandler implements AutoCloseable {
   }
 
   private HostLoad load() {
-    return HostCounters.read(PROC, clock).since(before, PROC, pauseMeter);
+    return HostCounters.read(ProcFs.SYSTEM, clock).since(before, ProcFs.SYSTEM, pauseMeter);
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.etcdprobe.core.preflight.HostLoad;
+import io.etcdprobe.fsync.host.facts.ProcFs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,7 @@ class HostCountersTest {
         "net/dev",
         "Inter-|   Receive\n face |bytes\n  lo: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0\n"
             + "eth0: 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16\n");
-    HostCounters before = HostCounters.read(proc, () -> 0);
+    HostCounters before = HostCounters.read(new ProcFs(proc), () -> 0);
 
     write("stat", "cpu  150 0 100 1000 0 0 0 50 0 0\n");
     write("pressure/cpu", "some avg10=0.00 avg60=0.00 avg300=0.00 total=501000\n");
@@ -42,7 +43,9 @@ class HostCountersTest {
     write("net/snmp", "Tcp: RtoAlgorithm InSegs OutSegs RetransSegs\nTcp: 1 10 20 37\n");
     write("sys/net/netfilter/nf_conntrack_count", "9\n");
     write("sys/net/netfilter/nf_conntrack_max", "10\n");
-    HostLoad load = HostCounters.read(proc, () -> 1_000_000_000).since(before, proc, null);
+    HostLoad load =
+        HostCounters.read(new ProcFs(proc), () -> 1_000_000_000)
+            .since(before, new ProcFs(proc), null);
 
     assertThat(load.stealShare()).isCloseTo(50 / 300.0, within(1e-9));
     assertThat(load.cpuPressureShare()).isCloseTo(0.5, within(1e-9));
@@ -56,9 +59,9 @@ class HostCountersTest {
 
   @Test
   void reportsMinusOneForUnavailableCounters() {
-    HostCounters none = HostCounters.read(proc, () -> 0);
+    HostCounters none = HostCounters.read(new ProcFs(proc), () -> 0);
 
-    HostLoad load = none.since(none, proc, null);
+    HostLoad load = none.since(none, new ProcFs(proc), null);
     assertThat(load.stealShare()).isEqualTo(-1);
     assertThat(load.cpuPressureShare()).isEqualTo(-1);
     assertThat(load.softnetDropped()).isEqualTo(-1);

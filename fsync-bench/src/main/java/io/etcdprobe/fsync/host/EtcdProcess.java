@@ -1,6 +1,7 @@
 package io.etcdprobe.fsync.host;
 
-import io.etcdprobe.fsync.host.facts.BindMounts;
+import io.etcdprobe.fsync.host.facts.Mount;
+import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.facts.SmallFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -376,8 +377,10 @@ public final class EtcdProcess {
     List<Path> candidates = new ArrayList<>(List.of(path));
     if (!isRootless()) {
       candidates.addAll(
-          BindMounts.sources(
-              path, mountinfo(procDirectory), mountinfo(procDirectory.resolveSibling("self"))));
+          Mount.translate(
+              path,
+              ProcFs.mountsOf(procDirectory),
+              ProcFs.mountsOf(procDirectory.resolveSibling("self"))));
     }
     for (Path candidate : candidates) {
       try {
@@ -390,10 +393,6 @@ public final class EtcdProcess {
       }
     }
     return inRoot(path);
-  }
-
-  private static String mountinfo(Path process) {
-    return Objects.requireNonNullElse(SmallFile.text(process.resolve("mountinfo")), "");
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.etcdprobe.fsync.host;
 
 import io.etcdprobe.core.watch.sidecar.SelfReading;
+import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.facts.SmallFile;
 import io.etcdprobe.fsync.host.noise.PauseWatch;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SelfReader {
 
-  /**
-   * Length of the kernel's user-space clock tick (USER_HZ). It is the same on every architecture
-   * that the JDK supports.
-   */
-  private static final long TICK_NANOS = 10_000_000;
-
   private static final long FRESH_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** A snapshot of the values read from the kernel. */
@@ -32,6 +28,7 @@ public final class SelfReader {
       long atNanos, long cpuNanos, long resident, long anonymous, int threads, int descriptors) {}
 
   private final PauseWatch pauses;
+  private final ProcFs proc;
   private final Path self;
   private final double startSeconds;
   private @Nullable Kernel latest;
@@ -47,6 +44,7 @@ public final class SelfReader {
 
   SelfReader(PauseWatch pauses, Path proc) {
     this.pauses = pauses;
+    this.proc = new ProcFs(proc);
     this.self = proc.resolve("self");
     this.startSeconds =
         ProcessHandle.current().info().startInstant().map(Instant::toEpochMilli).orElse(0L)
@@ -57,7 +55,7 @@ public final class SelfReader {
     String status = SmallFile.text(self.resolve("status"));
     return new Kernel(
         System.nanoTime(),
-        cpuNanos(SmallFile.text(self.resolve("stat"))),
+        cpuNanos(proc.ownStat()),
         kibibytes(status, "VmRSS:") * 1024,
         kibibytes(status, "RssAnon:") * 1024,
         (int) Math.min(Integer.MAX_VALUE, kibibytes(status, "Threads:")),
@@ -89,16 +87,9 @@ public final class SelfReader {
         startSeconds);
   }
 
-  /**
-   * Returns the CPU time from fields 14 and 15 of /proc/PID/stat. Fields are counted from the end
-   * of the process name, because the name may contain any character.
-   */
-  static long cpuNanos(@Nullable String stat) {
-    if (stat == null) {
-      return 0;
-    }
-    String[] fields = stat.substring(stat.lastIndexOf(')') + 1).trim().split(" ", 15);
-    return fields.length < 14 ? 0 : (number(fields[11]) + number(fields[12])) * TICK_NANOS;
+  /** Returns the sum of utime and stime. */
+  static long cpuNanos(List<String> stat) {
+    return stat.size() < 14 ? 0 : (number(stat.get(11)) + number(stat.get(12))) * ProcFs.TICK_NANOS;
   }
 
   /** Returns the value of a field in /proc/PID/status, in the unit that the file uses. */

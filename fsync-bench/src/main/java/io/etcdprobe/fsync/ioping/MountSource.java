@@ -1,8 +1,8 @@
 package io.etcdprobe.fsync.ioping;
 
 import io.etcdprobe.fsync.host.facts.Mount;
+import io.etcdprobe.fsync.host.facts.ProcFs;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -18,17 +18,8 @@ record MountSource(String type, String source) {
   static final MountSource UNKNOWN = new MountSource("", "");
 
   static MountSource of(String deviceNumber) {
-    try {
-      return of(deviceNumber, Files.readString(Path.of("/proc/self/mountinfo")));
-    } catch (IOException unreadable) {
-      return UNKNOWN;
-    }
-  }
-
-  static MountSource of(String deviceNumber, String mountinfo) {
-    for (String line : mountinfo.split("\n", -1)) {
-      Mount mount = Mount.parse(line).orElse(null);
-      if (mount != null && mount.deviceNumber().equals(deviceNumber)) {
+    for (Mount mount : ProcFs.SYSTEM.ownMounts()) {
+      if (mount.deviceNumber().equals(deviceNumber)) {
         return new MountSource(mount.type(), resolved(mount.source()));
       }
     }

@@ -3,6 +3,7 @@ package io.etcdprobe.fsync.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.watch.sidecar.SelfReading;
+import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.noise.PauseWatch;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,9 +65,9 @@ class SelfReaderTest {
   void parsesCpuTimeAfterAnyProcessName() {
     String fields = " S 1 1 1 0 -1 4194304 1 2 3 4 150 50 0 0 20 0 14 0 1000 1 1";
 
-    assertThat(SelfReader.cpuNanos("12 (java)" + fields)).isEqualTo(2_000_000_000L);
-    assertThat(SelfReader.cpuNanos("12 (a) R 9 (9 9)" + fields)).isEqualTo(2_000_000_000L);
-    assertThat(SelfReader.cpuNanos("12 (java) S 1")).isZero();
+    assertThat(cpuNanos("12 (java)" + fields)).isEqualTo(2_000_000_000L);
+    assertThat(cpuNanos("12 (a) R 9 (9 9)" + fields)).isEqualTo(2_000_000_000L);
+    assertThat(cpuNanos("12 (java) S 1")).isZero();
   }
 
   @Test
@@ -82,8 +83,12 @@ class SelfReaderTest {
 
   @Property(tries = 500)
   void toleratesMalformedInput(@ForAll String text) {
-    assertThat(SelfReader.cpuNanos(text)).isNotNegative();
+    assertThat(cpuNanos(text)).isNotNegative();
     assertThat(SelfReader.kibibytes("VmRSS:" + text, "VmRSS:")).isNotNegative();
     assertThat(SelfReader.kibibytes(text, "VmRSS:")).isNotNegative();
+  }
+
+  private static long cpuNanos(String stat) {
+    return SelfReader.cpuNanos(ProcFs.statFields(stat));
   }
 }

@@ -2,9 +2,7 @@ package io.etcdprobe.cli.common;
 
 import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.export.monitor.MonitorLine;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.etcdprobe.fsync.host.facts.ProcFs;
 import java.util.function.Supplier;
 
 /**
@@ -31,9 +29,6 @@ public final class Deadline implements AutoCloseable {
    * longer, /proc/self/stat and /proc/uptime must be counting from different starting points.
    */
   private static final long MAX_STARTUP_MILLIS = 60_000;
-
-  /** The length of one clock tick, the unit of times in {@code /proc/PID/stat}. */
-  private static final long TICK_MILLIS = 10;
 
   /**
    * The index of the start time field in {@code /proc/PID/stat}. Index 0 is the first field after
@@ -144,13 +139,12 @@ public final class Deadline implements AutoCloseable {
    */
   private static long ageMillis() {
     try {
-      String stat = Files.readString(Path.of("/proc/self/stat"));
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-      String uptime = Files.readString(Path.of("/proc/uptime"));
+      long startNanos = Long.parseLong(ProcFs.SYSTEM.ownStat().get(START)) * ProcFs.TICK_NANOS;
+      String uptime = ProcFs.SYSTEM.lines("uptime").getFirst();
       double seconds = Double.parseDouble(uptime.substring(0, uptime.indexOf(' ')));
-      long age = (long) (1000 * seconds) - TICK_MILLIS * Long.parseLong(fields[START]);
+      long age = (long) (1000 * seconds) - startNanos / 1_000_000;
       return age < 0 || age > MAX_STARTUP_MILLIS ? 0 : age;
-    } catch (IOException | RuntimeException unknown) {
+    } catch (RuntimeException unknown) {
       return 0;
     }
   }

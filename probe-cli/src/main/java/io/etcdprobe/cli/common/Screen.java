@@ -1,10 +1,9 @@
 package io.etcdprobe.cli.common;
 
 import io.etcdprobe.export.text.Style;
+import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.posix.Terminal;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.List;
 
 /** Detects the display capabilities of standard output. */
 public final class Screen {
@@ -47,15 +46,9 @@ public final class Screen {
    * stops a background process that changes the terminal mode.
    */
   private static boolean inBackground() {
-    try {
-      String stat = Files.readString(Path.of("/proc/self/stat"));
-      // The fields after the process name are state, ppid, pgrp, session, tty_nr and tpgid. See
-      // proc_pid_stat(5).
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-      return !fields[5].equals("-1") && !fields[5].equals(fields[2]);
-    } catch (IOException noProc) {
-      return false;
-    }
+    // The fields are state, ppid, pgrp, session, tty_nr and tpgid. See proc_pid_stat(5).
+    List<String> stat = ProcFs.SYSTEM.ownStat();
+    return stat.size() > 5 && !stat.get(5).equals("-1") && !stat.get(5).equals(stat.get(2));
   }
 
   private static int width(boolean interactive) {

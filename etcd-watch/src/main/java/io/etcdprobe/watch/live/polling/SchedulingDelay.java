@@ -2,15 +2,15 @@ package io.etcdprobe.watch.live.polling;
 
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.window.ProbeDelay;
+import io.etcdprobe.fsync.host.noise.PauseMeter;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Detects pauses of this process by measuring how late its threads wake up. It uses all polling
- * threads and, optionally, a dedicated thread that sleeps for 25ms at a time.
+ * threads and, optionally, a {@link PauseMeter} that sleeps for 25ms at a time.
  */
 public final class SchedulingDelay implements AutoCloseable {
 
@@ -18,38 +18,24 @@ public final class SchedulingDelay implements AutoCloseable {
 
   private final Deque<ProbeDelay> delays = new ArrayDeque<>();
   private final SleepClock clock;
-  private @Nullable Thread thread;
-
-  /** The next planned wake-up of the dedicated thread, as a {@code System.nanoTime} value. */
-  private long nextWakeUp;
-
-  private volatile boolean closed;
+  private final PauseMeter meter;
 
   SchedulingDelay(SleepClock clock) {
     this.clock = clock;
+    meter = new PauseMeter(clock, this::park, now -> SLEEP_NANOS, this::woke);
   }
 
-  /** Starts the dedicated measuring thread. Call this method only once. */
-  public synchronized void start() {
-    nextWakeUp = clock.nanoTime() + SLEEP_NANOS;
-    thread = clock.start(Thread.ofPlatform().daemon().name("own-delay"), this::run);
+  /** Starts the pause meter. Call this method only once. */
+  public void start() {
+    meter.start(clock::start);
   }
 
-  private void run() {
+  private void park(long nanos) {
     try {
-      while (!closed) {
-        long due = next();
-        clock.sleep(SLEEP_NANOS);
-        woke(due, clock.nanoTime());
-      }
-    } catch (InterruptedException ended) {
-      // The interrupt comes from close(), so the thread exits.
+      clock.sleep(nanos);
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
     }
-  }
-
-  private synchronized long next() {
-    nextWakeUp = clock.nanoTime() + SLEEP_NANOS;
-    return nextWakeUp;
   }
 
   /**
@@ -86,14 +72,14 @@ public final class SchedulingDelay implements AutoCloseable {
   }
 
   /**
-   * Returns the longest pause within a period, in nanoseconds. If the dedicated thread is running,
-   * this includes a pause that it has not recorded yet.
+   * Returns the longest pause within a period, in nanoseconds. If the pause meter is running, this
+   * includes a pause that it has not recorded yet.
    *
    * @param from the start of the period, as a {@code System.nanoTime} value within the last minute
    * @param to the end of the period, on the same clock
    */
   public synchronized long within(long from, long to) {
-    long longest = thread == null ? 0 : Math.min(to - nextWakeUp, to - from);
+    long longest = Math.min(meter.overdueNanos(to), to - from);
     for (ProbeDelay delay : delays) {
       long begin = Math.min(delay.nanos(), delay.endNanos() - from);
       long end = Math.max(0, delay.endNanos() - to);
@@ -112,10 +98,7 @@ public final class SchedulingDelay implements AutoCloseable {
   }
 
   @Override
-  public synchronized void close() {
-    closed = true;
-    if (thread != null) {
-      thread.interrupt();
-    }
+  public void close() {
+    meter.close();
   }
 }

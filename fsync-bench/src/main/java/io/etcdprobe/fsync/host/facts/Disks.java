@@ -136,8 +136,7 @@ public final class Disks {
     }
     List<Mount> mounts = own;
     if (mounts == null) {
-      String text = SmallFile.text(proc.resolve("self/mountinfo"));
-      mounts = text == null ? List.of() : Mount.all(text);
+      mounts = new ProcFs(proc).ownMounts();
       own = mounts;
     }
     try {

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,13 +16,25 @@ import org.jspecify.annotations.Nullable;
  * One line of /proc/self/mountinfo (proc(5)).
  *
  * @param deviceNumber {@code major:minor}, or 0:N for a file system without its own device
+ * @param root the directory of the file system that is mounted
  * @param mountPoint the directory where the file system is mounted
  * @param type the file system type
  * @param source the device or network export
  * @param options the mount options and the superblock options, without duplicates
  */
 public record Mount(
-    String deviceNumber, Path mountPoint, String type, String source, List<String> options) {
+    String deviceNumber,
+    Path root,
+    Path mountPoint,
+    String type,
+    String source,
+    List<String> options) {
+
+  /** Creates the mount of a whole file system. */
+  public Mount(
+      String deviceNumber, Path mountPoint, String type, String source, List<String> options) {
+    this(deviceNumber, Path.of("/"), mountPoint, type, source, options);
+  }
 
   /** Parses a mountinfo line, or returns empty if the line is malformed. */
   public static Optional<Mount> parse(String line) {
@@ -43,6 +56,7 @@ public record Mount(
       return Optional.of(
           new Mount(
               before[2],
+              Path.of(unescape(before[3])),
               Path.of(unescape(before[4])),
               unescape(after[0]),
               unescape(after[1]),
@@ -66,11 +80,6 @@ public record Mount(
    * Returns the mount that contains a path. If several mounts match, returns the one with the
    * longest mount point. If several have that same mount point, returns the last one.
    */
-  static @Nullable Mount of(Path path, String mountinfo) {
-    return of(path, all(mountinfo));
-  }
-
-  /** Returns the mount that contains a path, from a list of parsed mounts. */
   static @Nullable Mount of(Path path, List<Mount> mounts) {
     Mount best = null;
     for (Mount mount : mounts) {
@@ -80,6 +89,26 @@ public record Mount(
       }
     }
     return best;
+  }
+
+  /**
+   * Returns the paths where we may find a file of another mount namespace. Another mount can hide
+   * the file at any of them, so the caller must check that a path leads to the same file.
+   *
+   * @param path an absolute path in the other namespace
+   */
+  public static List<Path> translate(Path path, List<Mount> theirs, List<Mount> ours) {
+    List<Path> paths = new ArrayList<>();
+    for (Mount their : theirs) {
+      if (their.root.isAbsolute() && path.startsWith(their.mountPoint)) {
+        Path inside = their.root.resolve(their.mountPoint.relativize(path));
+        ours.stream()
+            .filter(
+                our -> our.deviceNumber.equals(their.deviceNumber) && inside.startsWith(our.root))
+            .forEach(our -> paths.add(our.mountPoint.resolve(our.root.relativize(inside))));
+      }
+    }
+    return paths;
   }
 
   /** Parses all mounts in a mountinfo text, skipping malformed lines. */

@@ -88,8 +88,7 @@ public final class TargetInspector {
 
   /** Returns the mount that contains a directory, or null if unknown. */
   @Nullable Mount mount(Path realDirectory) {
-    String mounts = SmallFile.text(proc.resolve("self/mountinfo"));
-    return mounts == null ? null : Mount.of(realDirectory, mounts);
+    return Mount.of(realDirectory, new ProcFs(proc).ownMounts());
   }
 
   TargetFacts facts(Path realDirectory, Mount mount, long totalBytes, long freeBytes) {

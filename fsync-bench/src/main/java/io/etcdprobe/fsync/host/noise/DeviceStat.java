@@ -1,6 +1,9 @@
 package io.etcdprobe.fsync.host.noise;
 
 import io.etcdprobe.core.disk.HostNoise.DeviceActivity;
+import io.etcdprobe.fsync.host.facts.ProcFs;
+import io.etcdprobe.fsync.host.facts.SmallFile;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +21,14 @@ record DeviceStat(
     @Nullable Long flushes,
     @Nullable Long flushMillis) {
 
+  static @Nullable DeviceStat read(Path file) {
+    String text = SmallFile.text(file);
+    return text == null ? null : parse(text);
+  }
+
   /** Parses the text of a stat file, or returns null if it is malformed. */
   static @Nullable DeviceStat parse(String stat) {
-    List<String> fields = ProcFields.of(stat);
+    List<String> fields = ProcFs.fields(stat);
     if (fields.size() < 11) {
       return null;
     }

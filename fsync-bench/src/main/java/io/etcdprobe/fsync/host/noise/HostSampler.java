@@ -3,7 +3,9 @@ package io.etcdprobe.fsync.host.noise;
 import io.etcdprobe.core.disk.HostNoise.DeviceActivity;
 import io.etcdprobe.core.disk.HostNoise.OtherWriter;
 import io.etcdprobe.core.disk.HostNoise.Pressure;
-import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.fsync.host.facts.CpuTimes;
+import io.etcdprobe.fsync.host.facts.PressureTotals;
+import io.etcdprobe.fsync.host.facts.ProcFs;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +50,7 @@ final class HostSampler implements AutoCloseable {
    */
   private static final int WRITERS_INTERVAL_FACTOR = 50;
 
-  private final Path proc;
+  private final ProcFs proc;
   private final @Nullable Path deviceStat;
   private final PauseLog steal;
   private final ThrottleLog throttling;
@@ -90,7 +92,7 @@ final class HostSampler implements AutoCloseable {
       PauseLog steal,
       ThrottleLog throttling,
       OtherWriters writers) {
-    this.proc = proc;
+    this.proc = new ProcFs(proc);
     this.deviceStat = deviceStat;
     this.steal = steal;
     this.throttling = throttling;
@@ -148,7 +150,7 @@ final class HostSampler implements AutoCloseable {
    * or nothing because the kernel does not report exactly when the CPU was stolen.
    */
   private synchronized void sample() {
-    CpuTimes now = cpu();
+    CpuTimes now = proc.cpu();
     long time = System.nanoTime();
     if (time - sampledAt < SHORTEST.toNanos()) {
       return;
@@ -227,24 +229,14 @@ final class HostSampler implements AutoCloseable {
   }
 
   private Reading read() {
-    String device = deviceStat == null ? null : SmallFile.text(deviceStat);
+
     return new Reading(
         System.nanoTime(),
-        cpu(),
-        pressureOf("cpu"),
-        pressureOf("io"),
-        pressureOf("memory"),
-        device == null ? null : DeviceStat.parse(device));
-  }
-
-  private @Nullable CpuTimes cpu() {
-    String stat = SmallFile.text(proc.resolve("stat"));
-    return stat == null ? null : CpuTimes.parse(stat);
-  }
-
-  private @Nullable PressureTotals pressureOf(String resource) {
-    String pressure = SmallFile.text(proc.resolve("pressure").resolve(resource));
-    return pressure == null ? null : PressureTotals.parse(pressure);
+        proc.cpu(),
+        proc.pressure("cpu"),
+        proc.pressure("io"),
+        proc.pressure("memory"),
+        deviceStat == null ? null : DeviceStat.read(deviceStat));
   }
 
   @Override

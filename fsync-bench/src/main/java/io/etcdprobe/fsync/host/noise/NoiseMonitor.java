@@ -23,7 +23,7 @@ public final class NoiseMonitor implements AutoCloseable {
   private final PauseLog hiccups = new PauseLog(1 << 16);
   private final PauseLog steal = new PauseLog(1 << 16);
   private final StallAttribution attribution = new StallAttribution(ownPauses, hiccups, steal);
-  private final HiccupMeter meter = new HiccupMeter(hiccups);
+  private final PauseHistogram meter = new PauseHistogram(hiccups);
   private final GcLog gc = new GcLog(ownPauses);
   private final ThrottleLog throttling;
   private final HostSampler host;

@@ -12,6 +12,8 @@ import java.util.List;
  */
 final class PauseLog {
 
+  private static final long LATE_NANOS = 1_000_000;
+
   private final long[] starts;
   private final long[] ends;
   private long count;
@@ -24,6 +26,13 @@ final class PauseLog {
   PauseLog(int kept) {
     starts = new long[kept];
     ends = new long[kept];
+  }
+
+  /** Records a wake-up as a pause if it was at least 1ms late. */
+  void woke(long due, long now) {
+    if (now - due >= LATE_NANOS) {
+      add(due, now);
+    }
   }
 
   /** Records a pause. Pauses may arrive in any order and may overlap. */

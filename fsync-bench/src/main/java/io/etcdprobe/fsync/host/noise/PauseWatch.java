@@ -2,11 +2,13 @@ package io.etcdprobe.fsync.host.noise;
 
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.watch.window.ProbeDelay;
-import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.fsync.host.facts.CpuTimes;
+import io.etcdprobe.fsync.host.facts.ProcFs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,16 +56,11 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   private final StallAttribution attribution = new StallAttribution(ownPauses, hiccups, steal);
   private final GcLog collections = new GcLog(ownPauses);
   private final long collectionsBefore = collections.totalCount();
-  private final Sleeper sleeper = new Sleeper(this::sleep, hiccups, () -> {}, late -> {});
+  private final PauseMeter meter = new PauseMeter(this::sleep, hiccups::woke);
   private final CpuThrottling throttle;
-  private final Path proc;
-  private final Path stat;
+  private final ProcFs proc;
 
-  /**
-   * The text of /proc/stat at the last call to {@link #mark}. It is stored unparsed because it is
-   * rarely needed.
-   */
-  private @Nullable String marked;
+  private Supplier<@Nullable CpuTimes> marked = () -> null;
 
   private long markedThrottle = -1;
   private long markedRunDelay = -1;
@@ -72,15 +69,13 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   private volatile long expected;
 
   PauseWatch(Path proc, Path groups) {
-    this.proc = proc;
-    stat = proc.resolve("stat");
+    this.proc = new ProcFs(proc);
     throttle = new CpuThrottling(proc, groups);
   }
 
-  /** Starts recording pauses. */
   public static PauseWatch start() {
     PauseWatch watch = new PauseWatch(Path.of("/proc"), Path.of("/sys/fs/cgroup"));
-    watch.sleeper.start();
+    watch.meter.start(Thread.Builder::start);
     return watch;
   }
 
@@ -112,10 +107,10 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
 
   @Override
   public void mark() {
-    marked = SmallFile.text(stat);
+    marked = proc.cpuSnapshot();
     markedThrottle = throttle.nanos();
     markedAt = System.nanoTime();
-    markedRunDelay = RunDelay.ofThisThread(proc);
+    markedRunDelay = RunDelay.ofThisThread(proc.root());
   }
 
   @Override
@@ -123,8 +118,8 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
     long waited = runDelayWithin(endNanos - startNanos);
     settle(endNanos);
     long now = System.nanoTime();
-    CpuTimes before = cpu(marked);
-    CpuTimes after = cpu(SmallFile.text(stat));
+    CpuTimes before = marked.get();
+    CpuTimes after = proc.cpu();
     if (before != null
         && after != null
         && now - markedAt >= SHORTEST_NANOS
@@ -154,7 +149,7 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
    * subtracted.
    */
   private long runDelayWithin(long measuredNanos) {
-    long total = RunDelay.ofThisThread(proc);
+    long total = RunDelay.ofThisThread(proc.root());
     long outside = System.nanoTime() - markedAt - measuredNanos;
     return total < 0 || markedRunDelay < 0 ? 0 : total - markedRunDelay - outside;
   }
@@ -162,14 +157,10 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   private void settle(long end) {
     long deadline = System.nanoTime() + SETTLED_WITHIN_NANOS;
     while (deadline - System.nanoTime() > 0
-        && (sleeper.awakeAt() - end < 0
+        && (meter.awakeAt() - end < 0
             || collections.totalCount() - collectionsBefore > collections.noted())) {
       LockSupport.parkNanos(this, RETRY_NANOS);
     }
-  }
-
-  private static @Nullable CpuTimes cpu(@Nullable String text) {
-    return text == null ? null : CpuTimes.parse(text);
   }
 
   /**
@@ -200,7 +191,7 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
 
   @Override
   public void close() {
-    sleeper.close();
+    meter.closeAndWait();
     collections.close();
   }
 }

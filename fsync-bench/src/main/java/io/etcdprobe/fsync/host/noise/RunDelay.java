@@ -1,7 +1,7 @@
 package io.etcdprobe.fsync.host.noise;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import io.etcdprobe.fsync.host.facts.ProcFs;
+import io.etcdprobe.fsync.host.facts.SmallFile;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -22,15 +22,8 @@ public final class RunDelay {
   }
 
   static long ofThisThread(Path proc) {
-    try {
-      return parse(Files.readString(proc.resolve("thread-self/schedstat")));
-    } catch (IOException notKept) {
-      return -1;
-    }
-  }
-
-  private static long parse(String schedstat) {
-    List<String> fields = List.of(schedstat.strip().split(" "));
+    String text = SmallFile.text(proc.resolve("thread-self/schedstat"));
+    List<String> fields = text == null ? List.of() : ProcFs.fields(text);
     try {
       return fields.size() < 2 ? -1 : Long.parseLong(fields.get(1));
     } catch (NumberFormatException malformed) {

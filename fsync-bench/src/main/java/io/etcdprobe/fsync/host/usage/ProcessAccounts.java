@@ -4,6 +4,7 @@ import io.etcdprobe.core.attribution.host.Account;
 import io.etcdprobe.core.attribution.host.Amounts;
 import io.etcdprobe.core.attribution.host.Place;
 import io.etcdprobe.core.attribution.host.Usage;
+import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.noise.OpenFiles;
 import io.etcdprobe.fsync.host.noise.OpenFiles.Access;
 import io.etcdprobe.fsync.host.noise.OpenFiles.OpenFile;
@@ -29,11 +30,6 @@ import org.jspecify.annotations.Nullable;
  * <p>A scan uses limited memory and time, so it may skip some processes. See {@link #skipped}.
  */
 final class ProcessAccounts {
-
-  /**
-   * Length of a clock tick (USER_HZ). It is the same on every architecture that the JDK supports.
-   */
-  private static final long TICK_NANOS = 10_000_000;
 
   /** The PF_KTHREAD bit of the flags field in /proc/PID/stat. */
   private static final long KERNEL_THREAD = 0x0020_0000;
@@ -208,7 +204,7 @@ final class ProcessAccounts {
             .reversed());
     List<Usage> users = new ArrayList<>();
     for (Seen process : active) {
-      long start = booted + process.start * TICK_NANOS;
+      long start = booted + process.start * ProcFs.TICK_NANOS;
       long from = hasRead ? Math.max(readAt, Math.min(start, nanoTime)) : start;
       Usage user = user(process, from, nanoTime, open);
       if (!user.account().equals(NOBODY)) {
@@ -247,7 +243,7 @@ final class ProcessAccounts {
           // If the previous scan skipped this process, its counters may include old usage. Do not
           // count that usage as recent.
           boolean wasLeftOut =
-              process.isNew && wasTruncated && booted + process.start * TICK_NANOS < readAt;
+              process.isNew && wasTruncated && booted + process.start * ProcFs.TICK_NANOS < readAt;
           process.grown = wasLeftOut ? Amounts.NONE : total.since(process.total);
           process.total = total;
           now.put(process.pid, process);
@@ -301,7 +297,7 @@ final class ProcessAccounts {
     for (int i = 0; i < 4; i++) {
       // The first two fields are the user and kernel time of the process. The other two are the
       // same times for its exited children.
-      cpuNanos += Math.max(0, stat[USER_TIME + i]) * TICK_NANOS;
+      cpuNanos += Math.max(0, stat[USER_TIME + i]) * ProcFs.TICK_NANOS;
     }
     long resident = Math.max(0, stat[RESIDENT]) * pageBytes;
     // Skip kernel threads, because they write on behalf of other processes.

@@ -27,7 +27,7 @@ class MountTest {
   }
 
   private static Mount of(String path) {
-    return Objects.requireNonNull(Mount.of(Path.of(path), mountinfo()));
+    return Objects.requireNonNull(Mount.of(Path.of(path), Mount.all(mountinfo())));
   }
 
   @ParameterizedTest
@@ -102,8 +102,9 @@ class MountTest {
   void doesNotThrowOnArbitraryText(@ForAll String garbage) {
     assertThatCode(
             () -> {
-              Mount.of(Path.of("/a"), garbage);
-              Mount.of(Path.of("/a"), "27 1 254:0 / /" + garbage + " rw - ext4 " + garbage);
+              Mount.of(Path.of("/a"), Mount.all(garbage));
+              Mount.of(
+                  Path.of("/a"), Mount.all("27 1 254:0 / /" + garbage + " rw - ext4 " + garbage));
             })
         .doesNotThrowAnyException();
   }
@@ -113,6 +114,7 @@ class MountTest {
     String text = mountinfo();
     String cut = text.substring(0, Math.min(length, text.length()));
 
-    assertThatCode(() -> Mount.of(Path.of("/var/lib/etcd"), cut)).doesNotThrowAnyException();
+    assertThatCode(() -> Mount.of(Path.of("/var/lib/etcd"), Mount.all(cut)))
+        .doesNotThrowAnyException();
   }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.etcdprobe.core.disk.HostNoise;
+import io.etcdprobe.fsync.host.facts.CpuTimes;
+import io.etcdprobe.fsync.host.facts.PressureTotals;
 import java.nio.file.Path;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

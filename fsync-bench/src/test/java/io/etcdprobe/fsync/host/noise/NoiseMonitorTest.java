@@ -194,7 +194,7 @@ class NoiseMonitorTest {
   @Test
   void discardsWakeUpDelaysOnReset() {
     PauseLog hiccups = new PauseLog(16);
-    HiccupMeter meter = new HiccupMeter(hiccups);
+    PauseHistogram meter = new PauseHistogram(hiccups);
     meter.start();
     long from = System.nanoTime();
     await("50ms have passed").until(() -> System.nanoTime() - from > 50 * MILLI);
@@ -206,7 +206,7 @@ class NoiseMonitorTest {
 
   @Test
   void measuresWakeUpDelay() {
-    HiccupMeter meter = new HiccupMeter(new PauseLog(16));
+    PauseHistogram meter = new PauseHistogram(new PauseLog(16));
     meter.start();
     long from = System.nanoTime();
     await("100ms have passed").until(() -> System.nanoTime() - from > 100 * MILLI);

@@ -1,4 +1,4 @@
-package io.etcdprobe.fsync.host.noise;
+package io.etcdprobe.fsync.host.facts;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -11,10 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param all the sum over all CPUs
  * @param each one entry per online CPU
  */
-record CpuTimes(Ticks all, List<Ticks> each) {
-
-  /** Length of a tick in /proc/stat (USER_HZ). */
-  static final long TICK_NANOS = 10_000_000;
+public record CpuTimes(Ticks all, List<Ticks> each) {
 
   private static final int IDLE = 4;
   private static final int STEAL = 8;
@@ -27,13 +24,13 @@ record CpuTimes(Ticks all, List<Ticks> each) {
    * @param busy the ticks in which the CPU was in use
    * @param steal the ticks that the hypervisor gave to other guests
    */
-  record Ticks(String name, long total, long busy, long steal) {
+  public record Ticks(String name, long total, long busy, long steal) {
 
     private static @Nullable Ticks parse(String line) {
       if (!line.startsWith("cpu")) {
         return null;
       }
-      List<String> fields = ProcFields.of(line);
+      List<String> fields = ProcFs.fields(line);
       if (fields.size() <= STEAL) {
         return null;
       }
@@ -58,13 +55,12 @@ record CpuTimes(Ticks all, List<Ticks> each) {
     }
   }
 
-  /** Makes an immutable copy of the list. */
-  CpuTimes {
+  public CpuTimes {
     each = List.copyOf(each);
   }
 
   /** Parses the text of /proc/stat, or returns null if it is malformed. */
-  static @Nullable CpuTimes parse(String stat) {
+  public static @Nullable CpuTimes parse(String stat) {
     Ticks all = null;
     List<Ticks> each = new ArrayList<>();
     // Split lazily, because the interrupt line after the CPU lines can be very long.
@@ -84,7 +80,7 @@ record CpuTimes(Ticks all, List<Ticks> each) {
   }
 
   /** Returns the fraction of all CPU time that was stolen since {@code earlier}, 0 to 1. */
-  double stealRatioSince(CpuTimes earlier) {
+  public double stealRatioSince(CpuTimes earlier) {
     return all.stealRatioSince(earlier.all);
   }
 
@@ -92,7 +88,7 @@ record CpuTimes(Ticks all, List<Ticks> each) {
    * Returns the fraction of time that was stolen from the worst affected CPU since {@code earlier}.
    * The worst CPU matters because our thread may have been waiting for it.
    */
-  double worstStealRatioSince(CpuTimes earlier) {
+  public double worstStealRatioSince(CpuTimes earlier) {
     double worst = 0;
     for (Ticks now : each) {
       for (Ticks before : earlier.each) {

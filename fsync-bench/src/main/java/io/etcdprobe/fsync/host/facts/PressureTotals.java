@@ -1,4 +1,4 @@
-package io.etcdprobe.fsync.host.noise;
+package io.etcdprobe.fsync.host.facts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
  * @param some the time in which at least one task was waiting
  * @param full the time in which all tasks were waiting, or 0 if the kernel does not count it
  */
-record PressureTotals(long some, long full) {
+public record PressureTotals(long some, long full) {
 
   /** Parses the text of a file in /proc/pressure. Returns null if the text is malformed. */
-  static @Nullable PressureTotals parse(String pressure) {
+  public static @Nullable PressureTotals parse(String pressure) {
     long some = -1;
     long full = 0;
     for (String line : pressure.split("\n", -1)) {
@@ -34,11 +34,11 @@ record PressureTotals(long some, long full) {
     return some < 0 ? null : new PressureTotals(some, full);
   }
 
-  double someSince(PressureTotals earlier, long nanos) {
+  public double someSince(PressureTotals earlier, long nanos) {
     return ratio(some - earlier.some, nanos);
   }
 
-  double fullSince(PressureTotals earlier, long nanos) {
+  public double fullSince(PressureTotals earlier, long nanos) {
     return ratio(full - earlier.full, nanos);
   }
 
