@@ -13,7 +13,6 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -43,10 +42,15 @@ final class ValueCodecs {
     Buckets restore() {
       SortedMap<Double, Long> sorted = new TreeMap<>();
       buckets.forEach((bound, count) -> sorted.put(Double.valueOf(bound), count));
-      long[] cumulative = sorted.values().stream().mapToLong(Long::longValue).toArray();
-      Arrays.parallelPrefix(cumulative, Long::sum);
-      return Buckets.of(
-          sorted.keySet().stream().mapToDouble(Double::doubleValue).toArray(), cumulative, sum);
+      double[] bounds = new double[sorted.size()];
+      long[] cumulative = new long[bounds.length];
+      int i = 0;
+      for (Map.Entry<Double, Long> bucket : sorted.entrySet()) {
+        bounds[i] = bucket.getKey();
+        cumulative[i] = bucket.getValue() + (i == 0 ? 0 : cumulative[i - 1]);
+        i++;
+      }
+      return Buckets.of(bounds, cumulative, sum);
     }
   }
 

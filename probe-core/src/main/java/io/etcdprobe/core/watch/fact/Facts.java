@@ -7,6 +7,7 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.stream.Stream;
 
 /**
@@ -75,7 +76,12 @@ public record Facts(
 
   /** Returns the facts of one of the watched members. */
   public MemberFacts of(MemberWindow member) {
-    return members.stream().filter(facts -> facts.member().is(member)).findFirst().orElseThrow();
+    for (MemberFacts facts : members) {
+      if (facts.member().is(member)) {
+        return facts;
+      }
+    }
+    throw new NoSuchElementException(member.name());
   }
 
   /**

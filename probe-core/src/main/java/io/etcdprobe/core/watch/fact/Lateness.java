@@ -21,7 +21,7 @@ public final class Lateness {
   private final Responses own;
   private final List<Responses> others;
   private final boolean comparable;
-  private final boolean everLate;
+
   private final long medianNanos;
   private final long veryLate;
 
@@ -33,8 +33,7 @@ public final class Lateness {
             .map(other -> Responses.of(other, cluster))
             .toList();
     comparable = member.live() && !others.isEmpty();
-    long least = own.fastest + Math.min(Thresholds.LATE_NANOS, Thresholds.DOUBTFUL_NANOS);
-    everLate = member.raft().stream().anyMatch(request -> request.nanos() >= least);
+
     long median = own.median(own.forMedian());
     boolean always =
         own.late(own.forMedian())
@@ -78,7 +77,7 @@ public final class Lateness {
    *     shorter than this are ignored
    */
   boolean during(Lookback.Step step, double seconds) {
-    if (!comparable || !everLate) {
+    if (!comparable || own.slow.isEmpty()) {
       return false;
     }
     long late =
@@ -95,6 +94,7 @@ public final class Lateness {
   /**
    * The requests to one member.
    *
+   * @param slow the requests that took long enough to explain a slow fsync
    * @param fastest the member's fastest response time
    * @param comparableNanos the length of the recent period in which this member can be compared
    *     with another member. The period starts when another member first responded. The value is
@@ -102,7 +102,11 @@ public final class Lateness {
    *     still starting. It polled only one endpoint then, and was slow itself
    */
   private record Responses(
-      List<ReadResult<RaftReading>> all, long fastest, long nowNanos, long comparableNanos) {
+      List<ReadResult<RaftReading>> all,
+      List<ReadResult<RaftReading>> slow,
+      long fastest,
+      long nowNanos,
+      long comparableNanos) {
 
     static Responses of(MemberWindow member, ClusterWindow cluster) {
       long now = cluster.nowNanos();
@@ -117,13 +121,15 @@ public final class Lateness {
               .mapToLong(first -> now - first.startNanos())
               .max()
               .orElse(-1);
-      long fastest =
-          member.raft().stream()
-              .filter(ReadResult::ok)
-              .mapToLong(ReadResult::nanos)
-              .min()
-              .orElse(0);
-      return new Responses(member.raft(), fastest, now, comparable);
+      long fastest = Lookback.fastest(member.raft()).orElse(0);
+      long least = fastest + Math.min(Thresholds.LATE_NANOS, Thresholds.DOUBTFUL_NANOS);
+      List<ReadResult<RaftReading>> slow = new ArrayList<>();
+      for (ReadResult<RaftReading> request : member.raft()) {
+        if (request.nanos() >= least) {
+          slow.add(request);
+        }
+      }
+      return new Responses(member.raft(), slow, fastest, now, comparable);
     }
 
     /**
@@ -154,7 +160,7 @@ public final class Lateness {
     }
 
     boolean lateWithin(Lookback.Step step, long lateNanos) {
-      for (ReadResult<RaftReading> request : all) {
+      for (ReadResult<RaftReading> request : slow) {
         boolean overlaps =
             request.startNanos() - step.toNanos() < 0 && step.fromNanos() - request.endNanos() < 0;
         boolean waited =
@@ -168,7 +174,11 @@ public final class Lateness {
 
     boolean lateAround(Lookback.Step step) {
       long half = Thresholds.SHORT_WINDOW_NANOS / 2;
-      return late(between(step.fromNanos() - half, step.toNanos() + half));
+      long from = step.fromNanos() - half;
+      long to = step.toNanos() + half;
+      // The median can be late only if half of the responses are. This check is much cheaper.
+      return 2 * between(slow, from, to).size() >= Thresholds.ENOUGH_RESPONSES
+          && late(between(all, from, to));
     }
 
     /**
@@ -182,12 +192,13 @@ public final class Lateness {
     private List<ReadResult<RaftReading>> recent(long windowNanos) {
       return comparableNanos < 0
           ? List.of()
-          : between(nowNanos - Math.min(windowNanos, comparableNanos), nowNanos);
+          : between(all, nowNanos - Math.min(windowNanos, comparableNanos), nowNanos);
     }
 
-    private List<ReadResult<RaftReading>> between(long fromNanos, long toNanos) {
+    private static List<ReadResult<RaftReading>> between(
+        List<ReadResult<RaftReading>> requests, long fromNanos, long toNanos) {
       List<ReadResult<RaftReading>> responses = new ArrayList<>();
-      for (ReadResult<RaftReading> request : all) {
+      for (ReadResult<RaftReading> request : requests) {
         if (request.ok()
             && request.endNanos() - fromNanos >= 0
             && request.startNanos() - toNanos <= 0) {

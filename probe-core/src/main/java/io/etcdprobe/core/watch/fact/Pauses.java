@@ -40,7 +40,7 @@ final class Pauses {
   private final MemberWindow member;
   private final ClusterWindow cluster;
   private final List<Request> requests;
-  private final List<Request> ofOthers;
+  private final List<Request> ofOthers = new ArrayList<>();
   private final StallSeverity scale;
 
   /**
@@ -54,11 +54,11 @@ final class Pauses {
     this.member = member;
     this.cluster = cluster;
     this.requests = ResponseTimes.of(member);
-    this.ofOthers =
-        cluster.members().stream()
-            .filter(other -> !other.is(member))
-            .flatMap(other -> ResponseTimes.unsorted(other).stream())
-            .toList();
+    for (MemberWindow other : cluster.members()) {
+      if (!other.is(member)) {
+        ofOthers.addAll(ResponseTimes.direct(other));
+      }
+    }
     this.scale = StallSeverity.of(member, cluster);
     this.isLocal = !member.local().host().isEmpty() || member.local().probe() != null;
   }
@@ -311,10 +311,7 @@ final class Pauses {
       boolean meanwhile =
           request.startNanos() - pause.toNanos() < 0 && from - request.endNanos() < 0;
       boolean silent = request.end() == ResponseTimes.End.SILENT;
-      if (!meanwhile
-          || !request.direct()
-          || request.end() == ResponseTimes.End.GONE
-          || (silent && isLocal)) {
+      if (!meanwhile || request.end() == ResponseTimes.End.GONE || (silent && isLocal)) {
         continue;
       }
       if (silent || request.lateNanos() >= pause.atLeastNanos() / Thresholds.OUTLIER_FACTOR) {

@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.fact;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,32 +53,30 @@ final class ResponseTimes {
 
   /** Returns all requests to a member, sorted by end time. */
   static List<Request> of(MemberWindow member) {
-    List<Request> requests = unsorted(member);
+    List<Request> requests = direct(member);
+    add(member.canary().serializable(), Connection.GRPC, false, requests);
+    add(member.canary().linearizable(), Connection.GRPC, false, requests);
+    add(member.canary().puts(), Connection.GRPC, false, requests);
+
     requests.sort(
         Comparator.comparingLong(Request::endNanos).thenComparingLong(Request::startNanos));
     return requests;
   }
 
-  /** Returns all requests to a member, in any order. */
-  static List<Request> unsorted(MemberWindow member) {
+  /** Returns the requests that need neither the disk nor a quorum, in any order. */
+  static List<Request> direct(MemberWindow member) {
     List<Request> requests = new ArrayList<>();
     if (member.live()) {
       add(member.raft(), Connection.RAFT, true, requests);
     }
     add(member.metrics(), Connection.METRICS, true, requests);
     add(member.status(), Connection.GRPC, true, requests);
-    add(member.canary().serializable(), Connection.GRPC, false, requests);
-    add(member.canary().linearizable(), Connection.GRPC, false, requests);
-    add(member.canary().puts(), Connection.GRPC, false, requests);
     return requests;
   }
 
   private static <T> void add(
       List<ReadResult<T>> outcomes, Connection connection, boolean direct, List<Request> requests) {
-    long best = Long.MAX_VALUE;
-    for (ReadResult<T> outcome : outcomes) {
-      best = outcome.ok() ? Math.min(best, outcome.nanos()) : best;
-    }
+    long best = Lookback.fastest(outcomes).orElse(Long.MAX_VALUE);
     int answers = 0;
     for (ReadResult<T> outcome : outcomes) {
       answers += outcome.ok() ? 1 : 0;

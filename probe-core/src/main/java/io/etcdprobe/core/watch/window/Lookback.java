@@ -6,7 +6,9 @@ import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -44,13 +46,11 @@ public final class Lookback {
 
   /** Returns the results of the requests that ended within the last {@code nanos}. */
   public static <T> List<ReadResult<T>> within(List<ReadResult<T>> outcomes, long now, long nanos) {
-    List<ReadResult<T>> recent = new ArrayList<>();
-    for (ReadResult<T> outcome : outcomes) {
-      if (now - outcome.endNanos() <= nanos) {
-        recent.add(outcome);
-      }
+    int first = outcomes.size();
+    while (first > 0 && now - outcomes.get(first - 1).endNanos() <= nanos) {
+      first--;
     }
-    return recent;
+    return outcomes.subList(first, outcomes.size());
   }
 
   /** Returns the successful responses that arrived within the last {@code nanos}. */
@@ -152,9 +152,20 @@ public final class Lookback {
         : error.kind() == ReadError.Kind.FORBIDDEN && accessDenied(outcomes, now);
   }
 
+  /** Returns the duration of the fastest successful request, in nanoseconds. */
+  public static <T> OptionalLong fastest(List<ReadResult<T>> outcomes) {
+    long fastest = Long.MAX_VALUE;
+    for (ReadResult<T> outcome : outcomes) {
+      fastest = outcome.ok() ? Math.min(fastest, outcome.nanos()) : fastest;
+    }
+    return fastest == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(fastest);
+  }
+
   /** Returns the median duration of the requests in nanoseconds, or 0 if there are none. */
   public static <T> long median(List<ReadResult<T>> outcomes) {
-    long[] times = outcomes.stream().mapToLong(ReadResult::nanos).sorted().toArray();
+    long[] times = new long[outcomes.size()];
+    Arrays.setAll(times, i -> outcomes.get(i).nanos());
+    Arrays.sort(times);
     return times.length == 0 ? 0 : times[times.length / 2];
   }
 
@@ -265,9 +276,9 @@ public final class Lookback {
       BiPredicate<Buckets, Buckets> wanted) {
     List<Step> steps = new ArrayList<>();
     ReadResult<MetricsReading> before = null;
-    for (ReadResult<MetricsReading> after : member.metrics()) {
+    for (ReadResult<MetricsReading> after : within(member.metrics(), now, nanos)) {
       MetricsReading reading = after.answer();
-      if (reading == null || now - after.endNanos() > nanos) {
+      if (reading == null) {
         continue;
       }
       Buckets events = before == null ? null : step(before.answer(), reading, family, wanted);

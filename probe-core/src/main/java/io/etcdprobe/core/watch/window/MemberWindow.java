@@ -13,7 +13,6 @@ import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,12 +120,11 @@ public record MemberWindow(
    * handles without other members. Returns 0 if no such request succeeded.
    */
   public long distanceNanos() {
-    return Stream.of(raft, canary.serializable())
-        .flatMap(List::stream)
-        .filter(ReadResult::ok)
-        .mapToLong(ReadResult::nanos)
-        .min()
-        .orElse(0);
+    long fastest =
+        Math.min(
+            Lookback.fastest(raft).orElse(Long.MAX_VALUE),
+            Lookback.fastest(canary.serializable()).orElse(Long.MAX_VALUE));
+    return fastest == Long.MAX_VALUE ? 0 : fastest;
   }
 
   /**

@@ -261,10 +261,12 @@ public final class SettingsRule implements Rule {
       MemberWindow member, List<ReadResult<T>> results) {
     ReadResult<MetricsReading> page =
         member.metrics().reversed().stream().filter(ReadResult::ok).findFirst().orElse(null);
-    return Lookback.last(
-        results.stream()
-            .filter(each -> page == null || page.endNanos() - each.endNanos() >= 0)
-            .toList());
+    ReadResult<T> last =
+        results.reversed().stream()
+            .filter(each -> each.ok() && (page == null || page.endNanos() - each.endNanos() >= 0))
+            .findFirst()
+            .orElse(null);
+    return last == null ? null : last.answer();
   }
 
   /**
