@@ -1,8 +1,8 @@
 package io.etcdprobe.cli;
 
+import io.etcdprobe.testing.Programs;
 import io.etcdprobe.testing.Require;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,15 +29,14 @@ public final class LoopDisk implements AutoCloseable {
     try (var file = new java.io.RandomAccessFile(image.toFile(), "rw")) {
       file.setLength(bytes);
     }
-    Process setUp =
-        new ProcessBuilder("losetup", "--find", "--show", image.toString())
-            .redirectErrorStream(true)
-            .start();
-    String device = new String(setUp.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (!setUp.waitFor(30, TimeUnit.SECONDS) || setUp.exitValue() != 0) {
+    try {
+      return new LoopDisk(
+          image,
+          Programs.run(new ProcessBuilder("losetup", "--find", "--show", image.toString()))
+              .strip());
+    } catch (IOException unavailable) {
       return null;
     }
-    return new LoopDisk(image, device.strip());
   }
 
   public String device() {

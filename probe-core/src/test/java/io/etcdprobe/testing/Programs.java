@@ -3,7 +3,7 @@ package io.etcdprobe.testing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 /** Runs helper programs for tests. */
 public final class Programs {
@@ -17,10 +17,16 @@ public final class Programs {
    *     output
    */
   public static String run(ProcessBuilder builder) throws IOException, InterruptedException {
+    return run(builder, Duration.ofSeconds(30));
+  }
+
+  public static String run(ProcessBuilder builder, Duration timeout)
+      throws IOException, InterruptedException {
     Path output = Files.createTempFile("etcd-probe-test", ".log");
     try {
       Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
-      if (!process.waitFor(30, TimeUnit.SECONDS)) {
+      process.getOutputStream().close();
+      if (!process.waitFor(timeout)) {
         process.destroyForcibly();
         throw new IOException("does not end: " + builder.command());
       }

@@ -2,14 +2,14 @@ package io.etcdprobe.fsync.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.testing.Programs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,16 +139,14 @@ public final class LoopVolume implements AutoCloseable {
 
   private static int run(List<String> output, String... command)
       throws IOException, InterruptedException {
-    Process process;
     try {
-      process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    } catch (IOException notInstalled) {
+      output.addAll(
+          Programs.run(new ProcessBuilder(command), Duration.ofMinutes(1)).lines().toList());
+      return 0;
+    } catch (IOException failed) {
+      output.add(failed.getMessage());
       return -1;
     }
-    process.getOutputStream().close();
-    String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    output.addAll(text.lines().toList());
-    return process.waitFor(60, TimeUnit.SECONDS) ? process.exitValue() : -1;
   }
 
   @Override
