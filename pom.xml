@@ -44,11 +44,16 @@
     <!-- The tag of the unit tests to leave out, and that of the integration tests to run. -->
     <test.excluded>slow</test.excluded>
     <test.integration>smoke</test.integration>
+    <!-- Only probe-cli has smoke tests. -->
+    <skipITs>true</skipITs>
     <!-- JaCoCo puts its agent here. -->
     <argLine/>
     <test.jvm>-XX:+UseSerialGC ${test.jit} -Xmx512m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true</test.jvm>
     <!-- Short tests run faster without the optimizing JIT compiler (C2). -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- For longer tests. With less inlining, C2 finishes its work early enough to be of use. -->
+    <test.jit.long>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500</test.jit.long>
+    <test.forks>2</test.forks>
     <!-- A developer's etcdctl variables must not apply to the test clusters. -->
     <test.unset>ETCDCTL_ENDPOINTS,ETCDCTL_CACERT,ETCDCTL_CERT,ETCDCTL_KEY,ETCDCTL_USER,ETCDCTL_PASSWORD</test.unset>
 
@@ -427,8 +432,9 @@
           <version>${surefire.version}</version>
           <configuration>
             <excludedGroups>${test.excluded}</excludedGroups>
-            <forkCount>2</forkCount>
-            <runOrder>alphabetical</runOrder>
+            <forkCount>${test.forks}</forkCount>
+            <!-- Starts the longest tests early: those in the packages trace, server and preflight. -->
+            <runOrder>reversealphabetical</runOrder>
             <argLine>@{argLine} ${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedEnvironmentVariables>${test.unset}</excludedEnvironmentVariables>
@@ -445,6 +451,9 @@
             <trimStackTrace>false</trimStackTrace>
             <excludedEnvironmentVariables>${test.unset}</excludedEnvironmentVariables>
             <groups>${test.integration}</groups>
+            <systemPropertyVariables>
+              <test.integration>${test.integration}</test.integration>
+            </systemPropertyVariables>
             <!-- Uses the classes instead of the jar, because the manifest of etcd-probe.jar adds libraries to the class
                  path. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -529,6 +538,7 @@
       <properties>
         <test.excluded/>
         <test.integration/>
+        <skipITs>false</skipITs>
       </properties>
       <build>
         <plugins>
@@ -659,6 +669,7 @@
       </activation>
       <properties>
         <test.integration/>
+        <skipITs>false</skipITs>
       </properties>
     </profile>
   </profiles>

@@ -12,6 +12,11 @@
   <name>etcd-watch</name>
   <description>Polls and diagnoses etcd members, and analyzes their logs.</description>
 
+  <properties>
+    <!-- Many of these tests wait for sockets and leave the CPUs idle. -->
+    <test.forks>3</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.etcdprobe</groupId>

@@ -12,6 +12,12 @@
   <name>lab</name>
   <description>Fault injection, benchmarks, traces, and the tests of the distribution. Not shipped.</description>
 
+  <properties>
+    <!-- Replaying the traces takes most of the time, and already uses all CPUs. -->
+    <test.jit>${test.jit.long}</test.jit>
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <!-- Must come first. etcd-watch excludes the dependencies of jetcd's client, and Maven uses the first
@@ -96,14 +102,8 @@
 
   <profiles>
     <profile>
-      <!-- These tests run the finished distribution, so a parallel build must create it first. The lab and the
-           benchmarks are built without tests and do not need it. -->
-      <id>tests-after-distribution</id>
-      <activation>
-        <property>
-          <name>!skipTests</name>
-        </property>
-      </activation>
+      <!-- The integration tests run the finished distribution, so a parallel build must create it first. -->
+      <id>dist</id>
       <dependencies>
         <dependency>
           <groupId>io.etcdprobe</groupId>

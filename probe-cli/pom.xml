@@ -13,6 +13,7 @@
   <description>The etcd-probe command and its distribution.</description>
 
   <properties>
+    <skipITs>false</skipITs>
     <!-- Building the Debian and RPM packages takes a few seconds. -Dpackage.skip skips them. -->
     <package.skip>false</package.skip>
     <!-- The JDK that the bundled runtime is made from. The default is the JDK of the build. -->

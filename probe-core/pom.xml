@@ -14,7 +14,7 @@
 
   <properties>
     <!-- These tests run long enough to benefit from the optimizing JIT compiler (C2). -->
-    <test.jit/>
+    <test.jit>${test.jit.long}</test.jit>
   </properties>
 
   <dependencies>

@@ -2,6 +2,7 @@ package io.etcdprobe.cli;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
@@ -11,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.util.StdConverter;
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -26,6 +28,7 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.ProbeDelay;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -98,7 +101,13 @@ class LayersTest {
       this.packages = List.of(packages);
     }
 
+    private static final Map<JavaClass, Feature> KNOWN = new HashMap<>();
+
     static Feature of(JavaClass type) {
+      return KNOWN.computeIfAbsent(type, Feature::find);
+    }
+
+    private static Feature find(JavaClass type) {
       return Stream.of(values())
           .flatMap(feature -> feature.packages.stream().map(name -> Map.entry(name, feature)))
           .filter(entry -> isIn(type, entry.getKey()))
@@ -360,14 +369,13 @@ class LayersTest {
       assertThat(rule.getFields())
           .as(rule.getSimpleName())
           .allMatch(field -> field.getModifiers().contains(JavaModifier.PRIVATE));
-      noClasses()
-          .that()
-          .doNotBelongToAnyOf(rule.reflect(), Rules.class)
-          .should()
-          .dependOnClassesThat()
-          .belongToAnyOf(rule.reflect())
-          .because("what two rules share belongs in Facts")
-          .check(CLASSES);
+      DescribedPredicate<JavaClass> allowed = belongToAnyOf(rule.reflect(), Rules.class);
+      assertThat(
+              CLASSES.that(belongToAnyOf(rule.reflect())).stream()
+                  .flatMap(type -> type.getDirectDependenciesToSelf().stream()))
+          .as("what two rules share belongs in Facts")
+          .isNotEmpty()
+          .allMatch(use -> allowed.test(use.getOriginClass()));
     }
   }
 

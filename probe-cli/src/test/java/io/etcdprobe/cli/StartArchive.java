@@ -49,6 +49,10 @@ final class StartArchive {
   }
 
   private static List<String> prepare() {
+    if ("smoke".equals(System.getProperty("test.integration"))) {
+      // The smoke tests start too few processes to make up for the time that the archive takes.
+      return command("-cp", System.getProperty("java.class.path"));
+    }
     List<Path> directories = new ArrayList<>();
     List<Path> jars = new ArrayList<>(List.of(JAR));
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {

@@ -35,16 +35,22 @@ class BuildScriptsIT {
   @Test
   void warnsAndContinuesWhenTestToolsCannotBeDownloaded(@TempDir Path directory) throws Exception {
     ProcessBuilder command =
-        new ProcessBuilder("../build/unpack-test-tools", directory.resolve("tools").toString())
+        new ProcessBuilder(
+                "../build/unpack-test-tools", directory.resolve("tools").toString(), "--full")
             .redirectErrorStream(true);
+    command.environment().remove("ETCD_PROBE_KUBERNETES_DIR");
     command.environment().put("PATH", directory.toString());
 
     Tool.Result result = Tool.run(command);
 
     assertThat(result.output())
-        .hasLineCount(2)
+        .hasLineCount(4)
         .contains(
-            "actionlint is missing", "cannot download etcd etcdctl", "apt-get is not installed");
+            "actionlint is missing",
+            "kube-apiserver is missing",
+            "helm is missing",
+            "cannot download etcd etcdctl",
+            "apt-get is not installed");
     assertThat(result.status()).isZero();
     assertThat(directory).isEmptyDirectory();
   }

@@ -368,9 +368,20 @@ class SidecarIT {
 
   @Smoke
   @Concurrent
+  @Test
+  void reportsMemberGoingDownAndComingBack(@TempDir(factory = MemoryDirectory.class) Path data)
+      throws Exception {
+    reportsMemberOfAnyVersionGoingDownAndComingBack(EtcdBuild.onPath(), data);
+  }
+
+  static Stream<EtcdBuild> otherVersions() {
+    return EtcdBuild.all().stream().skip(1);
+  }
+
+  @Concurrent
   @ParameterizedTest(name = "{0}")
-  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void reportsMemberGoingDownAndComingBack(
+  @MethodSource("otherVersions")
+  void reportsMemberOfAnyVersionGoingDownAndComingBack(
       EtcdBuild build, @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(build, data, 1)) {
       ProbeProcess sidecar =

@@ -77,7 +77,11 @@ final class RecordedMachine {
   }
 
   static void write(Path file, String text) throws IOException {
-    Files.createDirectories(file.resolveSibling(""));
+    // For a directory that exists, createDirectories throws and catches an exception, which is
+    // slow.
+    if (!Files.isDirectory(file.resolveSibling(""))) {
+      Files.createDirectories(file.resolveSibling(""));
+    }
     Files.writeString(file, text);
   }
 
