@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -59,6 +60,7 @@ class StallLawsTest {
 
   @ParameterizedTest
   @CsvSource({"3,11,40", "3,14,40", "5,11,40", "3,14,400"})
+  @Tag("slow")
   void predictsLeaderChangesWhenFollowersPickANewRandomTimeoutOnlyOncePerTerm(
       int members, double ticks, int stalls) {
     int clusters = 20_000 / stalls;

@@ -17,6 +17,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,7 @@ class StallForecasterTest {
 
   @ParameterizedTest
   @CsvSource({"3,0.4,400", "3,1.5,250", "5,1,300"})
+  @Tag("slow")
   void confidenceIntervalsCoverTheTrueValuesInMostRuns(
       int members, double perSecond, double meanMillis) {
     Truth truth = truth(members, perSecond, meanMillis);

@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SharedStallRuleTest {
@@ -118,6 +119,7 @@ class SharedStallRuleTest {
   }
 
   @Property(tries = 100)
+  @Tag("slow")
   void rarelyReportsIndependentStallsAsShared(@ForAll Random random) {
     int reported = 0;
     for (int round = 0; round < 20; round++) {
