@@ -1,6 +1,7 @@
 package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.watch.member.EtcdVersion;
 import io.etcdprobe.core.watch.member.VersionedOptions;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.rule.setup;
 
-import io.etcdprobe.core.canstop.EtcdVersion;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
@@ -12,6 +11,7 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.MemberFacts;
 import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.EtcdVersion;
 import io.etcdprobe.core.watch.member.FlagsReading;
 import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.RaftReading;
@@ -264,10 +264,12 @@ public final class SettingsRule implements Rule {
       MemberWindow member, List<ReadResult<T>> results) {
     ReadResult<MetricsReading> page =
         member.metrics().reversed().stream().filter(ReadResult::ok).findFirst().orElse(null);
-    return Lookback.last(
-        results.stream()
-            .filter(each -> page == null || page.endNanos() - each.endNanos() >= 0)
-            .toList());
+    ReadResult<T> last =
+        results.reversed().stream()
+            .filter(each -> each.ok() && (page == null || page.endNanos() - each.endNanos() >= 0))
+            .findFirst()
+            .orElse(null);
+    return last == null ? null : last.answer();
   }
 
   /**
