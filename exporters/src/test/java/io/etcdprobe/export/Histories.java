@@ -1,9 +1,9 @@
 package io.etcdprobe.export;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.judge.Samples;
-import io.etcdprobe.core.watch.member.ReadError;
 
 /** Provides test histories of a cluster with three members, m1 to m3. */
 public final class Histories {

@@ -26,6 +26,8 @@ import io.etcdprobe.core.watch.judge.Rules;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.ProbeDelay;
+import io.etcdprobe.watch.engine.ClusterProbe;
+import io.etcdprobe.watch.live.loop.Watch;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -85,7 +87,7 @@ class LayersTest {
     SHARED(
         "core.common",
         "core.finding",
-        "core.watch.member",
+        "core.member",
         "fsync",
         "watch.client",
         "watch.compress",
@@ -286,6 +288,22 @@ class LayersTest {
   @Test
   void packagesHaveNoCycles() {
     slices().matching("io.etcdprobe.(**)").should().beFreeOfCycles().check(CLASSES);
+    slices().matching("io.etcdprobe.core.(*)..").should().beFreeOfCycles().check(CLASSES);
+  }
+
+  @Test
+  void onlyTheEngineStartsAndEvaluatesAWatch() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(ClusterProbe.class)
+        .should()
+        .accessTargetWhere(
+            describe(
+                "starts or evaluates a Watch",
+                access ->
+                    access.getTargetOwner().isEquivalentTo(Watch.class)
+                        && Set.of("<init>", "judge", "settled").contains(access.getName())))
+        .check(CLASSES);
   }
 
   @Test

@@ -8,7 +8,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.live.loop.Canary;

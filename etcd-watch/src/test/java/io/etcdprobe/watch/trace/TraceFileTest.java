@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.Samples;
-import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.watch.compress.TestData;
 import java.io.IOException;

@@ -30,7 +30,9 @@ final class ExplainCheck {
         List.of(
             PerformanceData.number(
                 "incidents",
-                explanation.status() == Explanation.Status.UNKNOWN ? Double.NaN : incidents.size()),
+                explanation.status() == Explanation.Conclusion.UNKNOWN
+                    ? Double.NaN
+                    : incidents.size()),
             PerformanceData.number("elections", elections(explanation))));
   }
 
@@ -39,7 +41,7 @@ final class ExplainCheck {
    * logs and metrics.
    */
   private static double elections(Explanation explanation) {
-    return explanation.electionsKnown() && explanation.status() != Explanation.Status.UNKNOWN
+    return explanation.electionsKnown() && explanation.status() != Explanation.Conclusion.UNKNOWN
         ? explanation.incidents().stream().mapToLong(Incident::elections).sum()
         : Double.NaN;
   }

@@ -1,7 +1,7 @@
 package io.etcdprobe.export.report;
 
 import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Explanation.Conclusion;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
@@ -40,7 +40,7 @@ public record ExplainChapter(Explanation result) implements Chapter {
 
   private String sentence() {
     String summary = IncidentSummary.of(result);
-    return result.status() == Status.EXPLAINED ? summary : Sentence.capital(summary);
+    return result.status() == Conclusion.EXPLAINED ? summary : Sentence.capital(summary);
   }
 
   /** Returns the worst incidents, oldest first. */

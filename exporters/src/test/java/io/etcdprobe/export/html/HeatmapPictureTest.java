@@ -3,9 +3,9 @@ package io.etcdprobe.export.html;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
-import io.etcdprobe.core.watch.member.Buckets;
 import io.etcdprobe.export.Heatmaps;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

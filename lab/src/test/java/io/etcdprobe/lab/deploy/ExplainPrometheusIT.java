@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Explanation.Conclusion;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.watch.client.parse.SourceException;
@@ -140,7 +140,7 @@ class ExplainPrometheusIT {
               "Choose one: --select 'cluster=\"dev\"' or --select 'cluster=\"prod\"'");
 
       assertThat(explained(server.url(), "cluster=\"dev\"", begin).status())
-          .isEqualTo(Status.QUIET);
+          .isEqualTo(Conclusion.QUIET);
       Explanation prod = explained(server.url() + "/graph?g0.expr=up", "cluster=\"prod\"", begin);
       Culprit culprit = prod.incidents().getFirst().culprit().orElseThrow();
       assertThat(culprit.member()).isEqualTo("etcd-cp1");

@@ -10,7 +10,7 @@ import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package io.etcdprobe.cli.settings;
 
-import io.etcdprobe.core.watch.member.MemberInfo;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
-import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.discovery.EtcdFinder;

@@ -6,7 +6,7 @@ import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopReason;
-import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.export.text.canstop.StopText;
 import java.time.Duration;
 import java.util.ArrayList;

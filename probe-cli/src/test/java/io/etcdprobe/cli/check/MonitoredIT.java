@@ -125,6 +125,7 @@ class MonitoredIT {
                 "members",
                 "unwatched",
                 "findings",
+                "doubts",
                 "peers",
                 "availability",
                 "certificates",

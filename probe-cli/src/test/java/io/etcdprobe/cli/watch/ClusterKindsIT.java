@@ -179,6 +179,8 @@ class ClusterKindsIT {
                   "grpc-proxy",
                   "start",
                   "--endpoints=" + cluster.url(0),
+                  // The proxy exits after a while if it cannot reach itself at this address.
+                  "--advertise-client-url=" + address,
                   "--listen-addr=" + address)
               .redirectErrorStream(true)
               .redirectOutput(scratch.resolve("proxy.log").toFile())

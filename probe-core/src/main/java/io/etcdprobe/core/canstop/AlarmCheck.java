@@ -1,7 +1,7 @@
 package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.member.Alarm;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.canstop.ClusterAvailability.KubernetesState;
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.watch.member.ApiServer;
+import io.etcdprobe.core.member.ApiServer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

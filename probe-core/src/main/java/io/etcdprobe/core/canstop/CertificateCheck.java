@@ -1,7 +1,7 @@
 package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.watch.member.PeerCertificate;
+import io.etcdprobe.core.member.PeerCertificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.watch.member.Alarm;
-import io.etcdprobe.core.watch.member.ApiServer;
+import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.core.member.ApiServer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

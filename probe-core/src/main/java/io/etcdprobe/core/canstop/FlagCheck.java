@@ -1,8 +1,8 @@
 package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.watch.member.EtcdVersion;
-import io.etcdprobe.core.watch.member.VersionedOptions;
+import io.etcdprobe.core.member.EtcdVersion;
+import io.etcdprobe.core.member.VersionedOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,9 +2,9 @@ package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.watch.member.PeerCertificate;
-import io.etcdprobe.core.watch.member.V2Store;
-import io.etcdprobe.core.watch.member.VersionedOptions;
+import io.etcdprobe.core.member.PeerCertificate;
+import io.etcdprobe.core.member.V2Store;
+import io.etcdprobe.core.member.VersionedOptions;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;

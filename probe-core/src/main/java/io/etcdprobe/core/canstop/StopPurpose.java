@@ -1,7 +1,7 @@
 package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.common.json.Keyed;
-import io.etcdprobe.core.watch.member.EtcdVersion;
+import io.etcdprobe.core.member.EtcdVersion;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.watch.member.EtcdVersion;
-import io.etcdprobe.core.watch.member.V2Store;
+import io.etcdprobe.core.member.EtcdVersion;
+import io.etcdprobe.core.member.V2Store;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

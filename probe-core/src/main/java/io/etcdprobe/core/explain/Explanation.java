@@ -110,7 +110,7 @@ public record Explanation(
   }
 
   /** The overall result of an analysis, from best to worst. */
-  public enum Status implements Keyed {
+  public enum Conclusion implements Keyed {
     /** The logs and metrics show a working cluster and no incidents. */
     QUIET,
     /** There were incidents, but it is unknown which member caused them. */
@@ -215,13 +215,13 @@ public record Explanation(
    * It is unknown if there is no sign of problems, but also no proof of health.
    */
   @JsonProperty(access = READ_ONLY)
-  public Status status() {
+  public Conclusion status() {
     if (incidents.isEmpty()) {
-      return !members.isEmpty() && working == Working.SHOWN ? Status.QUIET : Status.UNKNOWN;
+      return !members.isEmpty() && working == Working.SHOWN ? Conclusion.QUIET : Conclusion.UNKNOWN;
     }
     return incidents.stream().anyMatch(incident -> incident.culprit().isPresent())
-        ? Status.EXPLAINED
-        : Status.OPEN;
+        ? Conclusion.EXPLAINED
+        : Conclusion.OPEN;
   }
 
   /**
@@ -289,7 +289,7 @@ public record Explanation(
     return client.ofConnection() ? Step.concat(List.of(error), client.advice()) : List.of();
   }
 
-  /** Explains why the status is {@link Status#UNKNOWN}. */
+  /** Explains why the status is {@link Conclusion#UNKNOWN}. */
   public String unknown() {
     if (working == Working.INCOMPLETE) {
       return "no incident in the part of the input that was used";

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.watch.member.ApiServer;
+import io.etcdprobe.core.member.ApiServer;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.canstop.ClusterAvailability.KubernetesState;
 import io.etcdprobe.core.canstop.MemberAvailability.Service;
-import io.etcdprobe.core.watch.member.Alarm;
-import io.etcdprobe.core.watch.member.ApiServer;
+import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.core.member.ApiServer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

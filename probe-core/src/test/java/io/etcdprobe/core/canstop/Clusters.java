@@ -2,8 +2,8 @@ package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.canstop.MemberAvailability.Links;
 import io.etcdprobe.core.canstop.MemberAvailability.Service;
-import io.etcdprobe.core.watch.member.Alarm;
-import io.etcdprobe.core.watch.member.VersionedOptions;
+import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.core.member.VersionedOptions;
 import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;

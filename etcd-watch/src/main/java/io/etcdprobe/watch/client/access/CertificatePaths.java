@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.client.access;
 
 import io.etcdprobe.core.common.text.OneLine;
-import io.etcdprobe.core.watch.member.Certificate;
+import io.etcdprobe.core.member.Certificate;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.client.access;
 
 import io.etcdprobe.core.common.timing.NanoClock;
-import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.member.ReadError;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

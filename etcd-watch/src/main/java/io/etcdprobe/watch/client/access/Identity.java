@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.client.access;
 
 import io.etcdprobe.core.common.pem.PemText;
-import io.etcdprobe.core.watch.member.Certificate;
+import io.etcdprobe.core.member.Certificate;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;

@@ -2,8 +2,8 @@ package io.etcdprobe.watch.client.grpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.etcdprobe.core.common.text.OneLine;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;

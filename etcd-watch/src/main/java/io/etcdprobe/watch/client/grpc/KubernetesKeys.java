@@ -4,9 +4,9 @@ import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcdprobe.core.common.text.OneLine;
-import io.etcdprobe.core.watch.member.ApiServerKeys;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ApiServerKeys;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import java.util.ArrayList;
 import java.util.List;
 

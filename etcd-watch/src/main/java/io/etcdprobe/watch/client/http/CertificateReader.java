@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.client.http;
 
 import io.etcdprobe.core.common.text.OneLine;
-import io.etcdprobe.core.watch.member.Certificate;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.Certificate;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.access.HostResolver;

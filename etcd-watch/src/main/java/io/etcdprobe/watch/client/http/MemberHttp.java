@@ -1,10 +1,10 @@
 package io.etcdprobe.watch.client.http;
 
-import io.etcdprobe.core.watch.member.HealthReading;
-import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.RaftReading;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
-import io.etcdprobe.core.watch.member.V2Store;
+import io.etcdprobe.core.member.HealthReading;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.member.ReadError.Kind;
+import io.etcdprobe.core.member.V2Store;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.HostResolver;
 import io.etcdprobe.watch.client.access.NameService;

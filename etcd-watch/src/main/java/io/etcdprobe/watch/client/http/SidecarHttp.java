@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.client.http;
 
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.access.NameService;

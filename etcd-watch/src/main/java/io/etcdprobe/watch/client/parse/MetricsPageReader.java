@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.client.parse;
 
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.parse.SampleLine.MalformedException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.client.parse;
 
-import io.etcdprobe.core.watch.member.Buckets;
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.member.Buckets;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

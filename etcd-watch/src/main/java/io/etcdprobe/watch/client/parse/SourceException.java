@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.client.parse;
 
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadError.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**

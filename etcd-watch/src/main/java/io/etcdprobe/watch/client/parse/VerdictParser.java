@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.json.JsonErrors;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.watch.client.parse.JsonSource.UnexpectedException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.client.start;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.watch.member.FlagsReading;
-import io.etcdprobe.core.watch.member.VersionedOptions;
+import io.etcdprobe.core.member.FlagsReading;
+import io.etcdprobe.core.member.VersionedOptions;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import java.net.URI;
 import java.time.Duration;

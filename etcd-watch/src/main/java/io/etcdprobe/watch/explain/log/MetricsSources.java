@@ -7,7 +7,7 @@ import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.explain.event.ScrapeEvents;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.explain.evidence.SourceFacts.Kind;
-import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.explain.metrics.MemberClusters;
 import io.etcdprobe.watch.explain.metrics.MetricsDump;

@@ -6,7 +6,7 @@ import io.etcdprobe.core.explain.event.ScrapeEvents;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.explain.evidence.SourceSummary;
-import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.watch.explain.metrics.MetricsDump;
 import io.etcdprobe.watch.explain.metrics.ScrapedTarget;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.explain.metrics;
 
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.parse.FamilyNames;
 import io.etcdprobe.watch.client.parse.LineReader;
 import io.etcdprobe.watch.client.parse.SampleLine;

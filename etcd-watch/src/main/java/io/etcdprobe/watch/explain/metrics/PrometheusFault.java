@@ -2,7 +2,7 @@ package io.etcdprobe.watch.explain.metrics;
 
 import com.fasterxml.jackson.core.JacksonException;
 import io.etcdprobe.core.common.text.OneLine;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.access.TlsFault;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.explain.metrics;
 
 import io.etcdprobe.core.explain.event.ScrapeEvents;
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.etcdprobe.watch.explain.metrics;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.io.BufferedInputStream;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.text.OneLine;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.io.IOException;
 import java.util.ArrayList;

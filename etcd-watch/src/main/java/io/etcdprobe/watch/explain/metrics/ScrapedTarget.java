@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.explain.metrics;
 
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.watch.client.parse.MetricsReadings;
 import io.etcdprobe.watch.client.parse.PageBuilder;
 import io.etcdprobe.watch.client.parse.SampleLine;

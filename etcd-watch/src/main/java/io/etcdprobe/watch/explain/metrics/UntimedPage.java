@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.explain.metrics;
 
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.explain.metrics.MetricsDump.Samples;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.live.timer.SleepClock;

@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

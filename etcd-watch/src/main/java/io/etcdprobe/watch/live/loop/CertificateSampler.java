@@ -1,11 +1,11 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.watch.member.Certificate;
-import io.etcdprobe.core.watch.member.CertificateChain;
-import io.etcdprobe.core.watch.member.CertificateChain.Use;
-import io.etcdprobe.core.watch.member.MemberInfo;
-import io.etcdprobe.core.watch.member.PeerCertificate;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.Certificate;
+import io.etcdprobe.core.member.CertificateChain;
+import io.etcdprobe.core.member.CertificateChain.Use;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.PeerCertificate;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.time.Duration;
 import java.time.Instant;

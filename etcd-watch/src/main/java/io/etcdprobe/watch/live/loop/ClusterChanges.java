@@ -1,9 +1,9 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.watch.member.MemberInfo;
-import io.etcdprobe.core.watch.member.RaftReading;
-import io.etcdprobe.core.watch.member.ReadResult;
-import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.window.Membership.Moved;
 import java.util.List;
 import java.util.Objects;

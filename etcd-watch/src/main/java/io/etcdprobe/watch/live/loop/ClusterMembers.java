@@ -1,10 +1,10 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.finding.UnwatchedMember;
-import io.etcdprobe.core.watch.member.Alarm;
-import io.etcdprobe.core.watch.member.MemberInfo;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.Membership;
 import java.net.URI;

@@ -1,11 +1,11 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.common.stall.WalStall;
+import io.etcdprobe.core.member.Buckets;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
-import io.etcdprobe.core.watch.member.Buckets;
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.ReadResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,14 +1,14 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.core.member.DataHash;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.member.RevisionRead;
+import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.fact.Divergence;
 import io.etcdprobe.core.watch.fact.RaisedAlarms;
-import io.etcdprobe.core.watch.member.Alarm;
-import io.etcdprobe.core.watch.member.DataHash;
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
-import io.etcdprobe.core.watch.member.RevisionRead;
-import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.DataComparison;
 import io.etcdprobe.core.watch.window.Lookback;

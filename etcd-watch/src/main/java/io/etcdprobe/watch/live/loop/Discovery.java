@@ -2,7 +2,7 @@ package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.finding.UnwatchedMember;
-import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import java.net.URI;
 import java.time.Duration;

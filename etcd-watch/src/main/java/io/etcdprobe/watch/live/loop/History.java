@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ReadResult;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.canstop.StopHold;
-import io.etcdprobe.core.watch.member.MemberInfo;
-import io.etcdprobe.core.watch.member.PeerCertificate;
-import io.etcdprobe.core.watch.member.ReadResult;
-import io.etcdprobe.core.watch.member.V2Store;
-import io.etcdprobe.core.watch.member.VersionedOptions;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.PeerCertificate;
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.member.V2Store;
+import io.etcdprobe.core.member.VersionedOptions;
 import io.etcdprobe.core.watch.window.Inspection;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.util.HashMap;

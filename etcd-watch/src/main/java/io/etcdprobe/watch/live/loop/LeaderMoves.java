@@ -1,9 +1,9 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.RaftReading;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.window.Lookback;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,10 +2,10 @@ package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.judge.Evaluation;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.protect.Decision;
 import io.etcdprobe.core.watch.protect.ProtectionState;
 import io.etcdprobe.core.watch.protect.Protector;

@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.PeerReading;

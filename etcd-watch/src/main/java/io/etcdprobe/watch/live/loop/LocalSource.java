@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;

@@ -1,11 +1,11 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
-import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.RaftReading;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.watch.live.polling.PollingPolicy;
 import io.etcdprobe.watch.live.polling.PollingThreads;
 import io.etcdprobe.watch.live.polling.QuietPeriod;

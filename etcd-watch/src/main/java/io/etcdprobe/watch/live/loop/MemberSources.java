@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.attribution.keys.KeyActivity;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;

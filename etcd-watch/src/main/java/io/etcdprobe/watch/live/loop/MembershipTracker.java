@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.watch.member.MemberInfo;
-import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.Membership;

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.watch.live.timer.SleepClock;
 
 /**

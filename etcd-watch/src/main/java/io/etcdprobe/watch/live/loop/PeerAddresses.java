@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.sidecar.PeerConnection;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;

@@ -1,10 +1,10 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.finding.UnwatchedMember;
-import io.etcdprobe.core.watch.member.MemberInfo;
-import io.etcdprobe.core.watch.member.RaftReading;
-import io.etcdprobe.core.watch.member.ReadResult;
-import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.member.StatusReading;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.watch.member.ApiServerKeys;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ApiServerKeys;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.Membership;

@@ -1,10 +1,10 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.common.timing.MemberTiming;
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;

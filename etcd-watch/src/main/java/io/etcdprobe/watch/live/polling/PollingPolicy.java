@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.live.polling;
 
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import org.jspecify.annotations.Nullable;
 
 /**

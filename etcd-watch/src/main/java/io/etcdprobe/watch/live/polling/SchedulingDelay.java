@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.live.polling;
 
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.window.ProbeDelay;
 import io.etcdprobe.fsync.host.noise.PauseMeter;
 import io.etcdprobe.watch.live.timer.SleepClock;

@@ -3,8 +3,8 @@ package io.etcdprobe.watch.client.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.testing.Programs;
 import io.etcdprobe.watch.client.grpc.Pki;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.etcdprobe.watch.client.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.http.MemberHttp;
 import io.etcdprobe.watch.client.http.RawServer;
 import io.etcdprobe.watch.client.parse.MetricsParser;

@@ -2,8 +2,8 @@ package io.etcdprobe.watch.client.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.logging.Level;

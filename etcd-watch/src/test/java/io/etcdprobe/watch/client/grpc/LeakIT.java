@@ -3,7 +3,7 @@ package io.etcdprobe.watch.client.grpc;
 import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.live.loop.MemberSource;

@@ -6,8 +6,8 @@ import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.NanoClock;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ReadError.Kind;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.Require;

@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.StatusResponse;
-import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.member.StatusReading;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.etcdprobe.core.watch.member.HealthReading;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.HealthReading;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.client.parse.Golden;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.watch.member.RaftReading;
-import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.member.ReadError.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;

@@ -3,7 +3,7 @@ package io.etcdprobe.watch.client.start;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.watch.member.VersionedOptions;
+import io.etcdprobe.core.member.VersionedOptions;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import java.net.URI;
 import java.time.Duration;

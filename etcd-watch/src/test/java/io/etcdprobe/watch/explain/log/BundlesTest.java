@@ -129,7 +129,7 @@ class BundlesTest {
         working()
             + zap("30:00", "etcdserver/v3_server", "\"timed out waiting for read index response\"");
 
-    assertThat(explained(Map.of("m1.log", once)).status()).isEqualTo(Explanation.Status.QUIET);
+    assertThat(explained(Map.of("m1.log", once)).status()).isEqualTo(Explanation.Conclusion.QUIET);
     assertThat(explained(Map.of("m1.log", twice)).incidents()).hasSize(1);
     assertThat(explained(Map.of("m1.log", timedOut)).incidents()).hasSize(1);
   }
@@ -139,7 +139,7 @@ class BundlesTest {
     files.put("m1.log", working());
     files.put("config.yaml", "{\n  \"node-label\": [\"a\"],\n  \"token\": REDACTED\n}\n");
 
-    assertThat(explained(files).status()).isEqualTo(Explanation.Status.QUIET);
+    assertThat(explained(files).status()).isEqualTo(Explanation.Conclusion.QUIET);
   }
 
   private static List<String> problems(Explanation explanation) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Explanation.Conclusion;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
@@ -242,7 +242,7 @@ class HistoryReaderTest {
 
     Explanation explanation = explained(other, result, compressed);
 
-    assertThat(explanation.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(explanation.status()).isEqualTo(Conclusion.UNKNOWN);
     assertThat(explanation.sources())
         .extracting(SourceFacts::problem)
         .containsExactly(

@@ -62,7 +62,7 @@ class LeaderTransferLogsTest {
     assertThat(explanation.planned())
         .extracting(Event::type)
         .containsExactly(EventType.LEADER_MOVED);
-    assertThat(explanation.status()).isEqualTo(Explanation.Status.QUIET);
+    assertThat(explanation.status()).isEqualTo(Explanation.Conclusion.QUIET);
   }
 
   @ParameterizedTest

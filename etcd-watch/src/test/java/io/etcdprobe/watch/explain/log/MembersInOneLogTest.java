@@ -3,7 +3,7 @@ package io.etcdprobe.watch.explain.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Explanation.Conclusion;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import java.io.IOException;
@@ -211,7 +211,7 @@ class MembersInOneLogTest {
 
     Explanation explanation = explained(all.toString());
 
-    assertThat(explanation.status()).isEqualTo(Status.OPEN);
+    assertThat(explanation.status()).isEqualTo(Conclusion.OPEN);
     assertThat(explanation.sources().getFirst().problem())
         .startsWith("mixes lines of several members");
     assertThat(explanation.incidents())

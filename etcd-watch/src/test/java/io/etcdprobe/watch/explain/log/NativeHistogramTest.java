@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Explanation.Conclusion;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.Suspect;
@@ -39,7 +39,7 @@ class NativeHistogramTest {
     Explanation explanation =
         FormatsTest.explained(Files.readAllBytes(METRICS.resolve("query-without-histograms.json")));
 
-    assertThat(explanation.status()).isEqualTo(Status.OPEN);
+    assertThat(explanation.status()).isEqualTo(Conclusion.OPEN);
     assertThat(explanation.incidents().getFirst().suspects())
         .extracting(Suspect::cause)
         .doesNotContain(Cause.CPU_STARVED);

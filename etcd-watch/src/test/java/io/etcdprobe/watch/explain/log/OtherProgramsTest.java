@@ -3,7 +3,7 @@ package io.etcdprobe.watch.explain.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Explanation.Conclusion;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.testing.Steps;
@@ -114,7 +114,7 @@ class OtherProgramsTest {
     write("operator", "manager", OPERATOR);
     write("operator-failed", "manager", FAILED_OPERATOR);
 
-    assertThat(explained().status()).isEqualTo(Status.UNKNOWN);
+    assertThat(explained().status()).isEqualTo(Conclusion.UNKNOWN);
 
     for (String member : new String[] {"m1", "m2", "m3"}) {
       write(

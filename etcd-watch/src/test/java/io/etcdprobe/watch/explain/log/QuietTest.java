@@ -3,7 +3,7 @@ package io.etcdprobe.watch.explain.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Explanation.Conclusion;
 import io.etcdprobe.core.explain.ShortDelays;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -69,7 +69,7 @@ class QuietTest {
     return reader.explain("test");
   }
 
-  private static Status status(String... files) {
+  private static Conclusion status(String... files) {
     return explained(Long.MIN_VALUE, files).status();
   }
 
@@ -81,7 +81,7 @@ class QuietTest {
         "failed to publish local member to cluster through raft"
       })
   void reportsMemberWithoutLeader(String message) throws IOException {
-    assertThat(status(healthy() + warnings(message, 2))).isEqualTo(Status.OPEN);
+    assertThat(status(healthy() + warnings(message, 2))).isEqualTo(Conclusion.OPEN);
   }
 
   @ParameterizedTest
@@ -125,12 +125,12 @@ class QuietTest {
           warn  | an unknown warning                 | QUIET
           """)
   void reportsUnknownAfterFailedHealthCheckOrUnrecognizedError(
-      String level, String message, Status status) throws IOException {
+      String level, String message, Conclusion status) throws IOException {
     Explanation explanation =
         Answer.explained(healthy() + warnings(message, 1).replace("\"warn\"", '"' + level + '"'));
 
     assertThat(explanation.status()).isEqualTo(status);
-    assertThat(status == Status.QUIET || explanation.unknown().contains(message)).isTrue();
+    assertThat(status == Conclusion.QUIET || explanation.unknown().contains(message)).isTrue();
   }
 
   @Test
@@ -190,9 +190,9 @@ class QuietTest {
     String failures = "etcd_network_peer_sent_failures_total{To=\"b\"}";
 
     assertThat(status(well + scrapes(20, failures, i -> Math.clamp(i - 3, 0, 2))))
-        .isEqualTo(Status.QUIET);
+        .isEqualTo(Conclusion.QUIET);
     assertThat(status(well + scrapes(20, failures, i -> Math.max(i - 3, 0))))
-        .isEqualTo(Status.OPEN);
+        .isEqualTo(Conclusion.OPEN);
   }
 
   @Test
@@ -208,8 +208,8 @@ class QuietTest {
 
   @Test
   void reportsUnknownForSingleScrape() {
-    assertThat(status(scrapes(1, "etcd_server_has_leader", _ -> 1))).isEqualTo(Status.UNKNOWN);
-    assertThat(status(scrapes(2, "etcd_server_has_leader", _ -> 1))).isEqualTo(Status.QUIET);
+    assertThat(status(scrapes(1, "etcd_server_has_leader", _ -> 1))).isEqualTo(Conclusion.UNKNOWN);
+    assertThat(status(scrapes(2, "etcd_server_has_leader", _ -> 1))).isEqualTo(Conclusion.QUIET);
   }
 
   /**
@@ -218,13 +218,13 @@ class QuietTest {
    */
   @Test
   void doesNotBlameMemberForMissingLeaderWhenItsPeersAreNotScraped() {
-    assertThat(status(scrapes(8, "etcd_server_has_leader", _ -> 0))).isEqualTo(Status.OPEN);
+    assertThat(status(scrapes(8, "etcd_server_has_leader", _ -> 0))).isEqualTo(Conclusion.OPEN);
   }
 
   @Test
   void reportsNoProblemWhenAFewHealthyScrapesFollowAHealthyLog() throws IOException {
     assertThat(status(healthy(), scrapes(2, "etcd_server_has_leader", _ -> 1)))
-        .isEqualTo(Status.QUIET);
+        .isEqualTo(Conclusion.QUIET);
   }
 
   @Test
@@ -235,10 +235,11 @@ class QuietTest {
     String inactive = scrapes(8, "etcd_network_active_peers{Remote=\"b\"}", _ -> 0);
     String failures = "etcd_network_peer_sent_failures_total{To=\"b\"}";
 
-    assertThat(status(well + inactive + scrapes(8, failures, i -> 150 * i))).isEqualTo(Status.OPEN);
+    assertThat(status(well + inactive + scrapes(8, failures, i -> 150 * i)))
+        .isEqualTo(Conclusion.OPEN);
     assertThat(status(well + scrapes(8, failures, i -> 150 * i)))
         .as("the peer was never reachable")
-        .isEqualTo(Status.OPEN);
+        .isEqualTo(Conclusion.OPEN);
     String trips = "etcd_network_peer_round_trip_time_seconds_";
     String probes =
         scrapes(8, trips + "bucket{To=\"b\",le=\"+Inf\"}", i -> 6 * i)
@@ -246,10 +247,10 @@ class QuietTest {
             + scrapes(8, trips + "count{To=\"b\"}", i -> 6 * i);
     assertThat(status(well + probes))
         .as("a follower only sends probes to the peer")
-        .isEqualTo(Status.OPEN);
+        .isEqualTo(Conclusion.OPEN);
     assertThat(status(well + inactive + scrapes(8, failures, _ -> 150)))
         .as("the peer was removed")
-        .isEqualTo(Status.QUIET);
+        .isEqualTo(Conclusion.QUIET);
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.etcdprobe.watch.explain.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Explanation.Conclusion;
 import io.etcdprobe.core.explain.event.EventType;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +51,7 @@ class ScrapeGapTest {
     for (int length : new int[] {15, 40, 300}) {
       assertThat(explained((member, second) -> second >= 600 && second < 600 + length).status())
           .as("%ds", length)
-          .isEqualTo(Status.QUIET);
+          .isEqualTo(Conclusion.QUIET);
     }
   }
 

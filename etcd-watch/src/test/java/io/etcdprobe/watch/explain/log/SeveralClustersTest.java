@@ -101,7 +101,7 @@ class SeveralClustersTest {
       assertThat(each.members()).map(MemberCoverage::id).containsExactlyInAnyOrderElementsOf(PROD);
       assertThat(each.others()).isEmpty();
       assertThat(each.incidents()).isEmpty();
-      assertThat(each.status()).isEqualTo(Explanation.Status.UNKNOWN);
+      assertThat(each.status()).isEqualTo(Explanation.Conclusion.UNKNOWN);
     }
   }
 

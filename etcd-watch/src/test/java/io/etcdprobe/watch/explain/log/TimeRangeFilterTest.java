@@ -3,7 +3,7 @@ package io.etcdprobe.watch.explain.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Explanation.Conclusion;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.finding.Cause;
@@ -53,7 +53,7 @@ class TimeRangeFilterTest {
     Explanation explanation = reader.explain("test");
 
     assertThat(explanation.members()).isEmpty();
-    assertThat(explanation.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(explanation.status()).isEqualTo(Conclusion.UNKNOWN);
   }
 
   @Test
@@ -70,7 +70,7 @@ class TimeRangeFilterTest {
     Explanation explanation = reader.explain("test");
 
     assertThat(explanation.members()).hasSize(1);
-    assertThat(explanation.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(explanation.status()).isEqualTo(Conclusion.UNKNOWN);
   }
 
   /**
@@ -102,14 +102,14 @@ class TimeRangeFilterTest {
             + " 1ms)\n";
 
     assertThat(status(healthy, "2026-12-18T22:00:00Z", "2026-12-18T22:30:00Z"))
-        .isEqualTo(Status.QUIET);
+        .isEqualTo(Conclusion.QUIET);
     assertThat(status(healthy, "2026-12-18T22:00:00Z", "2026-12-19T06:00:00Z"))
-        .isEqualTo(Status.UNKNOWN);
+        .isEqualTo(Conclusion.UNKNOWN);
     assertThat(status(healthy, "2026-12-18T20:00:00Z", "2026-12-18T22:30:00Z"))
-        .isEqualTo(Status.UNKNOWN);
+        .isEqualTo(Conclusion.UNKNOWN);
   }
 
-  private static Status status(String log, String from, String to) {
+  private static Conclusion status(String log, String from, String to) {
     HistoryReader reader = reader(from, to);
     reader.read(new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)), "m1.log");
     return reader.explain("test").status();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Explanation.Conclusion;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.event.EventType;
@@ -192,7 +192,7 @@ class PrometheusHistoryTest {
                   + ": has metrics of 2 etcd clusters. Choose one: --select 'cluster=\"dev\"' or"
                   + " --select 'cluster=\"prod\"'");
       assertDiskOf("etcd-cp1", explained(server, "{cluster=\"prod\"}"));
-      assertThat(explained(server, "cluster=\"dev\"").status()).isEqualTo(Status.QUIET);
+      assertThat(explained(server, "cluster=\"dev\"").status()).isEqualTo(Conclusion.QUIET);
     }
   }
 
@@ -264,7 +264,7 @@ class PrometheusHistoryTest {
 
     Explanation explanation = explained(all);
 
-    assertThat(explanation.status()).isEqualTo(Status.QUIET);
+    assertThat(explanation.status()).isEqualTo(Conclusion.QUIET);
     assertThat(explanation.members()).hasSize(3);
   }
 
@@ -288,7 +288,7 @@ class PrometheusHistoryTest {
 
       Explanation explanation = explained(both);
 
-      assertThat(explanation.status()).as("without " + dropped).isEqualTo(Status.QUIET);
+      assertThat(explanation.status()).as("without " + dropped).isEqualTo(Conclusion.QUIET);
       assertThat(explanation.members()).hasSize(3);
     }
   }
@@ -324,7 +324,7 @@ class PrometheusHistoryTest {
                 .filter(series -> !series.name().endsWith("_bucket"))
                 .toList());
 
-    assertThat(explanation.status()).isEqualTo(Status.OPEN);
+    assertThat(explanation.status()).isEqualTo(Conclusion.OPEN);
     assertThat(explanation.sources().getFirst().problem())
         .isEqualTo(
             "lacks etcd_disk_wal_fsync_duration_seconds, so disk latency is unknown. Check whether"
@@ -407,7 +407,7 @@ class PrometheusHistoryTest {
   void explainsPossibleCausesWhenServerHasNoEtcdMetrics() throws Exception {
     Explanation explanation = explained(List.of());
 
-    assertThat(explanation.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(explanation.status()).isEqualTo(Conclusion.UNKNOWN);
     assertThat(explanation.sources().getFirst().problem())
         .startsWith("has no etcd metrics in that time range.")
         .contains("--listen-metrics-urls");
@@ -512,6 +512,6 @@ class PrometheusHistoryTest {
     assertThat(explanation.members())
         .extracting(MemberCoverage::member)
         .containsExactlyInAnyOrder("etcd-cp1", "etcd-cp2", "etcd-cp3");
-    assertThat(explanation.status()).isEqualTo(Status.QUIET);
+    assertThat(explanation.status()).isEqualTo(Conclusion.QUIET);
   }
 }

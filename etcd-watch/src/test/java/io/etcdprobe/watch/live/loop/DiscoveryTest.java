@@ -3,7 +3,7 @@ package io.etcdprobe.watch.live.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.UnwatchedMember;
-import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.member.MemberInfo;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;

@@ -3,8 +3,8 @@ package io.etcdprobe.watch.live.loop;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.watch.member.ApiServerKeys;
-import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.member.ApiServerKeys;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.watch.live.timer.ScriptedClock;
 import java.net.InetAddress;

@@ -2,10 +2,10 @@ package io.etcdprobe.watch.live.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.RaftReading;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.member.ReadResult;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

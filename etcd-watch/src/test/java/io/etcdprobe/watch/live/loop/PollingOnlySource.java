@@ -1,14 +1,14 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.canstop.StopHold;
-import io.etcdprobe.core.watch.member.ApiServerKeys;
-import io.etcdprobe.core.watch.member.Certificate;
-import io.etcdprobe.core.watch.member.CertificateChain;
-import io.etcdprobe.core.watch.member.DataHash;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
-import io.etcdprobe.core.watch.member.V2Store;
-import io.etcdprobe.core.watch.member.VersionedOptions;
+import io.etcdprobe.core.member.ApiServerKeys;
+import io.etcdprobe.core.member.Certificate;
+import io.etcdprobe.core.member.CertificateChain;
+import io.etcdprobe.core.member.DataHash;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.member.V2Store;
+import io.etcdprobe.core.member.VersionedOptions;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

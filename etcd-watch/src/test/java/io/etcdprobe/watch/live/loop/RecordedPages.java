@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.watch.client.parse.DebugVarsParser;
 import io.etcdprobe.watch.client.parse.MetricsReadings;
 import io.etcdprobe.watch.client.parse.SourceException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.watch.member.ApiServerKeys;
-import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.member.ApiServerKeys;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.watch.live.timer.ScriptedClock;
 import java.net.URI;
 import java.util.ArrayList;

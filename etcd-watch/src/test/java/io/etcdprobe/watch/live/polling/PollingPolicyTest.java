@@ -2,8 +2,8 @@ package io.etcdprobe.watch.live.polling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.watch.live.timer.ScriptedClock;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.KeyGroup;
-import io.etcdprobe.core.watch.member.ClientLoad;
+import io.etcdprobe.core.member.ClientLoad;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.Style;

@@ -9,7 +9,7 @@ import io.etcdprobe.core.attribution.keys.RaftTraffic;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.finding.KeyGroup;
-import io.etcdprobe.core.watch.member.ClientLoad;
+import io.etcdprobe.core.member.ClientLoad;
 import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultObject;

@@ -3,7 +3,7 @@ package io.etcdprobe.fsync.host.usage;
 import io.etcdprobe.core.attribution.host.Resource;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.HostReading.Device;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;

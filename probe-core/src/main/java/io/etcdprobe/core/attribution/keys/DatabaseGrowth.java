@@ -1,8 +1,8 @@
 package io.etcdprobe.core.attribution.keys;
 
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.fact.QuotaForecast;
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.window.DatabaseSize;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

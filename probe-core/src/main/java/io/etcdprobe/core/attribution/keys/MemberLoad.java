@@ -1,6 +1,6 @@
 package io.etcdprobe.core.attribution.keys;
 
-import io.etcdprobe.core.watch.member.ClientLoad;
+import io.etcdprobe.core.member.ClientLoad;
 
 /**
  * The requests that one member served.

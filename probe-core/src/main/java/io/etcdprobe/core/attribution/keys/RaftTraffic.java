@@ -1,7 +1,7 @@
 package io.etcdprobe.core.attribution.keys;
 
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
 import org.jspecify.annotations.Nullable;
 
 /**

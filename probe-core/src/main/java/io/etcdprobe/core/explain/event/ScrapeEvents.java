@@ -2,9 +2,9 @@ package io.etcdprobe.core.explain.event;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.event.Event.Origin;
-import io.etcdprobe.core.watch.member.Buckets;
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.member.Buckets;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

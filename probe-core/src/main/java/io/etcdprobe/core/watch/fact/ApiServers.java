@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.fact;
 
-import io.etcdprobe.core.watch.member.ApiServer;
-import io.etcdprobe.core.watch.member.ApiServerKeys;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ApiServer;
+import io.etcdprobe.core.member.ApiServerKeys;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.core.watch.window.Lookback;

@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.fact;
 
-import io.etcdprobe.core.watch.member.RaftReading;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;

@@ -1,10 +1,10 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.member.DataHash;
+import io.etcdprobe.core.member.EtcdVersion;
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.member.RevisionRead;
 import io.etcdprobe.core.watch.Thresholds;
-import io.etcdprobe.core.watch.member.DataHash;
-import io.etcdprobe.core.watch.member.EtcdVersion;
-import io.etcdprobe.core.watch.member.ReadResult;
-import io.etcdprobe.core.watch.member.RevisionRead;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;

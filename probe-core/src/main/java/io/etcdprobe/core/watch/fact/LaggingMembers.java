@@ -1,10 +1,10 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.RaftReading;
-import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;

@@ -1,6 +1,6 @@
 package io.etcdprobe.core.watch.fact;
 
-import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;

@@ -1,10 +1,10 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.Thresholds;
-import io.etcdprobe.core.watch.member.Alarm;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
-import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;

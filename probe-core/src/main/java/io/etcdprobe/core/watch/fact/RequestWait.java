@@ -2,9 +2,9 @@ package io.etcdprobe.core.watch.fact;
 
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
-import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.window.Lookback;
 import java.util.Comparator;
 import java.util.List;

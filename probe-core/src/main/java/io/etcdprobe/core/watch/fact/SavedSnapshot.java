@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.fact;
 
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.Optional;

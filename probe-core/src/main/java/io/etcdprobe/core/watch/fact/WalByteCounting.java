@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.fact;
 
-import io.etcdprobe.core.watch.member.EtcdVersion;
-import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.member.EtcdVersion;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 

@@ -1,9 +1,9 @@
 package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.history.LatencySeries.Point;
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;

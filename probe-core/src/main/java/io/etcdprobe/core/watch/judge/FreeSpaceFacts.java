@@ -1,7 +1,7 @@
 package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.canstop.FreeSpace;
-import io.etcdprobe.core.watch.member.FlagsReading;
+import io.etcdprobe.core.member.FlagsReading;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;

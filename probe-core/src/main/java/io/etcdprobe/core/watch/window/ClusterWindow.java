@@ -4,10 +4,10 @@ import static java.util.function.Predicate.not;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
-import io.etcdprobe.core.watch.member.Alarm;
-import io.etcdprobe.core.watch.member.CertificateChain;
-import io.etcdprobe.core.watch.member.MemberInfo;
-import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.core.member.CertificateChain;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.RaftReading;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

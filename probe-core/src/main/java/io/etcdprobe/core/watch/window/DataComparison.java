@@ -1,7 +1,7 @@
 package io.etcdprobe.core.watch.window;
 
-import io.etcdprobe.core.watch.member.DataHash;
-import io.etcdprobe.core.watch.member.RevisionRead;
+import io.etcdprobe.core.member.DataHash;
+import io.etcdprobe.core.member.RevisionRead;
 import java.util.List;
 import java.util.Map;
 

@@ -1,10 +1,10 @@
 package io.etcdprobe.core.watch.window;
 
 import io.etcdprobe.core.canstop.StopHold;
-import io.etcdprobe.core.watch.member.PeerCertificate;
-import io.etcdprobe.core.watch.member.ReadResult;
-import io.etcdprobe.core.watch.member.V2Store;
-import io.etcdprobe.core.watch.member.VersionedOptions;
+import io.etcdprobe.core.member.PeerCertificate;
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.member.V2Store;
+import io.etcdprobe.core.member.VersionedOptions;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.window;
 
-import io.etcdprobe.core.watch.member.ApiServerKeys;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.member.ApiServerKeys;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.etcdprobe.core.watch.window;
 
+import io.etcdprobe.core.member.Buckets;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
-import io.etcdprobe.core.watch.member.Buckets;
-import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.etcdprobe.core.watch.window;
 
-import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.member.MemberInfo;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.watch.window;
 
 import io.etcdprobe.core.finding.UnwatchedMember;
-import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.member.MemberInfo;
 import java.util.List;
 import java.util.Objects;
 

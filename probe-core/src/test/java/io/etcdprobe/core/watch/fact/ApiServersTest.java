@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.ApiServer;
+import io.etcdprobe.core.member.ApiServerKeys;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.judge.Samples;
-import io.etcdprobe.core.watch.member.ApiServer;
-import io.etcdprobe.core.watch.member.ApiServerKeys;
-import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.testing.RecordBuilder;

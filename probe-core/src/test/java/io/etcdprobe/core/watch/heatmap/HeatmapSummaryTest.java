@@ -3,7 +3,7 @@ package io.etcdprobe.core.watch.heatmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.member.Buckets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.NavigableMap;

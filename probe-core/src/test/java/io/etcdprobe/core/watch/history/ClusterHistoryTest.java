@@ -3,9 +3,9 @@ package io.etcdprobe.core.watch.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.history.LatencySeries.Point;
 import io.etcdprobe.core.watch.judge.Samples;
-import io.etcdprobe.core.watch.member.ReadError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

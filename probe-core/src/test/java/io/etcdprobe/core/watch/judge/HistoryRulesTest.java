@@ -4,9 +4,9 @@ import static io.etcdprobe.core.watch.judge.Samples.follower;
 import static io.etcdprobe.core.watch.judge.Samples.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.watch.member.DataHash;
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.RevisionRead;
+import io.etcdprobe.core.member.DataHash;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.RevisionRead;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.DataComparison;
 import io.etcdprobe.testing.RecordBuilder;

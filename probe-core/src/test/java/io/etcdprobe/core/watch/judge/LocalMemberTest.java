@@ -15,7 +15,7 @@ import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;

@@ -3,9 +3,9 @@ package io.etcdprobe.core.watch.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.LinkHeartbeats;
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.testing.Steps;
 import java.util.List;

@@ -4,10 +4,10 @@ import static io.etcdprobe.core.watch.judge.Samples.MS;
 import static io.etcdprobe.core.watch.judge.Samples.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.MemberInfo;
-import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Membership;
 import io.etcdprobe.core.watch.window.Membership.NeverStarted;

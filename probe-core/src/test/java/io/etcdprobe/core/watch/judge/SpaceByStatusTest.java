@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.member.EtcdMetric;
 import org.junit.jupiter.api.Test;
 
 /** Tests the quota check without metrics. Since etcd 3.6, the status includes the quota. */

@@ -2,9 +2,9 @@ package io.etcdprobe.core.watch.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.judge.Samples;
-import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.member.ReadError;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

@@ -12,8 +12,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.watch.judge.Samples;
-import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.testing.Steps;
@@ -182,7 +182,7 @@ class DefragmentationRuleTest {
   @Test
   void doesNotBlameDefragmentationForUnresponsiveMember() {
     Samples leader = rewriting(leader().healthy(30), 3);
-    leader.silent(io.etcdprobe.core.watch.member.ReadError.Kind.TIMEOUT, 4);
+    leader.silent(io.etcdprobe.core.member.ReadError.Kind.TIMEOUT, 4);
 
     assertThat(judge(cluster(leader, follower("m2").healthy(37), follower("m3").healthy(37))))
         .extracting(Suspicion::cause)

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.watch.judge.Samples;
-import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.testing.Steps;
 import java.util.List;

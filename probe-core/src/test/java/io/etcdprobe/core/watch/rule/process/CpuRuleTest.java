@@ -6,9 +6,9 @@ import static io.etcdprobe.core.watch.judge.Samples.follower;
 import static io.etcdprobe.core.watch.judge.Samples.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.judge.Samples;
-import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package io.etcdprobe.core.watch.rule.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.judge.Samples;
-import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,8 +3,8 @@ package io.etcdprobe.core.watch.rule.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.watch.judge.Samples;
-import io.etcdprobe.core.watch.member.EtcdMetric;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;

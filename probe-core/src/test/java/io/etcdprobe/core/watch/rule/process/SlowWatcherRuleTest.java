@@ -2,8 +2,8 @@ package io.etcdprobe.core.watch.rule.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.watch.judge.Samples;
-import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import java.util.List;
 import org.junit.jupiter.api.Test;

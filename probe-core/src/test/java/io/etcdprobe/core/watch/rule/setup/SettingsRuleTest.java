@@ -5,9 +5,9 @@ import static io.etcdprobe.core.watch.judge.Samples.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.judge.Samples;
-import io.etcdprobe.core.watch.member.EtcdMetric;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-package io.etcdprobe.core.watch.member;
+package io.etcdprobe.core.member;
 
 /**
  * The hash of a member's keys and values (Maintenance.HashKV). Two hashes are comparable if they

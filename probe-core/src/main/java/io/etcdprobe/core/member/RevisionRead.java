@@ -1,4 +1,4 @@
-package io.etcdprobe.core.watch.member;
+package io.etcdprobe.core.member;
 
 /**
  * The result of one linearizable read in a series of reads. Each read in the series starts only

@@ -1,4 +1,4 @@
-package io.etcdprobe.core.watch.member;
+package io.etcdprobe.core.member;
 
 /**
  * The error of a failed request to a member.

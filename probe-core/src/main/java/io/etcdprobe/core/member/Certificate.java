@@ -1,4 +1,4 @@
-package io.etcdprobe.core.watch.member;
+package io.etcdprobe.core.member;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.etcdprobe.core.watch.member;
+package io.etcdprobe.core.member;
 
 import io.etcdprobe.core.common.json.Keyed;
 import java.util.List;
