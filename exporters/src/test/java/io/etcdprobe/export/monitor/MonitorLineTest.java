@@ -154,7 +154,7 @@ class MonitorLineTest {
     assertThat(brief(CheckResult.of(healthy.of(leader))))
         .isEqualTo("OK: " + leader + " is healthy; " + leader + " leads in term 7");
     assertThat(brief(CheckResult.of(healthy.of("nobody"))))
-        .isEqualTo("UNKNOWN: no member has responded yet");
+        .isEqualTo("UNKNOWN: No member is responding");
   }
 
   @Test
