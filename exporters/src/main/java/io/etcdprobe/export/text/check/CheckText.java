@@ -16,7 +16,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,7 +133,7 @@ public final class CheckText {
 
   /** Names the culprit of the worst problem that has one, because its row may be shortened. */
   private static String suspect(CheckReport report) {
-    return Stream.ofNullable(report.watch())
+    return Optional.ofNullable(report.watch()).stream()
         .flatMap(watch -> watch.findings().stream())
         .filter(finding -> finding.severity() != Severity.INFO)
         .flatMap(finding -> Optional.ofNullable(finding.culprit()).flatMap(Culprit::name).stream())

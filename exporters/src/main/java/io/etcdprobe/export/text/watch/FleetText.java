@@ -155,9 +155,7 @@ public record FleetText(FleetReport report) implements View {
     if (latest == null) {
       return cluster.error().isEmpty() ? "not checked yet" : "can't be checked";
     }
-    return Headline.of(latest).finding().isEmpty() && latest.status() == Status.UNKNOWN
-        ? Headline.of(latest).title()
-        : Headline.of(latest).title();
+    return Headline.of(latest).title();
   }
 
   private static Optional<Finding> lead(ClusterState cluster) {

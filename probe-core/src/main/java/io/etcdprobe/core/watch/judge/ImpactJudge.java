@@ -29,7 +29,6 @@ final class ImpactJudge {
   private final Facts facts;
   private final ClusterWindow cluster;
   private final Cause cause;
-  private final String name;
 
   /**
    * The affected member. Null if the problem affects the whole cluster or the member is not
@@ -41,7 +40,7 @@ final class ImpactJudge {
     this.facts = facts;
     this.cluster = facts.window();
     this.cause = cause;
-    this.name = name;
+
     this.member =
         cluster.members().stream()
             .filter(each -> each.name().equals(name))
