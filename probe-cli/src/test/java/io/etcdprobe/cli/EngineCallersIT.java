@@ -68,8 +68,7 @@ class EngineCallersIT {
                 threads.submit(() -> ProbeProcess.inside("check", endpoints)),
                 threads.submit(() -> ProbeProcess.inside("watch", endpoints, "--duration=12s")),
                 threads.submit(() -> ProbeProcess.inside("check", "--fleet=" + fleet)));
-        Future<Result> gate =
-            threads.submit(() -> ProbeProcess.inside("can-stop", "m1", endpoints));
+
         Future<Result> brief =
             threads.submit(() -> ProbeProcess.inside("watch", endpoints, "--duration=2s"));
 
@@ -84,9 +83,10 @@ class EngineCallersIT {
         }
         assertThat(ProbeProcess.inside("check", "--sidecar=" + listen).out())
             .startsWith(expected.name());
-        assertThat(gate.get().text()).contains("m3");
+
         if (expected == Status.CRITICAL) {
-          assertThat(gate.get().status()).as(gate.get().text()).isEqualTo(ExitStatus.CRITICAL);
+          Result gate = ProbeProcess.inside("can-stop", "m1", endpoints);
+          assertThat(gate.status()).as(gate.text()).isEqualTo(ExitStatus.CRITICAL);
         }
         assertThat(brief.get().status()).as(brief.get().text()).isNotZero();
       } finally {

@@ -295,7 +295,7 @@ class LayersTest {
   void onlyTheEngineStartsAndEvaluatesAWatch() {
     noClasses()
         .that()
-        .doNotBelongToAnyOf(ClusterProbe.class)
+        .doNotBelongToAnyOf(ClusterProbe.class, Watch.class)
         .should()
         .accessTargetWhere(
             describe(

@@ -3,6 +3,7 @@ package io.etcdprobe.watch.engine;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Etcdctl;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
@@ -62,9 +63,6 @@ public final class ClusterProbe implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final long STOP_CHECK_NANOS = Duration.ofMillis(100).toNanos();
 
-  /** The time after which the first requests should have succeeded or timed out. */
-  private static final Duration FIRST_ROUND = Duration.ofSeconds(5);
-
   /** How long a cluster is watched for a verdict if anything looks unusual. */
   private static final Duration USUAL = Duration.ofSeconds(10);
 
@@ -114,7 +112,8 @@ public final class ClusterProbe implements AutoCloseable {
      * @param wait whether such a finding may wait a few seconds for the keys
      */
     public Builder nameKeys(boolean wait) {
-      features.add(watch -> watch.nameKeys(Objects.requireNonNull(sources)::watchKeys, wait));
+      MemberSources real = Objects.requireNonNull(sources, "simulated members have no keys");
+      features.add(watch -> watch.nameKeys(real::watchKeys, wait));
       return this;
     }
 
@@ -286,6 +285,12 @@ public final class ClusterProbe implements AutoCloseable {
 
   /** Evaluates the readings so far, without waiting. Call this at most twice per second. */
   public WatchReport evaluate() {
+    if (host != null) {
+      LocalHostPoller machine = host.machine();
+      machine.pauseProbe(portTaken || localStopped());
+      machine.follow(watch.timing().timing());
+      machine.start();
+    }
     WatchReport report = watch.judge();
     report =
         report.withFindings(
@@ -294,11 +299,7 @@ public final class ClusterProbe implements AutoCloseable {
                     found.withAdvice(Etcdctl.withCertificates(found.advice(), setup.etcdctl)))
                 .toList());
     if (host != null) {
-      LocalHostPoller machine = host.machine();
-      machine.pauseProbe(portTaken || localStopped());
-      machine.follow(watch.timing().timing());
-      machine.start();
-      report = machine.complete(report, watch.localMember());
+      report = host.machine().complete(report, watch.localMember());
     }
     LOG.debug(
         "{}, with findings {} and doubts {}", report.status(), report.findings(), report.doubts());
@@ -334,15 +335,18 @@ public final class ClusterProbe implements AutoCloseable {
   private boolean undecided() {
     ClusterAvailability cluster = latest.availability();
     return latest.provisional()
+        // A hanging member that was discovered late looks like a new one at first.
+        || latest.findings().stream().anyMatch(found -> found.cause() == Cause.NOT_SERVING)
         || Finding.worst(latest.unconfirmed()).compareTo(latest.status()) > 0
         || (latest.status() == Status.OK && cluster != null && cluster.countingLinks());
   }
 
   /** Returns whether the latest report is unknown because polling has only just started. */
   public boolean starting() {
+    Duration timeout = setup.sources == null ? TIMEOUT : setup.sources.timeout();
     return latest.status() == Status.UNKNOWN
         && latest.doubts().stream().anyMatch(doubt -> doubt.kind().temporary())
-        && watch.age().compareTo(FIRST_ROUND) < 0;
+        && watch.age().compareTo(timeout.multipliedBy(2).plus(INTERVAL)) < 0;
   }
 
   /** Returns the first endpoint, which is that of the local member if there is one. */

@@ -138,6 +138,14 @@ class ClusterProbeTest {
   }
 
   @Test
+  void waitsForTheForecastIfTheDatabaseGrowsFast() throws Exception {
+    member("1").grow(30e6);
+
+    assertThat(verdict(Duration.ofSeconds(3)).status()).isEqualTo(Status.UNKNOWN);
+    assertThat(verdict(null).findings()).extracting(Finding::cause).contains(Cause.QUOTA);
+  }
+
+  @Test
   void rejectsBadArgumentsWithTheDocumentedExceptions() {
     Access missing = new Access(Path.of("no-such-ca.crt"), null, null, null, null, null);
 

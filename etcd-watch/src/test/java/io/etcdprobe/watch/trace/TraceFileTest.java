@@ -52,7 +52,8 @@ class TraceFileTest {
         follower.healthy(1);
       }
       all.add(
-          new WatchReadings(Samples.cluster(leader, follower), List.of(), List.of(), 2, second, 0));
+          new WatchReadings(
+              Samples.cluster(leader, follower), List.of(), List.of(), 2, second, 0, List.of()));
     }
     return all;
   }

@@ -134,7 +134,8 @@ final class SidecarPage implements AutoCloseable {
             List.of(
                 new CertificateExpiry(
                     "m1", "peer", Instant.now(), Instant.now().plusSeconds(3600))),
-            protection(scrape));
+            protection(scrape),
+            null);
     DiskProbeReport probe =
         new DiskProbeReport(
             ProbeState.BACKING_OFF,

@@ -22,7 +22,6 @@ import io.etcdprobe.cli.settings.SidecarAddress;
 import io.etcdprobe.cli.settings.StoppedMember;
 import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
-import io.etcdprobe.core.check.MachineReading;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.WatchReport;
@@ -41,7 +40,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -194,9 +192,7 @@ public final class CheckCommand extends ProbeCommand {
             UnaryOperator.identity())) {
       running = probe;
       probe.awaitVerdict(longest, () -> stop.getCount() == 0);
-      return new ClusterChecklist(
-          report(probe),
-          MachineReading.of(Objects.requireNonNull(probe.watch().evaluation()).facts().window()));
+      return new ClusterChecklist(report(probe));
     }
   }
 

@@ -28,6 +28,7 @@ final class FollowedMember {
   private @Nullable EtcdProcess process;
 
   private boolean responded;
+  private boolean newProcess;
   private boolean portTaken;
   private long searchAt = System.nanoTime();
 
@@ -54,7 +55,7 @@ final class FollowedMember {
     // The directories of a member that has just come up were unknown before.
     boolean changed = (responds && !responded) || (process != null && !process.isRunning());
     responded = responds;
-    boolean due = changed || ((process == null || portTaken) && now - searchAt >= 0);
+    boolean due = changed || ((process == null || newProcess || portTaken) && now - searchAt >= 0);
     if (due) {
       searchAt = now + SEARCH_NANOS;
     }
@@ -65,7 +66,10 @@ final class FollowedMember {
   void verify(URI endpoint, boolean given, NoticeLog log) {
     // A host name is not resolved here, because a hanging resolver would stop all evaluations.
     ClientUrl url = ClientUrl.of(endpoint);
+    EtcdProcess before = process;
     process = url.numeric() || LocalEndpoint.isLocal(url) ? LocalMembers.serving(endpoint) : null;
+    // The process may have started after the settings were read.
+    newProcess = process != null && (before == null || !before.isRunning());
     String taken = given ? null : EtcdFinder.SYSTEM.portTaken(endpoint);
     if (taken != null && !portTaken) {
       log.write("port", taken);

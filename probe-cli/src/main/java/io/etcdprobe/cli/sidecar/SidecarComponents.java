@@ -386,7 +386,7 @@ final class SidecarComponents implements AutoCloseable {
       try {
         replaceWatch(options);
         heatmapFile.restore(recorder(), endpoints(options));
-        log.write("access", "loaded the credentials");
+        log.write("credentials", "loaded the credentials");
       } catch (UsageException changed) {
         // The next iteration of the main loop retries. Until then, the current Watch keeps
         // reporting the error.

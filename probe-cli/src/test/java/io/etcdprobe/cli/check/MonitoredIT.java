@@ -129,7 +129,8 @@ class MonitoredIT {
                 "peers",
                 "availability",
                 "certificates",
-                "protection");
+                "protection",
+                "machine");
         assertThat(report.at("/peers/paths").isArray()).isTrue();
         assertThat(nagios.out())
             .startsWith("OK: m1 is healthy; m1 leads in term ")

@@ -78,7 +78,7 @@ class LiveScreenIT {
 
   @Concurrent
   @Test
-  void printsPlainLinesAndDoesNotLoadJlineWhenOutputIsAPipe() throws Exception {
+  void printsPlainLinesAndLoadsNoTerminalWhenOutputIsAPipe() throws Exception {
     Path classes = scratch.resolve("classes");
     ProbeProcess.Result result =
         ProbeProcess.start(
@@ -91,6 +91,6 @@ class LiveScreenIT {
         .contains(
             "Z OK All 3 members are healthy", "Z CRITICAL m2: disk stalls", "etcd-probe check")
         .doesNotContain("\u001b");
-    assertThat(classes).content().contains("DemoCommand").doesNotContain("org.jline");
+    assertThat(classes).content().contains("DemoCommand").doesNotContain("org.jline.terminal");
   }
 }

@@ -87,7 +87,8 @@ class TraceIT {
               + findings.findValuesAsText("cause")
               + findings.findValuesAsText("severity"));
     }
-    return verdicts;
+    // A live watch prints nothing until the first responses have arrived.
+    return verdicts.stream().dropWhile(verdict -> verdict.startsWith("\"unknown")).toList();
   }
 
   @Concurrent

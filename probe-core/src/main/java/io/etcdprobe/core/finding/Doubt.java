@@ -29,6 +29,8 @@ public record Doubt(Kind kind, String member, @Nullable Finding suspected) {
     WAITING,
     /** Many fsyncs were slow, and too few have been seen since to call the disk fast. */
     SLOW_FSYNC,
+    /** The database grows fast, but not yet for long enough to forecast when it is full. */
+    GROWING,
     /** The measurement has only just begun. */
     TOO_EARLY;
 

@@ -75,8 +75,12 @@ public record Headline(String title, Optional<Finding> finding) {
       case TESTS_FAIL -> failedTests(report.of(member));
       case UNCONFIRMED -> title(Objects.requireNonNull(doubt.suspected())) + " (not confirmed yet)";
       case NOT_STARTED -> member + " was added and has not started yet";
-      case WAITING -> member + " has neither responded nor timed out yet";
+      case WAITING ->
+          report.of(member).respondingCount() > 0
+              ? member + " has not completed all test requests yet"
+              : member + " has neither responded nor timed out yet";
       case SLOW_FSYNC -> member + " had slow fsyncs, and it is too early to say that they ended";
+      case GROWING -> member + ": the database grows fast (not confirmed yet)";
       case TOO_EARLY -> "Too little was measured for a verdict";
     };
   }

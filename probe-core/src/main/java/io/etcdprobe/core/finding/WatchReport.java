@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     can-stop)
  * @param certificates the certificates that could be read
  * @param protection the state of --protect; null if it is off
+ * @param machine the local member's machine; null if it was not measured
  */
 public record WatchReport(
     Instant time,
@@ -43,7 +44,8 @@ public record WatchReport(
     @Nullable PeersReport peers,
     @Nullable ClusterAvailability availability,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<CertificateExpiry> certificates,
-    @Nullable Protection protection) {
+    @Nullable Protection protection,
+    @Nullable MachineReading machine) {
 
   /**
    * The state of the cluster as a whole.
@@ -145,6 +147,7 @@ public record WatchReport(
         peers,
         availability,
         List.of(),
+        null,
         null);
   }
 
@@ -166,7 +169,8 @@ public record WatchReport(
         connections,
         availability,
         certificates,
-        protection);
+        protection,
+        machine);
   }
 
   /** Returns a copy with the peer connections of the local member. */
@@ -203,7 +207,8 @@ public record WatchReport(
         peers,
         facts,
         certificates,
-        protection);
+        protection,
+        machine);
   }
 
   /** Returns a copy with the state of {@code --protect}. */
@@ -219,7 +224,8 @@ public record WatchReport(
         peers,
         availability,
         certificates,
-        state);
+        state,
+        machine);
   }
 
   /** Creates the report for a cluster about which nothing is known. */
@@ -264,7 +270,8 @@ public record WatchReport(
         peers,
         availability,
         certificates,
-        protection);
+        protection,
+        machine);
   }
 
   /**

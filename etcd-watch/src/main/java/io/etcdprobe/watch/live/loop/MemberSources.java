@@ -132,6 +132,11 @@ public final class MemberSources implements AutoCloseable {
     return keyWatch(endpoint).run(KeyWatch.Request.forFindings(), nanos);
   }
 
+  /** Returns the timeout of each request. */
+  public Duration timeout() {
+    return timeout;
+  }
+
   private MemberHttp http(URI address) {
     return new MemberHttp(this::tls, address, timeout);
   }

@@ -343,7 +343,7 @@ public final class Watch implements AutoCloseable {
     long now = clock.nanoTime();
     Instant wall = clock.instant();
     localMember = members.first().displayName();
-    List<Doubt> unfinished = unfinished(wasReady, now);
+    List<String> awaited = awaited(wasReady, now);
     ClusterWindow window = window(now, wall);
     WatchReadings readings =
         new WatchReadings(
@@ -352,7 +352,8 @@ public final class Watch implements AutoCloseable {
             members.unwatched(),
             leaders.term(),
             leaders.count(),
-            leaders.moveCount());
+            leaders.moveCount(),
+            awaited);
     trace.accept(readings);
     String first = options.endpoints().getFirst().toString();
     window.members().stream()
@@ -378,34 +379,36 @@ public final class Watch implements AutoCloseable {
     Inspection inspection =
         inspector.update(members.listed(), responding, certificates.ofPeers(), data, onDemand);
     WatchReport report =
-        local
-            .completed(
-                ClusterReport.of(
-                    readings,
-                    evaluation,
-                    findings,
-                    AvailabilityFacts.of(evaluation.facts(), members.list(), findings, inspection)))
-            .withDoubts(unfinished);
+        local.completed(
+            ClusterReport.of(
+                readings,
+                evaluation,
+                findings,
+                AvailabilityFacts.of(evaluation.facts(), members.list(), findings, inspection)));
+    if (report.doubts().stream().anyMatch(doubt -> doubt.kind() == Doubt.Kind.GROWING)) {
+      quiet.suspect();
+    }
     history.add(window, report.status());
     return protection == null
         ? report
         : report.withProtection(protection.update(evaluation, report.cluster().id()));
   }
 
-  /** Returns a doubt for each first measurement that is still missing. */
-  private List<Doubt> unfinished(boolean wasReady, long now) {
-    List<Doubt> doubts = new ArrayList<>();
+  /** Returns {@link WatchReadings#awaited}. */
+  private List<String> awaited(boolean wasReady, long now) {
+    List<String> names = new ArrayList<>();
     boolean written = !options.canary().written();
     for (MemberSampler sampler : members.samplers()) {
-      written |= sampler.member.puts.latest() != null;
-      if (!sampler.member.ready()) {
-        doubts.add(new Doubt(Doubt.Kind.WAITING, sampler.member.displayName()));
+      History<Long> puts = sampler.member.puts;
+      written |= puts.latest() != null;
+      if (!sampler.member.ready() || (puts.latest() == null && puts.waitingNanos(now) > 0)) {
+        names.add(sampler.member.displayName());
       }
     }
-    if (!written || (!wasReady && doubts.isEmpty()) || now - startedAt < SHORTEST_NANOS) {
-      doubts.add(new Doubt(Doubt.Kind.TOO_EARLY, Finding.CLUSTER));
+    if (!written || (!wasReady && names.isEmpty()) || now - startedAt < SHORTEST_NANOS) {
+      names.add(Finding.CLUSTER);
     }
-    return doubts;
+    return names;
   }
 
   /** Returns the time since polling started. */

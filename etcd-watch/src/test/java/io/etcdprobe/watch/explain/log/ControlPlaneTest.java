@@ -26,7 +26,7 @@ class ControlPlaneTest {
 
   private static final String FAILED =
       """
-      2026-12-01T06:30:0%d.5Z stderr F E1201 06:30:0%<d.500000       1 status.go:71] "Unhandled Error" err="apiserver received an error that is not an metav1.Conclusion: rpctypes.EtcdError{code:0xe, desc:\\"etcdserver: request timed out\\"}: etcdserver: request timed out"
+      2026-12-01T06:30:0%d.5Z stderr F E1201 06:30:0%<d.500000       1 status.go:71] "Unhandled Error" err="apiserver received an error that is not an metav1.Status: rpctypes.EtcdError{code:0xe, desc:\\"etcdserver: request timed out\\"}: etcdserver: request timed out"
       """;
 
   private static final String LEASE_LOST =
@@ -190,7 +190,7 @@ class ControlPlaneTest {
         "kube-apiserver.log",
         """
         W1201 06:30:00.000000       1 logging.go:55] [core] grpc: addrConn.createTransport failed to connect to {Addr: "127.0.0.1:2379"}. Err: connection error: desc = "transport: Error while dialing: dial tcp 127.0.0.1:2379: operation was canceled"
-        E1201 06:30:01.000000       1 status.go:71] apiserver received an error that is not an metav1.Conclusion: &errors.errorString{s:"context canceled"}: context canceled
+        E1201 06:30:01.000000       1 status.go:71] apiserver received an error that is not an metav1.Status: &errors.errorString{s:"context canceled"}: context canceled
         E1201 06:30:01.100000       1 timeout.go:140] "Post-timeout activity" timeElapsed="2ms" method="GET" path="/api/v1/pods" result=null
         """);
 

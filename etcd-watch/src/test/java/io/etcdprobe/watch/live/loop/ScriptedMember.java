@@ -173,7 +173,7 @@ public final class ScriptedMember implements PollingOnlySource {
   }
 
   /** Makes the database grow from its initial 5 MB until it reaches the quota. */
-  void grow(double bytesPerSecond) {
+  public void grow(double bytesPerSecond) {
     growsSince = clock.nanoTime();
     growth = bytesPerSecond;
   }

@@ -7,7 +7,6 @@ import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
-import io.etcdprobe.core.check.MachineReading;
 import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyText;
@@ -22,6 +21,7 @@ import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.MachineReading;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Severity;
@@ -42,7 +42,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the checklist from the findings of a watch, which monitors the cluster as the {@code
@@ -50,10 +49,8 @@ import org.jspecify.annotations.Nullable;
  * always agree. A row is OK only if its values were measured.
  *
  * @param watch the last report of the watch
- * @param machine measurements of the local member's machine; null if the cluster was checked
- *     remotely
  */
-public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machine) {
+public record ClusterChecklist(WatchReport watch) {
 
   private static final List<Topic> TOPICS =
       List.of(
@@ -64,14 +61,6 @@ public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machi
           Topic.DATABASE,
           Topic.CERTIFICATES,
           Topic.SETTINGS);
-
-  /**
-   * Creates a checklist from a watch report alone, without local measurements. The report may come
-   * from a sidecar or from a saved file.
-   */
-  public ClusterChecklist(WatchReport watch) {
-    this(watch, null);
-  }
 
   /**
    * Builds the check report.
@@ -170,6 +159,12 @@ public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machi
     if (doubts(Doubt.Kind.PROXY)) {
       return List.of(Step.of("Pass the members' own client URLs with --endpoints."));
     }
+    if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_FAIL)) {
+      return List.of(
+          Step.of(
+              "If etcd rejects the requests, check --user, --password-file and --cert. If they time"
+                  + " out, run the same command with --duration 1m."));
+    }
     if (watch.status() == UNKNOWN) {
       return List.of(Step.of("Run the same command with --duration 1m, to check for longer."));
     }
@@ -256,7 +251,7 @@ public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machi
                 watch.respondingCount(),
                 Plural.of(watch.known(), "member"),
                 leader.isEmpty() ? "no leader is known" : leader + " leads");
-    if (doubts(Doubt.Kind.TESTS_FAIL)) {
+    if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_FAIL)) {
       return new Item(Topic.QUORUM, UNKNOWN, text + "; test requests fail");
     }
     String unwatched =
@@ -308,6 +303,7 @@ public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machi
           "slow since etcd started"
               + (p99.isEmpty() ? "" : ": fsync p99 " + p99 + " (limit 10ms)"));
     }
+    MachineReading machine = watch.machine();
     Long free = machine == null ? null : machine.freeBytes();
     return new Item(
         Topic.DISK,
@@ -332,6 +328,7 @@ public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machi
     if (responding().allMatch(member -> member.errors().containsKey("raft-status"))) {
       return new Item(Topic.CPU, null, "not visible from here (no access to /debug/vars)");
     }
+    MachineReading machine = watch.machine();
     Double steal = machine == null ? null : machine.stealRatio();
     return new Item(
         Topic.CPU,
@@ -405,11 +402,12 @@ public record ClusterChecklist(WatchReport watch, @Nullable MachineReading machi
         availability != null && availability.alarmsSeen() && availability.alarms().isEmpty();
     return new Item(
         Topic.DATABASE,
-        OK,
+        doubts(Doubt.Kind.GROWING) ? UNKNOWN : OK,
         ValueText.bytes((double) largest.dbBytes())
             + (largest.quotaBytes() == 0
                 ? " (quota not visible)"
                 : " of " + ValueText.bytes((double) largest.quotaBytes()))
+            + (doubts(Doubt.Kind.GROWING) ? ", growing fast" : "")
             + (noAlarms ? ", no alarms" : ""));
   }
 

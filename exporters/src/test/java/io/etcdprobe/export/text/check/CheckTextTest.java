@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.MachineChecklist;
-import io.etcdprobe.core.check.MachineReading;
 import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
@@ -17,6 +16,7 @@ import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MachineReading;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -60,8 +60,8 @@ class CheckTextTest {
             new ClusterChecklist(
                     RecordBuilder.from(WatchReports.healthy())
                         .with("certificates", List.of(certificate))
-                        .build(),
-                    node)
+                        .with("machine", node)
+                        .build())
                 .report(TOOL, " (kubeadm), data in /var/lib/etcd")),
         Arguments.of("check-faulty", cluster(WatchReports.troubled())),
         Arguments.of("check-disks-not-visible", cluster(WatchReports.unseen())),

@@ -254,14 +254,6 @@ public enum EventType implements Keyed {
     return weight == Weight.LEADERSHIP;
   }
 
-  /**
-   * Returns whether events of this type come from a Kubernetes component rather than an etcd
-   * member.
-   */
-  public boolean ofControlPlane() {
-    return weight == Weight.CONTROL_PLANE;
-  }
-
   /** Returns whether an event of this type starts an incident on its own. */
   public boolean anchors() {
     return weight == Weight.ANCHOR || weight == Weight.LEADERSHIP;

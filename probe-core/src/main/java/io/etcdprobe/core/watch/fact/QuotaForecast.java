@@ -118,6 +118,17 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
     return despiteCompaction(troughs, free);
   }
 
+  /** Returns whether a history that is too short for a forecast grows fast enough to get one. */
+  public static boolean expectedSoon(DatabaseSize first, DatabaseSize now, double quotaBytes) {
+    long shortest = WINDOWS[WINDOWS.length - 1];
+    long observed = now.nanos() - first.nanos();
+    return observed > 0
+        && observed < 2 * shortest
+        && now.inUseBytes() > first.inUseBytes()
+        && rate(first, now) * shortest / 1e9
+            >= Thresholds.GROWTH_SHARE * (quotaBytes - now.inUseBytes());
+  }
+
   /**
    * Adds the used database size after each compaction to {@code troughs}. Before a size is added,
    * all entries that are as large or larger are removed. So the sizes in the list always rise. The

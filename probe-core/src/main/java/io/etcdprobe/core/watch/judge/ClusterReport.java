@@ -4,13 +4,17 @@ import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MachineReading;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.Certificate;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
@@ -19,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +94,8 @@ public final class ClusterReport {
         null,
         availability,
         certificates(window.certificates()),
-        null);
+        null,
+        machine(window));
   }
 
   /**
@@ -127,5 +133,30 @@ public final class ClusterReport {
         .map(MemberInfo::displayName)
         .findFirst()
         .orElse("");
+  }
+
+  /** Returns the values of the member on this machine, or null if none was measured. */
+  private static @Nullable MachineReading machine(ClusterWindow window) {
+    List<ReadResult<HostReading>> all =
+        window.members().stream()
+            .map(member -> member.local().host())
+            .filter(host -> !host.isEmpty())
+            .findFirst()
+            .orElse(List.of());
+    HostReading last = Lookback.fresh(all, window.nowNanos());
+    if (last == null) {
+      return null;
+    }
+    ReadResult<HostReading> first = all.stream().filter(ReadResult::ok).findFirst().orElseThrow();
+    long nanos = all.getLast().endNanos() - first.endNanos();
+    Long before = Objects.requireNonNull(first.answer()).stealNanos();
+    Long after = last.stealNanos();
+    MemberVolumes volumes = last.memberVolumes();
+    return new MachineReading(
+        last.cpus(),
+        before == null || after == null || nanos <= 0
+            ? null
+            : (Double) ((double) (after - before) / nanos / last.cpus()),
+        (volumes == null ? last.volume() : volumes.data().volume()).usableBytes());
   }
 }

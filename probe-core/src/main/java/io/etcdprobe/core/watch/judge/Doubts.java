@@ -1,6 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
-import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -10,13 +10,17 @@ import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.QuotaForecast;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.DatabaseSize;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.WatchReadings;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the reasons why the readings of a cluster do not yet prove that it is healthy. */
@@ -30,32 +34,46 @@ final class Doubts {
 
   private static final int RECENT = 10;
 
+  /** The causes that account for failed requests even if they need no action. */
+  private static final Set<Cause> UNAVAILABLE =
+      EnumSet.of(
+          Cause.DEFRAGMENTATION,
+          Cause.MAINTENANCE,
+          Cause.NOT_REACHABLE,
+          Cause.NOT_SERVING,
+          Cause.NOT_STARTED,
+          Cause.FOLLOWER_LAGGING);
+
   private Doubts() {}
 
   static List<Doubt> of(WatchReadings readings, Evaluation evaluation, List<Finding> findings) {
     ClusterWindow window = readings.window();
     List<Doubt> doubts = new ArrayList<>(unconfirmed(evaluation, findings));
-    boolean healthy = Finding.worst(findings) == Status.OK;
+
     boolean tested =
         window.members().stream()
             .anyMatch(member ->
                 MemberReports.reachable(member, window.nowNanos()) && answersGrpc(member));
     for (MemberWindow member : window.members()) {
+      if (wasSlow(member, window)) {
+        doubts.add(new Doubt(Doubt.Kind.SLOW_FSYNC, member.name()));
+      }
+      if (growsFast(member)) {
+        doubts.add(new Doubt(Doubt.Kind.GROWING, member.name()));
+      }
       if (tested && explained(member.name(), findings)) {
         continue;
       }
       if (!MemberReports.reachable(member, window.nowNanos())) {
         boolean failed = !member.raft().isEmpty() && !member.raft().getLast().ok();
         doubts.add(new Doubt(failed ? Doubt.Kind.NO_RESPONSE : Doubt.Kind.WAITING, member.name()));
-      } else if (healthy && (!tested || testsFail(member))) {
+      } else if (!tested || testsFail(member)) {
         doubts.add(
             new Doubt(
                 member.canary().linearizable().isEmpty()
                     ? Doubt.Kind.WAITING
                     : Doubt.Kind.TESTS_FAIL,
                 member.name()));
-      } else if (wasSlow(member, window)) {
-        doubts.add(new Doubt(Doubt.Kind.SLOW_FSYNC, member.name()));
       }
     }
     for (UnwatchedMember member : readings.unwatched()) {
@@ -71,7 +89,21 @@ final class Doubts {
               .anyMatch(other -> other.kind() == UnwatchedMember.Kind.PROXY);
       doubts.add(new Doubt(proxy ? Doubt.Kind.PROXY : Doubt.Kind.NO_RESPONSE, Finding.CLUSTER));
     }
-    return doubts;
+    for (String name : readings.awaited()) {
+      doubts.add(
+          new Doubt(
+              name.equals(Finding.CLUSTER) ? Doubt.Kind.TOO_EARLY : Doubt.Kind.WAITING, name));
+    }
+    return doubts.stream().distinct().toList();
+  }
+
+  private static boolean growsFast(MemberWindow member) {
+    MetricsReading metrics = Lookback.last(member.metrics());
+    DatabaseSize now = metrics == null ? null : DatabaseSize.of(member.metrics().getLast());
+    return metrics != null
+        && now != null
+        && !member.sizes().isEmpty()
+        && QuotaForecast.expectedSoon(member.sizes().getFirst(), now, metrics.quotaBytes());
   }
 
   /** Returns the suspicions that are more severe than all findings about their member. */
@@ -107,8 +139,7 @@ final class Doubts {
     MetricsReading last = Lookback.last(member.metrics());
     Buckets all = last == null ? null : last.histogram(EtcdMetric.WAL_FSYNC);
     long now = window.nowNanos();
-    if (all == null
-        || now - member.metrics().getFirst().endNanos() > Thresholds.LONG_WINDOW_NANOS) {
+    if (all == null || !MemberReports.justMet(member)) {
       return false;
     }
     Buckets seen =
@@ -138,7 +169,10 @@ final class Doubts {
    */
   private static boolean explained(String member, List<Finding> findings) {
     return findings.stream()
-        .anyMatch(finding -> finding.member().equals(member) && !finding.cause().permanent());
+        .anyMatch(finding ->
+            finding.member().equals(member)
+                && !finding.cause().permanent()
+                && (finding.severity() != Severity.INFO || UNAVAILABLE.contains(finding.cause())));
   }
 
   /**

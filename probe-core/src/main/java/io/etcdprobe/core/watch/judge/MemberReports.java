@@ -9,7 +9,9 @@ import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
@@ -83,6 +85,12 @@ final class MemberReports {
         window.knownTiming(member));
   }
 
+  /** Returns whether the member's metrics, of which there must be some, cover less than 30s. */
+  static boolean justMet(MemberWindow member) {
+    return member.metrics().getLast().endNanos() - member.metrics().getFirst().endNanos()
+        < Thresholds.LONG_WINDOW_NANOS / 2;
+  }
+
   static boolean reachable(MemberWindow member, long now) {
     return Lookback.fresh(member.raft(), now) != null
         || Lookback.fresh(member.status(), now) != null
@@ -152,6 +160,9 @@ final class MemberReports {
         first == null || last == null ? null : last.histogramGrowth(EtcdMetric.WAL_FSYNC, first);
     if (last != null && syncs != null && syncs.count() < ENOUGH_FOR_P99) {
       syncs = last.histogram(EtcdMetric.WAL_FSYNC);
+      if (syncs != null && !justMet(member) && syncs.quantileAtMost(0.99) > WalSyncs.SLOW_SECONDS) {
+        return; // The rules have seen enough to say whether the disk is still slow.
+      }
     }
     if (syncs == null || syncs.count() < ENOUGH_FOR_P99) {
       return;

@@ -14,6 +14,8 @@ import java.util.Objects;
  * @param term the latest Raft term; 0 if none was seen
  * @param leaderChanges the number of leader changes since the probe started watching
  * @param leaderMoves how many of the leader changes were requested with move-leader
+ * @param awaited the members whose first requests have not finished. It includes {@code cluster} if
+ *     the watch has only just started
  */
 public record WatchReadings(
     ClusterWindow window,
@@ -21,11 +23,13 @@ public record WatchReadings(
     List<UnwatchedMember> unwatched,
     long term,
     long leaderChanges,
-    long leaderMoves) {
+    long leaderMoves,
+    List<String> awaited) {
 
   public WatchReadings {
     Objects.requireNonNull(window);
     listed = List.copyOf(listed);
+    awaited = List.copyOf(awaited);
     unwatched = List.copyOf(unwatched);
   }
 }

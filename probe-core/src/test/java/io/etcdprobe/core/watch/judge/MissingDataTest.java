@@ -190,7 +190,7 @@ class MissingDataTest {
 
   private static WatchReport report(ClusterWindow cluster) {
     return ClusterReport.of(
-        new WatchReadings(cluster, List.of(), List.of(), 5, 0, 0),
+        new WatchReadings(cluster, List.of(), List.of(), 5, 0, 0, List.of()),
         new Evaluation(Facts.of(cluster), List.of(), List.of(), 0),
         List.of(),
         AvailabilityFacts.of(Facts.of(cluster), null, List.of(), Inspection.NONE));
@@ -205,28 +205,22 @@ class MissingDataTest {
         .isEqualTo("Test writes through m1 fail (no answer in time)");
   }
 
-  @Test
-  void statusIsUnknownIfTestRequestsKeepFailingAndNoFindingExplainsIt() {
+  @ParameterizedTest
+  @CsvSource({"m1, VERSION_DEFECT, INFO", "m1, CPU_STARVED, INFO", "m2, DISK_SLOW, WARNING"})
+  void statusIsUnknownIfTestRequestsKeepFailingAndNoFindingExplainsIt(
+      String member, Cause cause, Severity severity) {
     ClusterWindow cluster = Samples.cluster(Samples.leader().hanging(2).healthy(1).hanging(1));
     List<Finding> notice =
-        List.of(
-            new Finding(
-                "m1",
-                Cause.VERSION_DEFECT,
-                Severity.INFO,
-                Instant.EPOCH,
-                "",
-                List.of(),
-                List.of()));
+        List.of(new Finding(member, cause, severity, Instant.EPOCH, "", List.of(), List.of()));
 
     WatchReport report =
         ClusterReport.of(
-            new WatchReadings(cluster, List.of(), List.of(), 5, 0, 0),
+            new WatchReadings(cluster, List.of(), List.of(), 5, 0, 0, List.of()),
             new Evaluation(Facts.of(cluster), List.of(), List.of(), 0),
             notice,
             AvailabilityFacts.of(Facts.of(cluster), null, notice, Inspection.NONE));
 
-    assertThat(report.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(report.of("m1").status()).isEqualTo(Status.UNKNOWN);
   }
 
   @Test

@@ -84,7 +84,7 @@ class CertificateRuleTest {
             .with("nowNanos", window.nowNanos() - Thresholds.LASTING_NANOS)
             .build());
     Evaluation evaluation = judge.evaluate(window);
-    WatchReadings readings = new WatchReadings(window, List.of(), List.of(), 0, 0, 0);
+    WatchReadings readings = new WatchReadings(window, List.of(), List.of(), 0, 0, 0, List.of());
 
     WatchReport report = ClusterReport.of(readings, evaluation, evaluation.findings(), null);
 
