@@ -94,7 +94,7 @@ public final class WatchText {
       public Frame frame(Style style) {
         return Frame.of(
             style,
-            page -> page.text("Measuring. The first verdict takes 5 to 10 seconds."),
+            page -> page.text("Measuring. The first verdict takes 5 to 20 seconds."),
             _ -> {},
             now);
       }
