@@ -209,6 +209,12 @@ public record ClusterChecklist(WatchReport watch) {
       return new Item(topic, UNKNOWN, "not confirmed: " + texts(suspected));
     }
     Item measured = measured(topic);
+    if (measured.status() == OK
+        && topic != Topic.QUORUM
+        && watch.status() == UNKNOWN
+        && (doubts(Doubt.Kind.WAITING) || doubts(Doubt.Kind.TOO_EARLY))) {
+      return new Item(topic, UNKNOWN, "not measured on all members yet");
+    }
     // Hides informational findings if the cluster has a problem, because they would distract from
     // the problem.
     return all.isEmpty() || watch.status() != OK

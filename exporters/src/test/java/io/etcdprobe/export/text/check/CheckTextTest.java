@@ -111,6 +111,18 @@ class CheckTextTest {
         .containsExactly("m1: the details");
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"WAITING", "TOO_EARLY"})
+  void marksNoMeasurementOkBeforeTheFirstRequestsHaveFinished(Doubt.Kind kind) {
+    WatchReport early = WatchReports.healthy().withDoubts(List.of(new Doubt(kind, "m3")));
+
+    assertThat(cluster(early).items())
+        .filteredOn(item -> item.topic() != Topic.QUORUM)
+        .extracting(Item::status)
+        .contains(Status.UNKNOWN)
+        .doesNotContain(Status.OK);
+  }
+
   @Test
   void marksNoRowOkWhenNoMemberResponds() {
     assertThat(cluster(WatchReports.blind()).items()).extracting(Item::status).containsOnlyNulls();
