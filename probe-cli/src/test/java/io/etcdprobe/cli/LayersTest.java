@@ -143,6 +143,10 @@ class LayersTest {
                   "export.text.disk"),
               "check runs a short watch or a short disk test, and summarizes the result"),
           new Allowed(
+              Feature.CHECK,
+              List.of("core.explain", "watch.explain.local", "export.text.explain"),
+              "check gives the counters and the local log to the rules of explain"),
+          new Allowed(
               Feature.CANSTOP,
               List.of(
                   "watch.live.loop",

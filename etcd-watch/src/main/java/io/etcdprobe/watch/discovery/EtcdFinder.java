@@ -230,7 +230,7 @@ public final class EtcdFinder {
                 URI.create(DEFAULT_URL.toString()),
                 null,
                 null,
-                Layout.OTHER.logCommand(),
+                Layout.OTHER.log(),
                 Access.PLAIN,
                 null),
             null);
@@ -336,8 +336,8 @@ public final class EtcdFinder {
                 : shown,
             process.probeDirectory(),
             inDocker
-                ? "docker logs --tail 50 " + docker.group(1)
-                : unit != null ? "journalctl -u " + unit + " -n 50" : layout.logCommand(),
+                ? new LogSource.Docker(docker.group(1))
+                : unit != null ? new LogSource.Journal("-u " + unit) : layout.log(),
             process.hasOurRights() ? access : guarded(access, process),
             settings.reading().timing());
     String obstacle = null;
@@ -444,7 +444,7 @@ public final class EtcdFinder {
             URI.create(url.toString()),
             data,
             dataDirectory(settings).equals(data) && Files.isWritable(directory) ? directory : null,
-            logCommand(layout),
+            log(layout),
             access,
             text(layout.settingsFile()) == null ? null : settings.reading().timing());
     boolean denied = running && url.secure() && access.certificate() == null;
@@ -457,24 +457,59 @@ public final class EtcdFinder {
   }
 
   /**
-   * Returns the command that prints etcd's log. If the etcd pod has no log, for example because the
-   * pod was removed, the command prints the kubelet's log instead.
+   * Returns where a member logs. A file that its process writes to comes before the place that is
+   * usual for the installation. Returns null for an etcd that is not the node's and has no such
+   * file.
    */
-  private String logCommand(Layout layout) {
-    if (!layout.logCommand().contains(Layout.POD_LOGS)) {
-      return layout.logCommand();
+  public @Nullable LogSource log(LocalEtcd etcd) {
+    ClientUrl endpoint = ClientUrl.of(etcd.endpoint());
+    // The pod's files also have the logs of the member's earlier processes.
+    List<LogSource> files =
+        !etcd.running() || etcd.log() instanceof LogSource.Pods
+            ? List.of()
+            : processes().at(endpoint, each -> read(each, endpoint) == null ? null : logFile(each));
+    if (files.size() == 1) {
+      return files.getFirst();
     }
+    return etcd.ofNode() || etcd.log() instanceof LogSource.Docker ? etcd.log() : null;
+  }
+
+  private static @Nullable LogSource logFile(EtcdProcess process) {
+    StartSettings settings = LocalMembers.settings(process);
+    String outputs = settings == null ? null : settings.value("log-outputs");
+    return process
+        .logFile(outputs == null ? List.of() : List.of(outputs.split(",", -1)))
+        .map(file -> new LogSource.OpenFile(file.getKey(), file.getValue()))
+        .orElse(null);
+  }
+
+  /**
+   * Returns where the installed etcd would log, or null if none is installed. A member that fails
+   * at its first start has no data, so only its log shows that it exists.
+   */
+  public @Nullable LogSource installedLog() {
+    return Layout.ALL.stream().filter(this::isInstalled).findFirst().map(this::log).orElse(null);
+  }
+
+  /**
+   * Returns where a distribution keeps etcd's log. If the etcd pod has no log, for example because
+   * the pod was removed, returns the kubelet's log instead.
+   */
+  private LogSource log(Layout layout) {
+    if (!(layout.log() instanceof LogSource.Pods usual)) {
+      return layout.log();
+    }
+    LogSource log = new LogSource.Pods(path(Layout.POD_LOGS), usual.namespace());
     try (DirectoryStream<Path> pods = Files.newDirectoryStream(path(Layout.POD_LOGS), "*_etcd-*")) {
       if (pods.iterator().hasNext()) {
-        return layout.logCommand();
+        return log;
       }
     } catch (AccessDeniedException unknown) {
-      return layout.logCommand();
+      return log;
     } catch (IOException noPods) {
       // The kubelet has not started any pod.
     }
-    return "journalctl -u %s -n 50"
-        .formatted(layout.name().equals("RKE2") ? "rke2-server" : "kubelet");
+    return new LogSource.Journal(layout.name().equals("RKE2") ? "-u rke2-server" : "-u kubelet");
   }
 
   private static Layout layout(EtcdProcess process, @Nullable String data, StartSettings settings) {

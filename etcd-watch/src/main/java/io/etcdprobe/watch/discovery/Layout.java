@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.discovery;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
  *     It is empty if there is no such file that we can parse
  * @param defaults the values for options that {@code settingsFile} does not set. They always
  *     include {@code data-dir}
- * @param logCommand a command that prints etcd's recent log, even after etcd has exited
+ * @param log where the log is, even after etcd has exited
  */
 record Layout(
     String name,
@@ -25,18 +26,12 @@ record Layout(
     String marker,
     String settingsFile,
     Map<String, String> defaults,
-    String logCommand) {
+    LogSource log) {
 
   /** The directory in which the kubelet stores pod logs, with one subdirectory per pod. */
   static final String POD_LOGS = "/var/log/pods";
 
-  /**
-   * The command that shows the kubelet's copy of the etcd log. The command works without crictl and
-   * without an API server.
-   */
-  private static final String POD_LOG = "sh -c 'tail -n 50 " + POD_LOGS + "/%s_etcd-*/etcd/*.log'";
-
-  private static final String UNIT_LOG = "journalctl -u etcd -n 50";
+  private static final LogSource UNIT_LOG = new LogSource.Journal("-u etcd");
 
   /** The fallback layout for any other installation. It matches every process, so it comes last. */
   static final Layout OTHER =
@@ -46,7 +41,7 @@ record Layout(
           "/var/lib/etcd",
           "",
           Map.of("data-dir", "/var/lib/etcd"),
-          "journalctl -t etcd -n 50");
+          new LogSource.Journal("-t etcd"));
 
   /**
    * The layouts; the first match counts. Their sources are:
@@ -62,22 +57,22 @@ record Layout(
    */
   static final List<Layout> ALL =
       List.of(
-          rancher("k3s", "k3s", "^k3s", "journalctl -u k3s -n 50"),
-          rancher("RKE2", "rke2", "/server/db/etcd\\b", POD_LOG.formatted("kube-system")),
+          rancher("k3s", "k3s", "^k3s", new LogSource.Journal("-u k3s")),
+          rancher("RKE2", "rke2", "/server/db/etcd\\b", pods("kube-system")),
           new Layout(
               "k0s",
               Pattern.compile("/k0s/"),
               "/var/lib/k0s/pki/etcd",
               "",
               tls("/var/lib/k0s/etcd", "/var/lib/k0s/pki/etcd/", "ca.crt", "server"),
-              "journalctl -u k0scontroller -g component=etcd -n 50"),
+              new LogSource.Journal("-u k0scontroller -g component=etcd")),
           new Layout(
               "OpenShift",
               Pattern.compile("/etc/kubernetes/static-pod-certs/"),
               "/etc/kubernetes/static-pod-resources/etcd-certs",
               "",
               Map.of("data-dir", "/var/lib/etcd", "listen-client-urls", "https://127.0.0.1:2379"),
-              POD_LOG.formatted("openshift-etcd")),
+              pods("openshift-etcd")),
           new Layout(
               "kubespray",
               Pattern.compile("/etc/ssl/etcd/ssl/member-"),
@@ -91,7 +86,7 @@ record Layout(
               "/etc/kubernetes/pki/etcd",
               "/etc/kubernetes/manifests/etcd.yaml",
               tls("/var/lib/etcd", "/etc/kubernetes/pki/etcd/", "ca.crt", "server"),
-              POD_LOG.formatted("kube-system")),
+              pods("kube-system")),
           new Layout(
               "Red Hat package",
               Pattern.compile(" /var/lib/etcd/default\\.etcd "),
@@ -108,7 +103,11 @@ record Layout(
               UNIT_LOG),
           OTHER);
 
-  private static Layout rancher(String name, String product, String signature, String logCommand) {
+  private static LogSource pods(String namespace) {
+    return new LogSource.Pods(Path.of(POD_LOGS), namespace);
+  }
+
+  private static Layout rancher(String name, String product, String signature, LogSource log) {
     String server = "/var/lib/rancher/" + product + "/server";
     return new Layout(
         name,
@@ -116,7 +115,7 @@ record Layout(
         server,
         server + "/db/etcd/config",
         tls(server + "/db/etcd", server + "/tls/etcd/", "server-ca.crt", "server-client"),
-        logCommand);
+        log);
   }
 
   private static Map<String, String> tls(String data, String directory, String ca, String server) {

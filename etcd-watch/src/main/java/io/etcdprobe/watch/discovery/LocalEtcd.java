@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param usableWalDirectory a directory that we may open and write to, on the same volume as the
  *     WAL. It is usually the data directory. It is null if there is no such directory or we lack
  *     the permission
- * @param logCommand a command that prints etcd's recent log, such as {@code journalctl -u etcd -n
- *     50}
+ * @param log where the installation keeps etcd's log. {@link EtcdFinder#log} also finds a file that
+ *     the running member writes to
  * @param access the CA, and a client certificate that the member accepts
  * @param timing the member's heartbeat interval and election timeout, or null if unknown
  */
@@ -32,7 +32,7 @@ public record LocalEtcd(
     URI endpoint,
     @Nullable Path dataDirectory,
     @Nullable Path usableWalDirectory,
-    String logCommand,
+    LogSource log,
     Access access,
     @Nullable ElectionTiming timing) {
 
@@ -43,6 +43,11 @@ public record LocalEtcd(
    */
   public static Path futureDataDirectory() {
     return EtcdFinder.SYSTEM.futureDataDirectory();
+  }
+
+  /** Returns a command that prints the recent log, such as {@code journalctl -u etcd -n 50}. */
+  public String logCommand() {
+    return log.command();
   }
 
   /** Returns "etcd (kubeadm)", or "etcd" if the distribution is unknown. */

@@ -7,8 +7,11 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.judge.Evaluation;
+import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
@@ -31,12 +34,14 @@ import io.etcdprobe.watch.trace.TraceWriter;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -320,6 +325,24 @@ public final class ClusterProbe implements AutoCloseable {
   /** Returns the latest report. Any thread may call this. */
   public WatchReport latest() {
     return latest;
+  }
+
+  /**
+   * Returns the oldest metrics that are still kept of each member, by name. In a short watch, their
+   * counters cover the time from the member's start to the start of the watch.
+   */
+  public Map<String, MetricsReading> firstMetrics() {
+    Map<String, MetricsReading> first = new HashMap<>();
+    Evaluation evaluation = watch.evaluation();
+    if (evaluation != null) {
+      for (MemberWindow member : evaluation.facts().window().members()) {
+        member.metrics().stream()
+            .flatMap(result -> Stream.ofNullable(result.answer()))
+            .findFirst()
+            .ifPresent(page -> first.put(member.name(), page));
+      }
+    }
+    return first;
   }
 
   /** Returns whether the latest report is the first verdict or a later one. */

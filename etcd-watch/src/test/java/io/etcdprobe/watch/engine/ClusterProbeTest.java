@@ -127,14 +127,12 @@ class ClusterProbeTest {
   }
 
   @Test
-  void givesNoOkRightAfterManySlowFsyncsUntilEnoughFastOnesWereSeen() throws Exception {
+  void judgesOnlyThePresentAfterSlowFsyncsThatEndedBeforeTheWatch() throws Exception {
     for (int i = 0; i < 20; i++) {
       member("2").stalledUnseen(1.5);
     }
 
-    assertThat(Headline.of(verdict(Duration.ofSeconds(10))).title())
-        .startsWith("m2 had slow fsyncs");
-    assertThat(verdict(Duration.ofMinutes(1)).status()).isEqualTo(Status.OK);
+    assertThat(verdict(Duration.ofSeconds(10)).status()).isEqualTo(Status.OK);
   }
 
   @Test

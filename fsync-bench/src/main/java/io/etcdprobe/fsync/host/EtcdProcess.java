@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -270,6 +271,27 @@ public final class EtcdProcess {
       return database != null && Files.isSameFile(database, Path.of(directory + DATABASE));
     } catch (IOException missing) {
       return false;
+    }
+  }
+
+  /**
+   * Returns the regular file that the process logs to, as its link in /proc and its path. Only a
+   * file that the process has open counts, so its options cannot point us to another one.
+   *
+   * @param outputs the values of {@code --log-outputs}. Standard error is tried after them
+   */
+  public Optional<Map.Entry<Path, String>> logFile(List<String> outputs) {
+    Path descriptors = procDirectory.resolve("fd");
+    try (Stream<Path> files = Files.list(descriptors)) {
+      List<String> paths = outputs.stream().map(output -> absolute(output).toString()).toList();
+      Stream<Path> named = files.filter(file -> paths.contains(target(file)));
+      return Stream.concat(
+              named, Stream.of(descriptors.resolve(outputs.contains("stdout") ? "1" : "2")))
+          .filter(Files::isRegularFile)
+          .findFirst()
+          .map(file -> Map.entry(file, target(file)));
+    } catch (IOException | UncheckedIOException | InvalidPathException unreadable) {
+      return Optional.empty();
     }
   }
 

@@ -24,16 +24,22 @@ import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.LookbackPeriod;
+import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.export.report.CheckChapter;
 import io.etcdprobe.export.text.check.ClusterChecklist;
+import io.etcdprobe.export.text.check.PastText;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.http.SidecarHttp;
+import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
+import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import java.net.URI;
 import java.nio.file.Path;
@@ -62,6 +68,7 @@ import picocli.CommandLine.Spec;
     name = "check",
     description = {
       "Check the etcd on this node, or a remote cluster, in seconds.",
+      "Also reports earlier trouble, from etcd's counters and this node's log.",
       "Stores nothing in etcd. Without etcd, checks the machine as a future member."
     },
     exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN: no result, or a usage error"})
@@ -72,7 +79,16 @@ import picocli.CommandLine.Spec;
       "sudo etcd-probe check --output ticket.html # also saves a page for a ticket",
       "etcd-probe check --endpoints 10.0.0.1:2379 # checks a remote cluster"
     },
-    options = {"--endpoints", "--cacert", "--cert", "--key", "--output", "--format", "--verbose"})
+    options = {
+      "--endpoints",
+      "--cacert",
+      "--cert",
+      "--key",
+      "--since",
+      "--output",
+      "--format",
+      "--verbose"
+    })
 public final class CheckCommand extends ProbeCommand {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -99,6 +115,17 @@ public final class CheckCommand extends ProbeCommand {
       converter = DurationText.class,
       description = "longest time to check (default: 10s, or 20s if in doubt)")
   private @Nullable Duration duration;
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      converter = DurationText.class,
+      description = {
+        "warn about all trouble this far back, such as 10m or 7d",
+        "By default, check looks back one day. It warns about trouble in the last hour, and about"
+            + " trouble that recurs. With 0s, it checks only the present."
+      })
+  private @Nullable Duration since;
 
   @Mixin
   private final ResultOutput<CheckReport> output =
@@ -152,6 +179,11 @@ public final class CheckCommand extends ProbeCommand {
           .checkTime(duration, "Use --duration 3s, or better --sidecar.");
     }
 
+    if (since != null && monitors()) {
+      throw new UsageException(
+          "--format " + format.get() + " reports only the present. Remove --since.");
+    }
+
     try (Deadline deadline = Deadline.start(format.get(), stop::countDown, this::knownSoFar);
         ResultOutput<CheckReport> file = output.open()) {
       CheckReport report = sidecar != null ? ask(sidecar) : check();
@@ -167,17 +199,28 @@ public final class CheckCommand extends ProbeCommand {
 
   private CheckReport check() throws Exception {
     Settings settings = cluster.settings();
-    if (localOnly() || new OutputAudience(format.get()).monitors()) {
+    if (localOnly() || monitors()) {
       settings.requireNodeMember();
     }
     LocalEtcd etcd = settings.local();
     if (!settings.endpointsGiven() && StoppedMember.nothingRuns(settings)) {
-      return etcd == null ? checkMachine() : checkWithout(etcd, settings);
+      return etcd == null ? checkMachine() : checkStopped(etcd, settings);
     }
-    return run(settings).report(tool(), place(settings));
+    try {
+      return run(settings, place(settings), !monitors() && !Duration.ZERO.equals(since));
+    } catch (ProbeException unreachable) {
+      // A member that exits at each start has a process for a moment, but never opens its port.
+      if (etcd == null
+          || !etcd.ofNode()
+          || settings.endpointsGiven()
+          || LocalEndpoint.isListening(ClientUrl.of(etcd.endpoint()))) {
+        throw unreachable;
+      }
+      return checkStopped(etcd, settings);
+    }
   }
 
-  private ClusterChecklist run(Settings settings)
+  private CheckReport run(Settings settings, String place, boolean lookBack)
       throws UsageException, ProbeException, InterruptedException {
     StopSignals.handle(stop::countDown, () -> {});
     Duration longest =
@@ -192,12 +235,21 @@ public final class CheckCommand extends ProbeCommand {
             UnaryOperator.identity())) {
       running = probe;
       probe.awaitVerdict(longest, () -> stop.getCount() == 0);
-      return new ClusterChecklist(report(probe));
+      CheckReport present = new ClusterChecklist(report(probe)).report(tool(), place);
+      LookbackPeriod period =
+          since == null ? LookbackPeriod.DEFAULT : new LookbackPeriod(since, true);
+      return lookBack ? PastCheck.lookBack(present, probe, settings.local(), period) : present;
     }
   }
 
   private WatchReport report(ClusterProbe probe) {
     return localOnly() ? probe.latest().of(probe.watch().localMember()) : probe.latest();
+  }
+
+  private CheckReport checkStopped(LocalEtcd stopped, Settings settings)
+      throws UsageException, InterruptedException {
+    CheckReport present = checkWithout(stopped, settings);
+    return monitors() ? present : new PastText(present).withExit(PastCheck.log(stopped.log()));
   }
 
   /**
@@ -210,18 +262,23 @@ public final class CheckCommand extends ProbeCommand {
       return MachineCheck.stopped(stopped, "no other member was checked", tool(), Instant.now());
     }
     try {
-      return run(settings).report(tool(), " (stopped on this node)");
+      return run(settings, " (stopped on this node)", false);
     } catch (ProbeException unreachable) {
       return MachineCheck.stopped(
           stopped, "the others gave no result: " + unreachable.getMessage(), tool(), Instant.now());
     }
   }
 
-  private CheckReport checkMachine() throws UsageException, ProbeException {
+  private CheckReport checkMachine() throws UsageException, ProbeException, InterruptedException {
     // A monitoring system or a script expects an etcd member here. If this machine has no etcd,
     // they must get an error instead of OK.
-    if (localOnly() || new OutputAudience(format.get()).monitors()) {
+    if (localOnly() || monitors()) {
       throw new ProbeException("no etcd found on this machine. Pass --endpoints or --sidecar.");
+    }
+    LogSource installed = EtcdFinder.SYSTEM.installedLog();
+    MemberLog log = installed == null ? null : PastCheck.log(installed);
+    if (log != null && log.failedSince(Instant.now().minus(LookbackPeriod.DEFAULT.recent()))) {
+      return new PastText(MachineCheck.neverStarted(tool(), Instant.now())).withExit(log);
     }
     return MachineCheck.run(duration, cluster.timing().or(ElectionTiming.DEFAULT));
   }
@@ -243,14 +300,16 @@ public final class CheckCommand extends ProbeCommand {
           SidecarAddress.ask(address, cluster.access(), SidecarHttp.MAX_REPORT_AGE, false);
       WatchReport report = localOnly() ? verdict.local() : verdict.watch();
       if (!report.provisional() || repeat == SIDECAR_REPEATS || stop.await(1, TimeUnit.SECONDS)) {
-        return new ClusterChecklist(report).report(tool(), " through the sidecar at " + address);
+        return new PastText(
+                new ClusterChecklist(report).report(tool(), " through the sidecar at " + address))
+            .withoutPast("not checked, because a sidecar reports the present");
       }
     }
   }
 
   private int check(Path clusters) throws Exception {
     allowOnly(WITH_FLEET, "--fleet, whose files say how to reach each cluster");
-    if (new OutputAudience(format.get()).monitors()) {
+    if (monitors()) {
       throw new UsageException(
           "--format " + format.get() + " reports on one cluster. Remove --fleet.");
     }
@@ -281,6 +340,11 @@ public final class CheckCommand extends ProbeCommand {
    */
   private boolean localOnly() {
     return local || format.get() == Format.npd;
+  }
+
+  /** Returns whether the result is for a monitoring system, which judges only the present. */
+  private boolean monitors() {
+    return new OutputAudience(format.get()).monitors();
   }
 
   private CheckResult knownSoFar() {

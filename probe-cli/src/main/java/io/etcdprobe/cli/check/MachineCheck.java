@@ -104,6 +104,21 @@ final class MachineCheck {
         null);
   }
 
+  /** Returns the report for a node on which etcd exits before it has stored anything. */
+  static CheckReport neverStarted(Tool tool, Instant now) {
+    return new CheckReport(
+        tool,
+        now,
+        Status.CRITICAL,
+        "etcd does not start on this node",
+        "Found an installed etcd that is not running and has no data",
+        List.of(),
+        "This node is not a working member of any cluster.",
+        List.of(),
+        null,
+        null);
+  }
+
   /** Reads the free space, because a full volume is a common reason for etcd to exit. */
   private static CheckReport.Item volume(Path directory) {
     try {

@@ -9,6 +9,7 @@ import io.etcdprobe.cli.common.ResultOutput;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.settings.TimingOptions;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.report.ExplainChapter;
@@ -17,6 +18,9 @@ import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.posix.Terminal;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.watch.discovery.EtcdFinder;
+import io.etcdprobe.watch.discovery.LogSource;
+import io.etcdprobe.watch.explain.local.LogTail;
 import io.etcdprobe.watch.explain.log.HistoryReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -29,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,7 +48,7 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description = {
       "Find the cause of a past incident in logs and metrics.",
-      "Pass the logs of all members if you can.",
+      "Without arguments, reads this node's log. Pass those of all members if you can.",
       "",
       "Reads logs of etcd 3.4 to 3.7, also from journald, kubectl, Docker or syslog. Reads metrics"
           + " from Prometheus, from saved /metrics pages, and from promtool tsdb dump-openmetrics."
@@ -60,14 +65,15 @@ import picocli.CommandLine.Parameters;
 @CommandHelp(
     task = CommandHelp.Task.DIAGNOSE,
     examples = {
+      "sudo etcd-probe explain # finds the log on this node",
       "etcd-probe explain m1.log m2.log m3.log",
-      "journalctl -u etcd --since -3h | etcd-probe explain -",
       "etcd-probe explain --prometheus http://prometheus:9090 --from 3h"
     },
     options = {"--from", "--to", "--prometheus", "--output", "--format", "--verbose"})
 public final class ExplainCommand extends ProbeCommand {
 
   private static final String STANDARD_INPUT = "-";
+  private static final Duration LOG_LIMIT = Duration.ofSeconds(30);
   private static final Duration LONGEST_QUERY = Duration.ofDays(31);
 
   @Parameters(
@@ -110,10 +116,6 @@ public final class ExplainCommand extends ProbeCommand {
 
   @Override
   public Integer call() throws Exception {
-    if (sources.isEmpty() && !prometheus.given()) {
-      throw new UsageException(
-          "nothing to read. Pass log files, a directory, or --prometheus URL.");
-    }
     ZoneId ofZone = zone();
     HistoryReader.Given given = given(ofZone, Instant.now());
     try (ResultOutput<Explanation> file = output.open()) {
@@ -131,19 +133,54 @@ public final class ExplainCommand extends ProbeCommand {
   }
 
   private Explanation explain(HistoryReader.Given given)
-      throws UsageException, SourceException, AccessException {
+      throws UsageException,
+          SourceException,
+          AccessException,
+          ProbeException,
+          InterruptedException {
     PrintStream terminal = System.err;
     try (ReadProgress progress = new ReadProgress(sources, terminal, System::nanoTime)) {
       HistoryReader reader =
           Terminal.STDERR.interactive()
               ? new HistoryReader(given, progress)
               : new HistoryReader(given);
+      if (sources.isEmpty() && !prometheus.given()) {
+        readLocalLog(reader);
+      }
       read(reader);
       if (prometheus.given()) {
         reader.read(prometheus.server(), prometheus.selector());
       }
       return reader.explain(Version.number());
     }
+  }
+
+  /** Reads the end of the same log that {@code check} reads. */
+  private static void readLocalLog(HistoryReader reader)
+      throws UsageException, ProbeException, InterruptedException {
+    String instead = "Pass log files, a directory, or --prometheus URL.";
+    EtcdFinder.Found found;
+    try {
+      found = EtcdFinder.SYSTEM.only();
+    } catch (ProbeException several) {
+      throw new ProbeException(
+          "nothing to read, because this machine has several etcd members. " + instead, several);
+    }
+    LogSource log =
+        found == null ? EtcdFinder.SYSTEM.installedLog() : EtcdFinder.SYSTEM.log(found.etcd());
+    if (log == null) {
+      throw new UsageException(
+          "nothing to read, because no etcd log was found on this machine. " + instead);
+    }
+    LogTail tail = LogTail.read(log, LOG_LIMIT);
+    if (tail.isEmpty()) {
+      throw new UsageException("nothing to read: " + tail.problem() + ". " + instead);
+    }
+    System.err.println(
+        "etcd-probe: "
+            + Objects.requireNonNullElse(tail.problem(), OneLine.of("reading " + log.name()))
+            + (tail.isCut() ? " (only its end, so line numbers start there)" : ""));
+    tail.feed(reader);
   }
 
   private void read(HistoryReader reader) throws UsageException {

@@ -34,7 +34,7 @@ class CheckIT {
     EtcdBuild.onPath().require();
     Result result =
         ProbeProcess.onceHealthy(
-            "check", "--endpoints=" + EtcdCluster.shared(EtcdBuild.onPath()).url(0));
+            "check", "--since=3s", "--endpoints=" + EtcdCluster.shared(EtcdBuild.onPath()).url(0));
 
     assertThat(result.out()).startsWith("OK  ");
     assertThat(result.text())

@@ -51,7 +51,6 @@ class ExplainUsageTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "explain|nothing to read. Pass log files, a directory, or --prometheus URL.",
         "explain /no/such.log|/no/such.log does not exist",
         "explain --from soon x|--from: 'soon' is not a time. Use a value such as 2026-12-01T06:30",
         "explain --from 2h --to 3h x|is not before the end. Use an earlier time.",

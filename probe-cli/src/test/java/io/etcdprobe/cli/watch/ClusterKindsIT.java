@@ -259,7 +259,7 @@ class ClusterKindsIT {
 
   private static String[] words(String endpoint, String... options) {
     List<String> words =
-        new ArrayList<>(List.of("check", "--format=json", "--endpoints=" + endpoint));
+        new ArrayList<>(List.of("check", "--since=0s", "--format=json", "--endpoints=" + endpoint));
     words.addAll(List.of(options));
     return words.toArray(String[]::new);
   }

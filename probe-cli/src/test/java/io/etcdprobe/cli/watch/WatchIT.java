@@ -51,6 +51,7 @@ class WatchIT {
             scratch,
             List.of(),
             "check",
+            "--since=0s",
             "--duration=20s",
             "--format=json",
             "--endpoints",
@@ -172,7 +173,7 @@ class WatchIT {
   @Test
   void sendsTestWritesOnlyWhenEnabledAndLeavesNoKeysInEtcd() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
-      String[] common = {"check", "--duration=8s", "--format=json", "--endpoints"};
+      String[] common = {"check", "--since=0s", "--duration=8s", "--format=json", "--endpoints"};
       List<String> readOnly = new ArrayList<>(List.of(common));
       readOnly.addAll(List.of(cluster.url(0), "--no-writes"));
 
@@ -243,7 +244,7 @@ class WatchIT {
             "--listen-client-urls=http://127.0.0.1:{port},http://[::1]:{port}",
             "--advertise-client-urls=http://[::1]:{port}")) {
       String ipv6 = cluster.url(0).replace("127.0.0.1", "[::1]");
-      String[] watch = {"check", "--duration=8s", "--format=json"};
+      String[] watch = {"check", "--since=0s", "--duration=8s", "--format=json"};
       List<ProbeProcess> watches = new ArrayList<>();
       for (String endpoint : List.of(cluster.url(0), ipv6)) {
         watches.add(
@@ -293,7 +294,7 @@ class WatchIT {
 
       Result result =
           ProbeProcess.inside(
-              "check", "--duration=3s", "--timeout=30s", "--no-discover", endpoints);
+              "check", "--since=0s", "--duration=3s", "--timeout=30s", "--no-discover", endpoints);
 
       assertThat(result.status()).as(result.out()).isEqualTo(3);
     }

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param watch the cluster's state, as the watch command prints it; null on a machine without etcd
  * @param disk the disk test, as the disk command prints it. It is present only on a machine without
  *     etcd; otherwise null
+ * @param earlier what the counters and the local log say about the time before the check; null if
+ *     only the present was checked
  */
 public record CheckReport(
     Tool tool,
@@ -36,7 +38,8 @@ public record CheckReport(
     @MaybeUnknown String impact,
     List<Step> next,
     @Nullable WatchReport watch,
-    @Nullable DiskReport disk) {
+    @Nullable DiskReport disk,
+    @Nullable PastReport earlier) {
 
   /** Raises the status to that of the worst row. */
   public CheckReport {
@@ -46,6 +49,21 @@ public record CheckReport(
             .reduce(status, Status::worse);
     items = List.copyOf(items);
     next = List.copyOf(next);
+  }
+
+  /** Creates a result that covers only the present. */
+  public CheckReport(
+      Tool tool,
+      Instant time,
+      Status status,
+      String headline,
+      String subject,
+      List<Item> items,
+      String impact,
+      List<Step> next,
+      @Nullable WatchReport watch,
+      @Nullable DiskReport disk) {
+    this(tool, time, status, headline, subject, items, impact, next, watch, disk, null);
   }
 
   /**

@@ -13,7 +13,9 @@ public enum Topic implements Keyed {
   DATABASE("Database"),
   CERTIFICATES("Certificates"),
   SETTINGS("Settings"),
-  CLOCK("Clock");
+  CLOCK("Clock"),
+  EARLIER("Earlier"),
+  LOG("Log");
 
   private final String title;
 

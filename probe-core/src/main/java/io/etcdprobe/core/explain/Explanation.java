@@ -210,6 +210,17 @@ public record Explanation(
   }
 
   /**
+   * Returns the worst problem that the counters of single scrapes show, if it deserves a warning.
+   * It is empty if there are incidents, because those have times.
+   */
+  public Optional<CountedProblem> counted() {
+    // A scrape does not list the members, so assume the usual three.
+    return CounterJudge.judge(totals, Math.max(3, totals.size()), LookbackPeriod.DEFAULT).stream()
+        .filter(problem -> problem.warning() && incidents.isEmpty())
+        .findFirst();
+  }
+
+  /**
    * Returns the overall result. It is quiet if the cluster worked without incidents. It is
    * explained if the member that caused an incident is known, and open if no such member is known.
    * It is unknown if there is no sign of problems, but also no proof of health.

@@ -27,8 +27,6 @@ public record Doubt(Kind kind, String member, @Nullable Finding suspected) {
     NOT_STARTED,
     /** The member's first requests have neither succeeded nor failed yet. */
     WAITING,
-    /** Many fsyncs were slow, and too few have been seen since to call the disk fast. */
-    SLOW_FSYNC,
     /** The database grows fast, but not yet for long enough to forecast when it is full. */
     GROWING,
     /** The measurement has only just begun. */

@@ -79,7 +79,6 @@ public record Headline(String title, Optional<Finding> finding) {
           report.of(member).respondingCount() > 0
               ? member + " has not completed all test requests yet"
               : member + " has neither responded nor timed out yet";
-      case SLOW_FSYNC -> member + " had slow fsyncs, and it is too early to say that they ended";
       case GROWING -> member + ": the database grows fast (not confirmed yet)";
       case TOO_EARLY -> "Too little was measured for a verdict";
     };

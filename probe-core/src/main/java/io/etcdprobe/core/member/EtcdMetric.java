@@ -47,6 +47,7 @@ public final class EtcdMetric {
   public static final String PEER_RECEIVED_BYTES = "etcd_network_peer_received_bytes_total";
   public static final String PEER_RTT = "etcd_network_peer_round_trip_time_seconds";
   public static final String ACTIVE_PEERS = "etcd_network_active_peers";
+  public static final String DISCONNECTED_PEERS = "etcd_network_disconnected_peers_total";
   public static final String SERVER_ID = "etcd_server_id";
 
   /**
@@ -146,8 +147,8 @@ public final class EtcdMetric {
   /** Gauges with a label {@code cluster_version}: 1 for the current version, 0 for earlier ones. */
   public static final Set<String> BY_CLUSTER_VERSION = Set.of(CLUSTER_VERSION);
 
-  /** Gauges with a label {@code Remote}, which is the other member's ID. */
-  public static final Set<String> BY_REMOTE = Set.of(ACTIVE_PEERS);
+  /** Gauges and counters with a label {@code Remote}, which is the other member's ID. */
+  public static final Set<String> BY_REMOTE = Set.of(ACTIVE_PEERS, DISCONNECTED_PEERS);
 
   /** Gauges with a label {@code server_id}, which is the member's own ID. */
   public static final Set<String> BY_SERVER = Set.of(SERVER_ID);

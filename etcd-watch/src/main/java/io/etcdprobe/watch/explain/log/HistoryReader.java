@@ -121,6 +121,9 @@ public final class HistoryReader {
   /** The first file with an etcd client error that was found in a directory or archive. */
   private @Nullable SourceFacts client;
 
+  /** The ID of the member that wrote the logs that name none; empty if unknown. */
+  private String writer = "";
+
   private volatile boolean truncated;
 
   /**
@@ -479,6 +482,17 @@ public final class HistoryReader {
     sources.add(metrics.server(server, selector, given.fromNanos(), given.toNanos()));
   }
 
+  /**
+   * Says that all logs come from one member of a known cluster. Call this after reading them.
+   *
+   * @param id the ID of that member; empty if unknown
+   * @param names the names of the cluster's members, by ID
+   */
+  public void identify(String id, Map<String, String> names) {
+    writer = id;
+    names.forEach(logs.peers()::known);
+  }
+
   /** Analyzes everything that was read. Call this method only once. */
   public Explanation explain(String toolVersion) {
     if (client != null && sources.stream().noneMatch(SourceFacts::useful)) {
@@ -492,6 +506,8 @@ public final class HistoryReader {
     }
     sources.addAll(assigned.notes());
     List<SourceSummary> summaries = new ArrayList<>(assigned.summaries());
+    summaries.replaceAll(
+        each -> each.id().isEmpty() ? each.withMember(writer, each.name(), each.label()) : each);
     summaries.addAll(logs.watched());
     ElectionTiming known =
         given.timing() == null

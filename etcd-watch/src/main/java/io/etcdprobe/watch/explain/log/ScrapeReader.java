@@ -9,6 +9,7 @@ import io.etcdprobe.core.explain.evidence.SourceSummary;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.watch.explain.metrics.MetricsDump;
 import io.etcdprobe.watch.explain.metrics.ScrapedTarget;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +51,8 @@ final class ScrapeReader {
         new ScrapeEvents(eventStore, target.key(), target.label(), step, timing, others);
     target.readings((nanos, reading) -> {
       if (target.scrapes() == 1) {
-        totals.add(ProcessTotals.of(target.label(), reading, timing));
+        Instant time = nanos == MetricsDump.NO_TIME ? null : Instant.EPOCH.plusNanos(nanos);
+        totals.add(ProcessTotals.of(target.label(), reading, timing, time));
       }
       if (nanos != MetricsDump.NO_TIME && nanos >= given.fromNanos() && nanos <= given.toNanos()) {
         scrapes.take(nanos, reading);

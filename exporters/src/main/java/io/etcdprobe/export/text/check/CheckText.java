@@ -2,6 +2,7 @@ package io.etcdprobe.export.text.check;
 
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
+import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.Culprit;
@@ -110,8 +111,8 @@ public final class CheckText {
     boolean repeated =
         page.style().verbose()
             && report.watch() != null
-            && report.status() != Status.OK
-            && report.status() != Status.UNKNOWN;
+            && report.watch().status().compareTo(Status.WARNING) >= 0
+            && report.items().stream().noneMatch(item -> item.topic() == Topic.LOG);
     if (repeated || (report.impact().isEmpty() && report.next().isEmpty())) {
       return;
     }

@@ -239,8 +239,8 @@ public record ClusterChecklist(WatchReport watch) {
       case DATABASE -> database();
       case CERTIFICATES -> certificates();
       case SETTINGS -> settings();
-      case FILESYSTEM, CLOCK ->
-          throw new IllegalArgumentException(topic + " is only for a machine without etcd");
+      case FILESYSTEM, CLOCK, EARLIER, LOG ->
+          throw new IllegalArgumentException(topic + " is not measured by a watch");
     };
   }
 
@@ -302,13 +302,6 @@ public record ClusterChecklist(WatchReport watch) {
       return new Item(Topic.DISK, null, "not visible from here (no access to the metrics)");
     }
     String p99 = latencies(MemberReport.DISK);
-    if (doubts(Doubt.Kind.SLOW_FSYNC)) {
-      return new Item(
-          Topic.DISK,
-          UNKNOWN,
-          "slow since etcd started"
-              + (p99.isEmpty() ? "" : ": fsync p99 " + p99 + " (limit 10ms)"));
-    }
     MachineReading machine = watch.machine();
     Long free = machine == null ? null : machine.freeBytes();
     return new Item(

@@ -102,7 +102,12 @@ public final class ExplainText {
 
   private void withoutIncident() {
     String reason = IncidentSummary.of(explanation);
-    verdict(reason.substring(0, 1).toUpperCase(Locale.ROOT) + reason.substring(1), 7);
+    // A counted problem starts with a member's name, which keeps its case.
+    verdict(
+        explanation.counted().isPresent()
+            ? reason
+            : reason.substring(0, 1).toUpperCase(Locale.ROOT) + reason.substring(1),
+        7);
     boolean blind = !explanation.electionsKnown() && !explanation.members().isEmpty();
     ShortDelays slow = explanation.slow();
     if (blind
@@ -131,7 +136,7 @@ public final class ExplainText {
       layout.required(Priority.INPUT, ELECTIONS_UNKNOWN, 1, 1, row("note"));
     }
     input();
-    List<Step> next = explanation.unseen();
+    List<Step> next = explanation.counted().map(CounterText::next).orElseGet(explanation::unseen);
     if (!next.isEmpty()) {
       layout.blank();
       layout.next(next);

@@ -34,6 +34,9 @@ public final class IncidentSummary {
    * code.
    */
   public static Status status(Explanation explanation) {
+    if (explanation.counted().isPresent()) {
+      return Status.WARNING;
+    }
     return switch (explanation.status()) {
       case UNKNOWN, OPEN -> Status.UNKNOWN;
       case QUIET -> Status.OK;
@@ -46,6 +49,10 @@ public final class IncidentSummary {
 
   /** Returns a one-line summary of all incidents, such as {@code m1 caused it: disk stalls}. */
   public static String of(Explanation explanation) {
+    Optional<String> counted = explanation.counted().map(CounterText::of);
+    if (counted.isPresent()) {
+      return counted.get();
+    }
     int incidents = explanation.incidents().size();
     return switch (explanation.status()) {
       case UNKNOWN -> explanation.unknown();

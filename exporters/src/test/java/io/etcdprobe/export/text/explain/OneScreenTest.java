@@ -28,6 +28,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -194,7 +195,9 @@ class OneScreenTest {
         Explanation.Working.NOT_SHOWN,
         List.of(),
         Collections.nCopies(
-            name.length() % 5, new ProcessTotals(name, null, null, null, 9L, 9L, 9L, 9L)),
+            name.length() % 5,
+            new ProcessTotals(
+                name, null, null, null, null, null, null, 9L, null, null, 9L, 9L, 9L, Map.of())),
         null,
         incidents);
   }

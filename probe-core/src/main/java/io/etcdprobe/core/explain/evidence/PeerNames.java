@@ -20,6 +20,7 @@ public final class PeerNames {
 
   private final Map<String, String> addresses = new LinkedHashMap<>();
   private final Map<String, String> names = new LinkedHashMap<>();
+  private final Map<String, String> known = new HashMap<>();
   private final Set<String> removed = new HashSet<>();
 
   /**
@@ -73,6 +74,12 @@ public final class PeerNames {
     });
     later.names.forEach((address, name) -> name(name, address));
     later.removed.forEach(this::remove);
+  }
+
+  /** Records a member whose name is known from elsewhere, such as the running cluster. */
+  public void known(String id, String name) {
+    known.put(id, name);
+    peer(id);
   }
 
   /** Records that a peer with this ID exists. */
@@ -163,6 +170,6 @@ public final class PeerNames {
   /** Returns the name of the member with this ID, or an empty string if no log line has it. */
   String name(String id) {
     String address = addresses.getOrDefault(id, "");
-    return address.isEmpty() ? "" : names.getOrDefault(address, "");
+    return known.getOrDefault(id, address.isEmpty() ? "" : names.getOrDefault(address, ""));
   }
 }

@@ -9,9 +9,15 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,24 +25,46 @@ import org.jspecify.annotations.Nullable;
  * do not show when anything happened.
  *
  * @param member the member's name
+ * @param id the member ID in lowercase hexadecimal; null if unknown
  * @param since when the process started; null if unknown
+ * @param time when the counters were read; null if unknown
+ * @param stalls the number of WAL fsyncs or database commits that took over a second, whichever is
+ *     higher; null if unknown
  * @param fdatasyncs the slow and total WAL fdatasync calls; null if unknown
  * @param commits the slow and total database commits; null if unknown
  * @param leaderChanges the number of leader changes that the member saw; null if unknown
+ * @param leaderMoves the number of times that the member handed over the leadership on request;
+ *     null if it never did or that is unknown
+ * @param failedRequests the number of client requests that failed because of the cluster; null if
+ *     unknown
  * @param failedProposals the number of failed proposals (writes); null if unknown
  * @param lateHeartbeats the number of heartbeats sent late as leader; null if unknown
  * @param slowApplies the number of requests that took longer than 100ms; null if unknown
+ * @param disconnects how often the member lost its connection to each peer, by the peer's ID
  */
 @JsonPropertyOrder("text")
 public record ProcessTotals(
     String member,
+    @Nullable String id,
     @Nullable Instant since,
+    @Nullable Instant time,
+    @Nullable Long stalls,
     @Nullable Share fdatasyncs,
     @Nullable Share commits,
     @Nullable Long leaderChanges,
+    @Nullable Long leaderMoves,
+    @Nullable Long failedRequests,
     @Nullable Long failedProposals,
     @Nullable Long lateHeartbeats,
-    @Nullable Long slowApplies) {
+    @Nullable Long slowApplies,
+    Map<String, Long> disconnects) {
+
+  /** etcd itself warns about an fsync that takes longer (warnSyncDuration in wal.go). */
+  private static final double STALL_SECONDS = 1;
+
+  /** The gRPC status codes of a request that Raft did not complete (v3rpc/util.go, togRPCError). */
+  private static final List<String> NOT_COMPLETED =
+      List.of("Unavailable", "DeadlineExceeded", "Canceled", "Unknown");
 
   /**
    * The number of slow operations, and the total number of operations.
@@ -59,19 +87,58 @@ public record ProcessTotals(
     }
   }
 
-  /** Reads the totals from one scrape. */
-  public static ProcessTotals of(String member, MetricsReading page, ElectionTiming timing) {
+  /**
+   * Reads the totals from one scrape.
+   *
+   * @param time when the page was read; null if unknown
+   */
+  public static ProcessTotals of(
+      String member, MetricsReading page, ElectionTiming timing, @Nullable Instant time) {
     double limit = timing.heartbeatNanos() / 1e9;
     Long start = whole(page.value(EtcdMetric.PROCESS_START));
     return new ProcessTotals(
         member,
+        page.memberId().isEmpty() ? null : page.memberId(),
         start == null ? null : Instant.ofEpochSecond(start),
+        time,
+        Stream.of(EtcdMetric.WAL_FSYNC, EtcdMetric.BACKEND_COMMIT)
+            .flatMap(family -> Stream.ofNullable(page.histogram(family)))
+            .map(buckets -> buckets.surelyOver(STALL_SECONDS))
+            .max(Comparator.naturalOrder())
+            .orElse(null),
         Share.of(page.histogram(EtcdMetric.WAL_FSYNC), limit),
         Share.of(page.histogram(EtcdMetric.BACKEND_COMMIT), limit),
         whole(page.value(EtcdMetric.LEADER_CHANGES)),
+        whole(page.value(EtcdMetric.LEADER_MOVES)),
+        whole(failedRequests(page)),
         whole(page.value(EtcdMetric.PROPOSALS_FAILED)),
         whole(page.value(EtcdMetric.HEARTBEAT_SEND_FAILURES)),
-        whole(page.value(EtcdMetric.SLOW_APPLY)));
+        whole(page.value(EtcdMetric.SLOW_APPLY)),
+        new TreeMap<>(
+            page.byLabel(EtcdMetric.DISCONNECTED_PEERS).entrySet().stream()
+                .collect(
+                    Collectors.toMap(Map.Entry::getKey, peer -> Math.round(peer.getValue())))));
+  }
+
+  /**
+   * Counts the requests that failed both in Raft and for a client. Either counter alone says too
+   * much: a starting member's own proposals fail, and clients cancel requests for their own
+   * reasons. Writes that were rejected because the database was full are added.
+   */
+  private static double failedRequests(MetricsReading page) {
+    Map<String, Double> codes = page.byLabel(EtcdMetric.HANDLED);
+    double forClients =
+        NOT_COMPLETED.stream().mapToDouble(code -> codes.getOrDefault(code, 0.0)).sum();
+    double inRaft =
+        page.value(EtcdMetric.PROPOSALS_FAILED)
+            + page.value(EtcdMetric.READ_INDEXES_FAILED)
+            + page.value(EtcdMetric.SLOW_READ_INDEXES);
+    return Math.min(forClients, inRaft) + codes.getOrDefault("ResourceExhausted", 0.0);
+  }
+
+  /** Returns how long the member had run when the counters were read, or null if unknown. */
+  public @Nullable Duration uptime() {
+    return since == null || time == null ? null : Duration.between(since, time).abs();
   }
 
   private static @Nullable Long whole(double value) {

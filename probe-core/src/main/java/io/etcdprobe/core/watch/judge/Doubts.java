@@ -5,11 +5,8 @@ import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
-import io.etcdprobe.core.member.Buckets;
-import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadResult;
-import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.QuotaForecast;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.DatabaseSize;
@@ -55,9 +52,6 @@ final class Doubts {
             .anyMatch(member ->
                 MemberReports.reachable(member, window.nowNanos()) && answersGrpc(member));
     for (MemberWindow member : window.members()) {
-      if (wasSlow(member, window)) {
-        doubts.add(new Doubt(Doubt.Kind.SLOW_FSYNC, member.name()));
-      }
       if (growsFast(member)) {
         doubts.add(new Doubt(Doubt.Kind.GROWING, member.name()));
       }
@@ -129,25 +123,6 @@ final class Doubts {
                     suspicion.evidence(),
                     suspicion.advice())))
         .toList();
-  }
-
-  /**
-   * Returns whether the member's fsync p99 since its start is enough to delay heartbeats, and the
-   * watch is too young to have a p99 of its own.
-   */
-  private static boolean wasSlow(MemberWindow member, ClusterWindow window) {
-    MetricsReading last = Lookback.last(member.metrics());
-    Buckets all = last == null ? null : last.histogram(EtcdMetric.WAL_FSYNC);
-    long now = window.nowNanos();
-    if (all == null || !MemberReports.justMet(member)) {
-      return false;
-    }
-    Buckets seen =
-        Lookback.sum(
-            Lookback.steps(member, EtcdMetric.WAL_FSYNC, now, Thresholds.LONG_WINDOW_NANOS));
-    long slow = all.surelyOver(window.timing(member).lateHeartbeatNanos() / 1e9);
-    return slow > Math.max(1, all.count() / 100)
-        && (seen == null || seen.count() < MemberReports.ENOUGH_FOR_P99);
   }
 
   /**

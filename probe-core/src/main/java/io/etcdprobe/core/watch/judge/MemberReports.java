@@ -9,7 +9,6 @@ import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
-import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the report on each member. */
 final class MemberReports {
 
-  static final int ENOUGH_FOR_P99 = 100;
+  private static final int ENOUGH_FOR_P99 = 100;
 
   private static final Set<Cause> ABOUT_FSYNC =
       EnumSet.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.MAINTENANCE, Cause.DEFRAGMENTATION);
@@ -83,12 +82,6 @@ final class MemberReports {
         errors,
         note,
         window.knownTiming(member));
-  }
-
-  /** Returns whether the member's metrics, of which there must be some, cover less than 30s. */
-  static boolean justMet(MemberWindow member) {
-    return member.metrics().getLast().endNanos() - member.metrics().getFirst().endNanos()
-        < Thresholds.LONG_WINDOW_NANOS / 2;
   }
 
   static boolean reachable(MemberWindow member, long now) {
@@ -160,8 +153,8 @@ final class MemberReports {
         first == null || last == null ? null : last.histogramGrowth(EtcdMetric.WAL_FSYNC, first);
     if (last != null && syncs != null && syncs.count() < ENOUGH_FOR_P99) {
       syncs = last.histogram(EtcdMetric.WAL_FSYNC);
-      if (syncs != null && !justMet(member) && syncs.quantileAtMost(0.99) > WalSyncs.SLOW_SECONDS) {
-        return; // The rules have seen enough to say whether the disk is still slow.
+      if (syncs != null && syncs.quantileAtMost(0.99) > WalSyncs.SLOW_SECONDS) {
+        return; // This may be the past. The rules say whether the disk is slow now.
       }
     }
     if (syncs == null || syncs.count() < ENOUGH_FOR_P99) {

@@ -1,0 +1,195 @@
+package io.etcdprobe.watch.explain.local;
+
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.SecretNames;
+import io.etcdprobe.watch.discovery.LogSource;
+import io.etcdprobe.watch.explain.log.HistoryReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The end of a member's log, limited in size and in the time that reading may take. The log often
+ * shares a disk with etcd, so reading it can hang just when it matters.
+ */
+public final class LogTail {
+
+  /** More than the 10 MiB after which the kubelet rotates a log by default. */
+  static final int MAX_BYTES = 16 << 20;
+
+  private static final int MAX_LINES = 20_000;
+  private static final int BLOCK_BYTES = 256 << 10;
+  private static final int MAX_QUOTE = 200;
+
+  /** Consecutive blocks of a file or of a program's output. */
+  private record Block(String name, byte[] bytes) {}
+
+  /** The oldest block comes first. The reading thread may add more after the time limit. */
+  private final Deque<Block> arrived = new ConcurrentLinkedDeque<>();
+
+  private final LogSource source;
+  private List<Block> blocks = List.of();
+  private volatile @Nullable String failure;
+  private volatile @Nullable Process program;
+  private volatile boolean cut;
+  private @Nullable String problem;
+
+  private LogTail(LogSource source) {
+    this.source = source;
+  }
+
+  /** Reads as much as the limits allow. A failure is reported by {@link #problem}. */
+  public static LogTail read(LogSource source, Duration limit) throws InterruptedException {
+    LogTail tail = new LogTail(source);
+    Thread reader = Thread.ofPlatform().daemon().name("log-tail").start(tail::fetch);
+    try {
+      boolean done = reader.join(limit);
+      tail.blocks = List.copyOf(tail.arrived);
+      tail.problem =
+          done ? tail.failure : "timed out after " + LatencyText.of((double) limit.toNanos());
+      if (tail.problem != null && source instanceof LogSource.Printed) {
+        tail.blocks = List.of(); // It would lack the newest lines.
+      }
+      return tail;
+    } finally {
+      Process running = tail.program;
+      if (running != null) {
+        running.destroyForcibly();
+      }
+    }
+  }
+
+  /** Returns why nothing or only a part could be read, in one line; null if all went well. */
+  public @Nullable String problem() {
+    String reason = problem == null && isEmpty() ? "it is empty or was rotated" : problem;
+    return reason == null ? null : OneLine.of("cannot read " + source.name() + ": " + reason);
+  }
+
+  /** Returns whether nothing was read. */
+  public boolean isEmpty() {
+    return blocks.isEmpty();
+  }
+
+  /** Returns whether older lines were left out because of the size limit. */
+  public boolean isCut() {
+    return cut;
+  }
+
+  /** Passes the lines to a reader, one file at a time. */
+  public void feed(HistoryReader reader) {
+    SequencedMap<String, List<InputStream>> files = new LinkedHashMap<>();
+    for (Block block : blocks) {
+      int skip = cut && files.isEmpty() ? firstLineEnd(block.bytes) : 0;
+      files
+          .computeIfAbsent(block.name, _ -> new ArrayList<>())
+          .add(new ByteArrayInputStream(block.bytes, skip, block.bytes.length - skip));
+    }
+    files.forEach((name, parts) ->
+        reader.read(new SequenceInputStream(Collections.enumeration(parts)), name));
+  }
+
+  private static int firstLineEnd(byte[] bytes) {
+    for (int i = 0; i < bytes.length; i++) {
+      if (bytes[i] == '\n') {
+        return i + 1;
+      }
+    }
+    return 0;
+  }
+
+  /** Returns the start of the last line, or an empty string if there is none. */
+  String lastLine() {
+    return isEmpty() ? "" : lastLine(blocks.getLast());
+  }
+
+  private static String lastLine(Block block) {
+    String text = new String(block.bytes, StandardCharsets.UTF_8).stripTrailing();
+    String line = text.substring(text.lastIndexOf('\n') + 1);
+    return OneLine.of(OneLine.cut(SecretNames.hideInText(line), MAX_QUOTE));
+  }
+
+  private void fetch() {
+    try {
+      switch (source) {
+        case LogSource.Stored stored -> fetch(stored);
+        case LogSource.Printed printed -> fetch(printed);
+      }
+    } catch (AccessDeniedException denied) {
+      failure = "permission denied. Run with sudo";
+    } catch (NoSuchFileException missing) {
+      failure = "it does not exist";
+    } catch (IOException | InterruptedException failed) {
+      failure = String.valueOf(failed.getMessage());
+    }
+  }
+
+  private void fetch(LogSource.Stored stored) throws IOException {
+    long left = MAX_BYTES;
+    for (Path file : stored.files()) {
+      if (file.toString().endsWith(".gz")) {
+        continue; // Its end cannot be read without reading all of it.
+      }
+      String name = stored instanceof LogSource.OpenFile ? stored.name() : file.toString();
+      try (FileChannel channel = FileChannel.open(file)) {
+        for (long end = channel.size(); end > 0; end -= BLOCK_BYTES) {
+          cut = true;
+          if (left <= 0) {
+            return;
+          }
+          long start = Math.max(0, end - BLOCK_BYTES);
+          ByteBuffer block = ByteBuffer.allocate((int) (end - start));
+          while (block.hasRemaining()) {
+            if (channel.read(block, start + block.position()) < 0) {
+              throw new IOException("it was rotated meanwhile");
+            }
+          }
+          arrived.addFirst(new Block(name, block.array()));
+          left -= block.capacity();
+          cut = start > 0;
+        }
+      }
+    }
+  }
+
+  private void fetch(LogSource.Printed printed) throws IOException, InterruptedException {
+    List<String> arguments = printed.arguments(MAX_LINES);
+    Process started;
+    try {
+      started = new ProcessBuilder(arguments).redirectErrorStream(true).start();
+    } catch (IOException missing) {
+      throw new IOException(arguments.getFirst() + " is not installed", missing);
+    }
+    program = started;
+    started.getOutputStream().close();
+    try (InputStream out = started.getInputStream()) {
+      for (byte[] bytes; (bytes = out.readNBytes(BLOCK_BYTES)).length > 0; ) {
+        arrived.addLast(new Block(printed.name(), bytes));
+        if (arrived.size() > MAX_BYTES / BLOCK_BYTES) {
+          arrived.removeFirst();
+          cut = true;
+        }
+      }
+    }
+    if (started.waitFor() != 0) {
+      throw new IOException(
+          arrived.isEmpty() ? "exit status " + started.exitValue() : lastLine(arrived.getLast()));
+    }
+  }
+}

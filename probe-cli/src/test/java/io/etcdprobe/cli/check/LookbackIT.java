@@ -1,0 +1,174 @@
+package io.etcdprobe.cli.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Require;
+import io.etcdprobe.testing.Waits;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests what {@code check} and {@code explain} say after the trouble, and about a dead member. */
+class LookbackIT {
+
+  /** Hides the members' processes, so that only the network is left. */
+  private static final List<String> REMOTE =
+      List.of("unshare", "--pid", "--fork", "--kill-child", "--mount-proc");
+
+  @TempDir Path scratch;
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path data;
+
+  @ParameterizedTest
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+  void reportsAStallThatIsOverButLeavesMonitorsInThePresent(EtcdBuild build) throws Exception {
+    Require.root();
+    Require.programs("strace");
+    try (EtcdCluster cluster = new EtcdCluster(build, data, 3)) {
+      EtcdMember member = cluster.member(0);
+      String endpoints = "--endpoints=" + member.url();
+      cluster.lead(1);
+      stallOnce(member, cluster.member(1));
+
+      assertThat(onceFine(List.of(), "check", endpoints).text())
+          .startsWith("WARNING m1: disk stalls")
+          .contains("ago. It is fine now.", "slow fdatasync");
+      assertThat(onceFine(REMOTE, "check", endpoints).text())
+          .startsWith("WARNING m1: disk stalled")
+          .contains("of uptime", "Counters have no dates");
+      assertThat(ProbeProcess.onceHealthy("check", endpoints, "--since=2s").text())
+          .contains("OK Earlier", "2s of the log");
+      assertThat(ProbeProcess.onceHealthy("check", endpoints, "--format=nagios").out())
+          .startsWith("OK");
+
+      Path page = scratch.resolve("m1.metrics");
+      try (InputStream metrics = URI.create(member.url() + "/metrics").toURL().openStream()) {
+        Files.copy(metrics, page);
+      }
+      Result explained = ProbeProcess.inside("explain", page.toString());
+      assertThat(explained.text()).startsWith("WARNING").contains("disk stalled");
+      assertThat(explained.status()).isEqualTo(1);
+    }
+  }
+
+  private static void stallOnce(EtcdMember member, EtcdMember leader) throws Exception {
+    Process strace =
+        new ProcessBuilder(
+                "strace",
+                "-f",
+                "-qq",
+                "-o",
+                "/dev/null",
+                "-p",
+                String.valueOf(member.pid()),
+                "-e",
+                "trace=fdatasync",
+                "-e",
+                "inject=fdatasync:delay_enter=2000000")
+            .start();
+    try {
+      Waits.await("etcd has logged a stall")
+          .until(() -> {
+            leader.put("key", new byte[1]);
+            return Files.readString(member.log(), StandardCharsets.ISO_8859_1)
+                .matches("(?s).*(slow fdatasync|sync duration).*");
+          });
+    } finally {
+      strace.destroy();
+      strace.waitFor();
+    }
+  }
+
+  /** Repeats a check while it sees a problem in the present, which a busy machine can cause. */
+  private Result onceFine(List<String> prefix, String... arguments) {
+    return Waits.await("the present is fine")
+        .until(
+            () -> ProbeProcess.start(scratch, prefix, arguments).await(),
+            result -> result.status() == 0 || result.text().contains("It is fine now"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void quotesWhyAPodExitsWhetherOrNotItEverHadData(boolean hasData) throws Exception {
+    EtcdBuild.onPath().require();
+    Path lib = Files.createDirectories(scratch.resolve("var/lib/etcd"));
+    if (hasData) {
+      Files.createDirectory(lib.resolve("member"));
+    }
+    Path pod =
+        Files.createDirectories(
+            scratch.resolve("var/log/pods/kube-system_etcd-m1_" + "0".repeat(32) + "/etcd"));
+    Files.createDirectories(scratch.resolve("etc/kubernetes/pki/etcd"));
+    new ProcessBuilder("etcd", "--no-such-flag")
+        .redirectErrorStream(true)
+        .redirectOutput(pod.resolve("0.log").toFile())
+        .start()
+        .waitFor();
+
+    Result checked = onNode("check");
+    Result explained = onNode("explain");
+
+    assertThat(checked.text())
+        .startsWith("CRITICAL")
+        .contains(
+            "Reason in its log: invalid configuration",
+            "flag provided but not defined: -no-such-flag");
+    assertThat(checked.out().lines()).hasSizeLessThan(24);
+    assertThat(checked.status()).isEqualTo(2);
+    assertThat(explained.text()).contains("invalid configuration", "-no-such-flag");
+    assertThat(explained.err()).contains("/var/log/pods/kube-system_etcd-");
+  }
+
+  @Test
+  void explainSaysWhatToPassOnAMachineWithoutEtcd() throws Exception {
+    Files.createDirectory(scratch.resolve("var"));
+    Files.createDirectory(scratch.resolve("etc"));
+
+    Result result = onNode("explain");
+
+    assertThat(result.errLines())
+        .singleElement()
+        .asString()
+        .contains("nothing to read", "Pass log files");
+    assertThat(result.status()).isEqualTo(3);
+  }
+
+  @Test
+  void rejectsAPeriodForAMonitor() {
+    assertThat(ProbeProcess.inside("check", "--format=nagios", "--since=1h").out())
+        .startsWith("UNKNOWN: --format nagios reports only the present");
+  }
+
+  /** Runs a command that sees no other process or port, and has the test's /var and /etc. */
+  private Result onNode(String command) throws Exception {
+    Require.root();
+    List<String> node =
+        List.of(
+            "unshare",
+            "--pid",
+            "--net",
+            "--fork",
+            "--kill-child",
+            "--mount-proc",
+            "sh",
+            "-c",
+            "mount --bind \"$0\"/var /var && mount --bind \"$0\"/etc /etc && exec \"$@\"",
+            scratch.toString());
+    return ProbeProcess.start(scratch, node, command).await();
+  }
+}

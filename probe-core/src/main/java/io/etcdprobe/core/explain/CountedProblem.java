@@ -1,0 +1,44 @@
+package io.etcdprobe.core.explain;
+
+import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A problem that a member has counted since it started. The counters do not say when it happened.
+ *
+ * @param kind what was counted
+ * @param peer the other member of a lost connection; otherwise null
+ * @param count how often it happened
+ * @param warning whether it is probably recent or recurring, given the member's uptime
+ * @param totals the member's counters
+ */
+public record CountedProblem(
+    Kind kind, @Nullable String peer, long count, boolean warning, ProcessTotals totals) {
+
+  /** What was counted. Causes come before their effects. */
+  public enum Kind implements Keyed {
+    /** WAL fsyncs or database commits that took over a second. */
+    DISK_STALLS,
+    /** WAL fsyncs that took longer than a heartbeat interval. */
+    SLOW_FSYNCS,
+    /** Leader changes that no transfer or restart accounts for. */
+    ELECTIONS,
+    /** Lost connections to a peer that was running all the time. */
+    DISCONNECTS,
+    /** Client requests that failed at this member. */
+    FAILED_REQUESTS,
+    /** A recent start while other members ran. It is only a note, because it may be planned. */
+    LATE_START;
+
+    /** Returns whether the count says that the member itself is at fault. */
+    public boolean blamesMember() {
+      return this == DISK_STALLS || this == SLOW_FSYNCS;
+    }
+  }
+
+  /** Returns a copy that is only a note. */
+  public CountedProblem asNote() {
+    return new CountedProblem(kind, peer, count, false, totals);
+  }
+}

@@ -1,0 +1,134 @@
+package io.etcdprobe.core.explain;
+
+import io.etcdprobe.core.explain.CountedProblem.Kind;
+import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds earlier problems in the counters of a single scrape. Counters have no dates, so this class
+ * assumes that the events were spread evenly over the member's uptime.
+ */
+public final class CounterJudge {
+
+  /** The number of failed requests that make one problem. A planned leader change fails fewer. */
+  private static final int FAILURES = 3;
+
+  /** The number of slow fsyncs that make a slow disk, if they are also over 1% of all. */
+  private static final int SLOW_FSYNCS = 10;
+
+  /** Members that start within this time of each other were started together. */
+  private static final Duration TOGETHER = Duration.ofSeconds(5);
+
+  private CounterJudge() {}
+
+  /**
+   * Returns the problems, with warnings first and causes before effects.
+   *
+   * @param totals the counters of the members that were scraped
+   * @param members the size of the cluster. A member without counters may have restarted
+   */
+  public static List<CountedProblem> judge(
+      List<ProcessTotals> totals, int members, LookbackPeriod period) {
+    List<CountedProblem> problems = new ArrayList<>();
+    for (ProcessTotals member : totals) {
+      long stalls = count(member.stalls());
+      if (stalls > 0) {
+        boolean warning = recent(stalls, member, period) || recurring(stalls, member, period);
+        problems.add(new CountedProblem(Kind.DISK_STALLS, null, stalls, warning, member));
+      }
+      ProcessTotals.Share fsyncs = member.fdatasyncs();
+      if (fsyncs != null && fsyncs.slow() >= SLOW_FSYNCS && fsyncs.slow() * 100 > fsyncs.all()) {
+        // A share needs no weighing, because it already covers the whole uptime.
+        problems.add(
+            new CountedProblem(
+                Kind.SLOW_FSYNCS, null, fsyncs.slow(), !undated(member, period), member));
+      }
+      for (ProcessTotals peer : totals) {
+        long lost = peer.id() == null ? 0 : member.disconnects().getOrDefault(peer.id(), 0L);
+        if (lost > 0 && !startedAfter(peer, member)) {
+          problems.add(
+              new CountedProblem(
+                  Kind.DISCONNECTS, peer.member(), lost, recent(lost, member, period), member));
+        }
+      }
+      Duration uptime = member.uptime();
+      if (uptime != null
+          && uptime.compareTo(period.recent()) < 0
+          && totals.stream()
+              .map(ProcessTotals::uptime)
+              .anyMatch(other -> other != null && other.compareTo(uptime.plus(TOGETHER)) > 0)) {
+        problems.add(new CountedProblem(Kind.LATE_START, null, 1, false, member));
+      }
+      long failed = count(member.failedRequests());
+      if (failed > 0) {
+        // Never called recurring, because one outage of a busy cluster fails thousands of requests.
+        long unplanned = failed / FAILURES - plannedChanges(member, totals, members);
+        problems.add(
+            new CountedProblem(
+                Kind.FAILED_REQUESTS, null, failed, recent(unplanned, member, period), member));
+      }
+    }
+    // The member that has run longest has seen all elections that the others saw.
+    totals.stream()
+        .min(Comparator.comparing(each -> Objects.requireNonNullElse(each.since(), Instant.MAX)))
+        .ifPresent(oldest -> {
+          // etcd also counts the first leader that a member learns of.
+          long lost = count(oldest.leaderChanges()) - 1 - plannedChanges(oldest, totals, members);
+          if (lost > 0) {
+            boolean warning = recent(lost, oldest, period) || recurring(lost, oldest, period);
+            problems.add(new CountedProblem(Kind.ELECTIONS, null, lost, warning, oldest));
+          }
+        });
+    problems.sort(
+        Comparator.comparing((CountedProblem problem) -> !problem.warning())
+            .thenComparing(CountedProblem::kind)
+            .thenComparingLong(problem -> -problem.count()));
+    return problems;
+  }
+
+  /** Returns whether the user chose a period and the counters go further back. */
+  public static boolean undated(ProcessTotals member, LookbackPeriod period) {
+    Duration uptime = member.uptime();
+    return period.chosen() && (uptime == null || uptime.compareTo(period.length()) > 0);
+  }
+
+  /**
+   * Returns how many planned leader changes a member may have seen. A leader hands over when it is
+   * asked to and when it is stopped, so each member that started later accounts for one.
+   */
+  private static long plannedChanges(ProcessTotals member, List<ProcessTotals> all, int members) {
+    return all.stream().filter(other -> startedAfter(other, member)).count()
+        + Math.max(0, members - all.size())
+        + all.stream().mapToLong(each -> count(each.leaderMoves())).sum();
+  }
+
+  private static boolean startedAfter(ProcessTotals one, ProcessTotals other) {
+    return one.since() != null && other.since() != null && one.since().isAfter(other.since());
+  }
+
+  private static boolean recent(long count, ProcessTotals member, LookbackPeriod period) {
+    return !undated(member, period) && expected(count, member, period.recent()) >= 0.5;
+  }
+
+  private static boolean recurring(long count, ProcessTotals member, LookbackPeriod period) {
+    return !period.chosen() && expected(count, member, period.length()) >= LookbackPeriod.RECURRING;
+  }
+
+  /** Returns how many of the events fall into a period on average; 0 if the uptime is unknown. */
+  private static double expected(long count, ProcessTotals member, Duration period) {
+    Duration uptime = member.uptime();
+    return uptime == null
+        ? 0
+        : count * Math.min(1, (double) period.toMillis() / Math.max(1, uptime.toMillis()));
+  }
+
+  private static long count(@Nullable Long counter) {
+    return counter == null ? 0 : counter;
+  }
+}

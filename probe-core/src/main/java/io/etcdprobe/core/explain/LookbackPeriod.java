@@ -1,0 +1,23 @@
+package io.etcdprobe.core.explain;
+
+import java.time.Duration;
+
+/**
+ * How far back earlier problems count, and which of them deserve a warning. The numbers are our own
+ * choice (docs/decisions/0059-check-looks-back.md).
+ *
+ * @param length how far back to look
+ * @param chosen whether the user chose the length. Then every problem in the period is recent
+ */
+public record LookbackPeriod(Duration length, boolean chosen) {
+
+  public static final LookbackPeriod DEFAULT = new LookbackPeriod(Duration.ofDays(1), false);
+
+  /** A problem recurs if it happened in this many different hours of the period. */
+  public static final int RECURRING = 3;
+
+  /** Returns the age up to which a single problem deserves a warning. */
+  public Duration recent() {
+    return chosen ? length : Duration.ofHours(1);
+  }
+}

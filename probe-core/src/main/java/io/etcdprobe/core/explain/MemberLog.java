@@ -1,0 +1,94 @@
+package io.etcdprobe.core.explain;
+
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.LineOrder;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.core.finding.Cause;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The recent part of the local member's log, as the rules of {@code explain} understand it.
+ *
+ * @param member the member's name; empty if unknown
+ * @param explanation the incidents; null if the log could not be read
+ * @param problem why the log could not be read, or not all of it; null if it could
+ * @param lastLine the last line of the log; empty if there is none
+ */
+public record MemberLog(
+    String member, @Nullable Explanation explanation, @Nullable String problem, String lastLine) {
+
+  /** How long a log may go on after the error that ended the process, as it shuts down. */
+  private static final long SHUTDOWN_NANOS = Duration.ofSeconds(60).toNanos();
+
+  /** Returns the incidents, oldest first. */
+  public List<Incident> incidents() {
+    return explanation == null ? List.of() : explanation.incidents();
+  }
+
+  /** Returns the time from the first to the last line, if the lines have timestamps. */
+  public Optional<TimeRange> time() {
+    return Optional.ofNullable(explanation)
+        .filter(read -> !read.members().isEmpty())
+        .map(Explanation::time)
+        .filter(time -> !LineOrder.is(time.toNanos()));
+  }
+
+  /**
+   * Returns why the member exited, if the end of its log says so. An error from which the member
+   * recovered is not the reason.
+   */
+  public Optional<Incident.Culprit> exit() {
+    if (explanation == null) {
+      return Optional.empty();
+    }
+    List<String> writers = explanation.members().stream().map(MemberCoverage::member).toList();
+    long end = explanation.time().toNanos();
+    return incidents().reversed().stream()
+        .flatMap(incident ->
+            incident.suspects().stream()
+                .filter(suspect -> writers.contains(suspect.member()))
+                .flatMap(suspect -> stated(suspect, incident, end)))
+        .findFirst();
+  }
+
+  /** Returns whether the log ends with an error that is not known to be older than a time. */
+  public boolean failedSince(Instant from) {
+    return exit()
+            .filter(
+                reason -> reason.cause() != Cause.STOPPED && reason.cause() != Cause.MEMBER_REMOVED)
+            .isPresent()
+        && time().filter(time -> instant(time.toNanos()).isBefore(from)).isEmpty();
+  }
+
+  private static Stream<Incident.Culprit> stated(Suspect suspect, Incident incident, long end) {
+    long working =
+        incident.course().stream()
+            .filter(event -> event.is(EventType.STARTED))
+            .mapToLong(Event::toNanos)
+            .max()
+            .orElse(Long.MIN_VALUE);
+    List<Event> last =
+        suspect.evidence().stream()
+            .filter(event -> event.type().stated() || event.is(EventType.STOPPED))
+            .filter(event -> event.toNanos() >= Math.max(working, end - SHUTDOWN_NANOS))
+            .sorted(Comparator.comparing(event -> event.error().isEmpty()))
+            .toList();
+    return last.isEmpty()
+        ? Stream.empty()
+        : Stream.ofNullable(suspect.confidence())
+            .map(sure -> new Incident.Culprit(suspect.member(), suspect.cause(), sure, null, last));
+  }
+
+  /** Converts nanoseconds since the epoch. */
+  public static Instant instant(long nanos) {
+    return Instant.EPOCH.plusNanos(nanos);
+  }
+}
