@@ -1,5 +1,6 @@
 package io.etcdprobe.lab.bench;
 
+import io.etcdprobe.lab.bench.past.CheckLog;
 import io.etcdprobe.lab.bench.allocation.Allocation;
 import io.etcdprobe.lab.bench.cloop.CLoop;
 import io.etcdprobe.lab.bench.distribution.SizeAndStart;
@@ -24,6 +25,7 @@ import picocli.CommandLine.ScopeType;
     subcommands = {
       Allocation.class,
       CLoop.class,
+      CheckLog.class,
       ClusterLogs.class,
       SizeAndStart.class,
       Fidelity.class,
