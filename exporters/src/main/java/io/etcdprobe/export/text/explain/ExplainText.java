@@ -76,17 +76,9 @@ public final class ExplainText {
       layout.blank();
       worst.addFooter();
     }
-    String summary =
-        incidents.isEmpty()
-            ? ""
-            : "%s: %s. "
-                .formatted(
-                    explanation.status().key().toUpperCase(Locale.ROOT),
-                    IncidentSummary.tally(explanation, layout::name));
-    String last = (summary + (layout.verbose() ? "" : "Add -v for details.")).strip();
-    if (!last.isEmpty()) {
+    if (!layout.verbose()) {
       layout.blank();
-      layout.optional(Priority.SPACING, layout.limited(last, 2, Page::text));
+      layout.optional(Priority.SPACING, layout.limited("Add -v for details.", 1, Page::text));
     }
     layout.write();
   }

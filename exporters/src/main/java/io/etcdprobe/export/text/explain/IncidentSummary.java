@@ -12,7 +12,6 @@ import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.export.text.Quantity;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Formats short summaries of incidents and of a whole explanation. */
@@ -100,35 +98,6 @@ public final class IncidentSummary {
   }
 
   /**
-   * Returns a phrase such as {@code m1 caused 2 of 3 incidents}, for the member that is most at
-   * fault.
-   */
-  static String tally(Explanation explanation, UnaryOperator<String> names) {
-    List<Incident> incidents = explanation.incidents();
-    String all = Quantity.count(incidents.size(), "incident", "incidents");
-    Blame first = headlineBlame(explanation).orElse(null);
-    String some =
-        first == null || incidents.size() == 1 ? "the incident" : first.incidents() + " of " + all;
-    String tally;
-    if (first == null) {
-      tally = all + " without a known cause";
-    } else if (first.member().equals(Finding.CLUSTER)) {
-      tally = some + " had a cluster-wide cause";
-    } else {
-      tally =
-          names.apply(
-                  incidents.size() == 1 ? culprits(incidents.getFirst(), first) : first.member())
-              + (first.confidence() == Confidence.LOW ? " may have caused " : " caused ")
-              + some;
-    }
-    boolean quorumLost =
-        incidents.stream()
-            .flatMap(each -> Stream.ofNullable(each.outage()))
-            .anyMatch(LeaderOutage::quorumLost);
-    return tally + (quorumLost ? ", and the quorum was lost" : "");
-  }
-
-  /**
    * Returns the summary of all incidents that one member caused. That member is the culprit of the
    * worst incident. Incidents without a known culprit are skipped.
    */
@@ -139,26 +108,6 @@ public final class IncidentSummary {
         .flatMap(culprit ->
             explanation.blames().stream().filter(blame -> blame.member().equals(culprit.member())))
         .findFirst();
-  }
-
-  /**
-   * Returns the name of the member that caused the incident.
-   *
-   * <p>If the quorum was lost, the result also names the members that were missing from the quorum.
-   * They are named only if every one of them is a suspect with at least low confidence.
-   */
-  private static String culprits(Incident incident, Blame blame) {
-    LeaderOutage outage = incident.outage();
-    List<String> named =
-        incident.suspects().stream()
-            .filter(each -> each.confidence() != null)
-            .map(Suspect::member)
-            .toList();
-    if (outage == null || !named.containsAll(outage.out())) {
-      return blame.member();
-    }
-    return WordList.of(
-        Stream.concat(outage.out().stream(), Stream.of(blame.member())).distinct().toList());
   }
 
   /**

@@ -12,7 +12,6 @@ import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ExplainTextTest {
@@ -93,12 +92,10 @@ class ExplainTextTest {
                 + " (m1.log:18)");
   }
 
-  @ParameterizedTest
-  @CsvSource({"m2 m3, m2 and m3", "m3 m2, m2 and m3", "m2, m2", "m1 m2 m3, 'm2, m3 and m1'"})
-  void summaryBlamesAllDownMembersForQuorumLossIfAllAreSuspects(String named, String culprits) {
-    assertThat(
-            text(Explanations.withoutQuorum(named.split(" ", -1)), PLAIN).replaceAll("\\s+", " "))
-        .contains("EXPLAINED: " + culprits + " caused the incident, and the quorum was lost.");
+  @Test
+  void namesAllDownMembersInTheFirstLineAfterAQuorumLoss() {
+    assertThat(text(Explanations.withoutQuorum("m2", "m3"), PLAIN))
+        .startsWith("CRITICAL  No quorum without m2 and m3; m2: member down");
   }
 
   @Test

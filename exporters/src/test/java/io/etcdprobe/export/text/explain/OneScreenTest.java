@@ -108,7 +108,7 @@ class OneScreenTest {
   }
 
   @Test
-  void blamesTheSameMemberInTheFirstAndLastLines() {
+  void blamesTheMemberOfTheWorstIncident() {
     Explanation elections = crowded("m1", "m1.log", "", Cause.DISK_STALL, Confidence.HIGH, 3);
     Explanation lost = crowded("m9", "m9.log", "", Cause.DATA_LOST, Confidence.HIGH, 1);
     List<Incident> incidents = new ArrayList<>(elections.incidents());
@@ -117,7 +117,7 @@ class OneScreenTest {
     String text = joined(text(crowded("m1", "m1.log", "", incidents), false));
 
     // m1 caused more elections, but lost data is worse.
-    assertThat(text).contains("m9: data lost", "EXPLAINED: m9 caused 1 of 4 incidents");
+    assertThat(text).contains("m9: data lost", "3 more incidents");
   }
 
   private static String joined(String text) {
