@@ -48,8 +48,8 @@ import org.jspecify.annotations.Nullable;
  * @param dropped the number of events that were dropped because there were too many different kinds
  *     of event
  * @param working whether the logs and metrics show a working cluster
- * @param planned planned changes, which are not incidents: member joins, rolling restarts and
- *     requested leader transfers. Only the last 100 are listed, oldest first
+ * @param planned planned changes, which are not incidents: member joins and removals, clean
+ *     restarts and requested leader transfers. Only the last 100 are listed, oldest first
  * @param totals totals from metrics that were scraped only once. A single scrape does not show when
  *     anything happened
  * @param slow the slow requests in the logs; null if there were no slow requests, and also null if

@@ -47,8 +47,9 @@ public final class WrappedLines {
           ".{0,100}\\{\"level\":\".*|\\[?\\d{4}[-/]\\d\\d[-/]\\d\\d[ T].*"
               + "|[A-Z][a-z]{2} [ \\d]\\d \\d\\d:\\d\\d:.*");
 
-  /** Matches the start of a line from the Go runtime or k0s. */
-  private static final Pattern OTHER_BEGIN = Pattern.compile("\\s*(panic: |fatal error: |time=\")");
+  /** Matches the start of a line from the Go runtime, k0s or {@code kubectl logs --prefix}. */
+  private static final Pattern OTHER_BEGIN =
+      Pattern.compile("\\s*(panic: |fatal error: |time=\"|\\[pod/)");
 
   /** The start of zap's JSON inside a {@link LogfmtLine}. */
   private static final String LOGFMT = " msg=\"{\\\"level\\\"";

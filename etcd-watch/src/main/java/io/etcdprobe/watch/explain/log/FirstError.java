@@ -43,6 +43,12 @@ final class FirstError {
     return unexplained;
   }
 
+  /** Records that etcd exited with an error status. An earlier error may be the reason. */
+  void exited(long number, String message) {
+    unexplained = true;
+    first = first == null ? new LoggedError(number, message) : first;
+  }
+
   private static boolean fails(LineFields words) {
     return words.contains("fail") || words.contains("error");
   }

@@ -48,6 +48,9 @@ final class ForeignLines {
   private static final SearchText USER = SearchText.of("user: ");
   private static final SearchText SYSTEMD = SearchText.of(" systemd[");
 
+  /** The name under which systemd logs while it prepares to run etcd. */
+  private static final SearchText FORKED = SearchText.of(" (etcd)[");
+
   /** The maximum length of the line prefix that a tool such as syslog puts before a message. */
   private static final int PREFIX_BYTES = 100;
 
@@ -239,7 +242,7 @@ final class ForeignLines {
     // For a panic, look for the timestamp only in the text before the panic message. The message
     // may contain a number, such as a page ID, that looks like a timestamp.
     long at = time(line, from, panic >= 0 ? panic : to);
-    at -= at == LogTimestamp.NONE || stamp.zoned() ? 0 : stream.prefixOffset();
+    at = at == LogTimestamp.NONE ? at : ofEtcd(at, stream);
     if (panic >= 0) {
       at = at == LogTimestamp.NONE ? stream.latest() : at;
     } else if (at != LogTimestamp.NONE) {
@@ -358,8 +361,13 @@ final class ForeignLines {
     return full ? EventType.QUOTA_REACHED : null;
   }
 
+  /** Converts the most recently parsed timestamp to the time zone of etcd's own timestamps. */
+  long ofEtcd(long at, LogStream stream) {
+    return stamp.zoned() ? at : at - stream.prefixOffset();
+  }
+
   /** Returns the first timestamp in the line. Seconds since boot do not count as a timestamp. */
-  private long time(byte[] line, int from, int to) {
+  long time(byte[] line, int from, int to) {
     int end = Math.min(to, from + PREFIX_BYTES);
     for (int at = from; at < end; at++) {
       if (at == from || line[at - 1] == ' ' || line[at - 1] == '[' || line[at - 1] == '"') {
@@ -392,9 +400,10 @@ final class ForeignLines {
   /**
    * Returns the host name that syslog or talosctl writes before the message, or an empty string.
    */
-  private static String host(byte[] line, int from, int to) {
+  static String host(byte[] line, int from, int to) {
     int program = ByteSearch.find(line, from, to, KERNEL);
     int end = program >= 0 ? program : ByteSearch.find(line, from, to, SYSTEMD);
+    end = end >= 0 ? end : ByteSearch.find(line, from, to, FORKED);
     if (end > from) {
       int begin = end;
       while (begin > from && line[begin - 1] != ' ') {

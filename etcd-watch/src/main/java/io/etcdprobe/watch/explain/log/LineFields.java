@@ -281,6 +281,11 @@ final class LineFields {
     return all.isEmpty() ? quote() : plain(all);
   }
 
+  /** Returns whether the text is in the message or in the fields between the time and it. */
+  boolean lineContains(SearchText text) {
+    return ByteSearch.find(parts.bytes(), parts.time(), parts.messageEnd(), text) >= 0;
+  }
+
   /** Returns the value of a zap string field, or an empty string if the field is missing. */
   String field(String name) {
     return field(SearchText.of("\"" + name + "\":\""));

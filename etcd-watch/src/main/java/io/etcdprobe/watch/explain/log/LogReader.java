@@ -53,6 +53,7 @@ public final class LogReader {
   private final MessageEvents events;
   private final RaftEvents raft;
   private final ForeignLines foreign;
+  private final StartFailures starts;
   private final ControlPlaneLines controlPlane;
   private final FirstError errors = new FirstError();
   private final MemberHeading heading = new MemberHeading();
@@ -113,6 +114,7 @@ public final class LogReader {
     this.own = new ProbeRecords(eventStore, fromNanos, toNanos);
     this.events = new MessageEvents(parts, peers, clients);
     this.foreign = new ForeignLines(stamp, parts, this::writer, fromNanos, toNanos);
+    this.starts = new StartFailures(streams, foreign, parts, errors, this::writer);
     this.controlPlane = new ControlPlaneLines(stamp, fromNanos, toNanos);
     this.raft = new RaftEvents(parts, peers, fromNanos, toNanos);
   }
@@ -144,6 +146,7 @@ public final class LogReader {
     records.reset();
     String head = FileType.head(in);
     controlPlane.file(file, head);
+    starts.file(file, head);
     if (JsonExport.matches(head)) {
       JsonExport export = new JsonExport(this::stored);
       try {
@@ -168,9 +171,10 @@ public final class LogReader {
     }
     streams.endFile();
     understood += foreign.end(source) ? 1 : 0;
+    understood += starts.end();
     if (etcdFormatLines == 0
         && understood == 0
-        && (number <= UntimedLines.MAX_LINES || UntimedLines.isUsage(head))
+        && (number <= UntimedLines.MAX_LINES || head.startsWith("panic: "))
         && streams.program().mayBeEtcd()) {
       long all = number;
       new UntimedLines(phrases)
@@ -192,6 +196,9 @@ public final class LogReader {
     if (streams.mixed()) {
       return "mixes lines of several members, and many do not name their member. Pass each member's"
           + " log separately, or use kubectl logs --prefix";
+    }
+    if (starts.untimed()) {
+      return "has an error without a timestamp, so its time is unknown";
     }
     if (timeless) {
       return "has no timestamps, so times and durations are unknown";
@@ -370,7 +377,9 @@ public final class LogReader {
 
   private boolean foreign(byte[] buffer, int from, int to) {
     controlPlane.read(buffer, from, to, streams.program(), number);
-    boolean read = foreign.read(buffer, from, to, streams, source, number);
+    boolean read =
+        foreign.read(buffer, from, to, streams, source, number)
+            || starts.read(buffer, from, to, number);
     understood += read ? 1 : 0;
     return read;
   }

@@ -42,6 +42,9 @@ final class LogStream {
    */
   private static final long ELECTION_NANOS = 900_000_000L;
 
+  /** A vote request follows its pre-vote within this time, even if the candidate's disk is slow. */
+  private static final long PRE_VOTE_NANOS = 60_000_000_000L;
+
   /**
    * A member is reported for rejecting an unknown peer only if the rejections last this long. The
    * peer retries every 100ms (rafthttp/stream.go), and members normally learn about a new peer
@@ -92,6 +95,8 @@ final class LogStream {
   private boolean running;
   private boolean informed;
   private long campaign;
+  private boolean preVotes = true;
+  private long preVote;
   private boolean worked;
   private boolean starting;
   private boolean firstTerm;
@@ -286,6 +291,29 @@ final class LogStream {
     boolean another = Math.abs(at - campaign) >= ELECTION_NANOS;
     campaign = another ? at : campaign;
     return another;
+  }
+
+  /** Records whether the member was started with pre-votes, the default since etcd 3.5. */
+  void preVotes(boolean enabled) {
+    preVotes = enabled;
+  }
+
+  /** Records a pre-vote request, or any other sign that the member may lack a leader. */
+  void preVote(long at) {
+    preVote = at;
+  }
+
+  /** Records that an election is over, so that the next one needs its own pre-vote. */
+  void elected() {
+    preVote = 0;
+  }
+
+  /**
+   * Returns whether a vote request came without the usual pre-vote. Returns false if the log starts
+   * too late to show the pre-vote.
+   */
+  boolean skippedPreVote(long at) {
+    return preVotes && !starting && at - preVote > PRE_VOTE_NANOS && at - first > ELECTION_NANOS;
   }
 
   /**

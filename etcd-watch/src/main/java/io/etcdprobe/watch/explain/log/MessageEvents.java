@@ -189,12 +189,17 @@ final class MessageEvents {
         writer.worked(line.at());
       }
       case PEER_ADDED -> added(line);
-      case PEER_GONE -> peers.remove(fields.word("removed-remote-peer-id", "removed member "));
+      case PEER_GONE -> {
+        String id = fields.word("removed-remote-peer-id", "removed member ");
+        peers.remove(id);
+        line.about(EventType.MEMBER_REMOVED, id);
+      }
       case STARTED -> {
         names(fields.field("initial-cluster"));
         writer.name(fields.word("name", null));
         writer.timing(
             fields.seconds("heartbeat-interval", null), fields.seconds("election-timeout", null));
+        writer.preVotes(!fields.contains("\"pre-vote\":false"));
         writer.started(line);
       }
       case REVISION -> {
@@ -421,6 +426,7 @@ final class MessageEvents {
    */
   private void node(LogLine line) {
     line.writer().id(fields.word(null, "raft.node: "));
+    line.writer().elected();
     if (fields.contains(" elected leader ")) {
       line.writer().worked(line.at());
       about(line, EventType.LEADER_FOUND, null, "elected leader ");
@@ -428,6 +434,7 @@ final class MessageEvents {
       about(line, EventType.LEADER_LOST, null, "changed leader from ");
       about(line, EventType.LEADER_FOUND, null, " to ");
     } else if (fields.contains(" lost leader ")) {
+      line.writer().preVote(line.at());
       about(line, EventType.LEADER_LOST, null, "lost leader ");
     }
   }

@@ -16,6 +16,10 @@ final class RaftEvents {
    */
   private static final String VOTE_REQUEST = "ote request to ";
 
+  private static final String HIGHER_VOTE = "received a MsgVote message with higher term from ";
+
+  private static final SearchText RAFT_LOGGER = SearchText.of("\"logger\":\"raft\"");
+
   private final LineFields fields;
   private final PeerNames peers;
   private final long fromNanos;
@@ -62,6 +66,7 @@ final class RaftEvents {
         line.add(EventType.LEADS_ALONE);
       }
     } else if (fields.contains(" stepped down to follower since quorum is not active")) {
+      writer.preVote(line.at());
       line.add(EventType.QUORUM_INACTIVE);
     } else if (fields.contains(" no leader at term ")) {
       line.add(EventType.REQUEST_WITHOUT_LEADER);
@@ -69,6 +74,8 @@ final class RaftEvents {
       line.about(EventType.HANDED_OVER, fields.word(null, "MsgTimeoutNow from "));
     } else if (fields.contains(" starts to transfer leadership to ")) {
       line.about(EventType.HANDING_OVER, fields.word(null, "leadership to "));
+    } else if (fields.contains(" sends MsgTimeoutNow to ")) {
+      line.about(EventType.HANDING_OVER, fields.word(null, "MsgTimeoutNow to "));
     } else if (fields.contains(" received a MsgAppResp message with ")
         || fields.contains(" received a MsgHeartbeatResp message with ")) {
       line.about(EventType.HIGHER_TERM, fields.word(null, "higher term from "));
@@ -118,13 +125,21 @@ final class RaftEvents {
     } else if (fields.contains("lease is not expired")) {
       line.about(EventType.VOTE_IGNORED, fields.word(null, "Vote from "));
     }
+    if (fields.contains("MsgPreVote")) {
+      line.writer().preVote(line.at());
+    } else if (fields.contains(HIGHER_VOTE)
+        // Only etcd 3.5 and later name the logger, and 3.4 has no pre-votes by default.
+        && fields.lineContains(RAFT_LOGGER)
+        && line.writer().skippedPreVote(line.at())) {
+      line.about(EventType.DIRECT_VOTE, fields.word(null, "term from "));
+    }
     if (line.latest() > line.at() || line.at() < fromNanos || line.at() > toNanos) {
       return;
     }
     String kind = fields.contains("MsgPreVote") ? "MsgPreVote" : "MsgVote";
     if (fields.contains(" sent " + kind + " request to ")) {
       votes.sent(request(member, fields.word(null, "request to "), kind, "at term "), line);
-    } else if (fields.contains("received a MsgVote message with higher term from ")) {
+    } else if (fields.contains(HIGHER_VOTE)) {
       votes.read(request(fields.word(null, "term from "), member, kind, "[term: "), line);
     } else if (fields.contains(" cast MsgPreVote for ")) {
       votes.read(request(fields.word(null, "MsgPreVote for "), member, kind, "at term "), line);

@@ -101,11 +101,6 @@ final class UntimedLines {
     this.messages = messages;
   }
 
-  /** Returns whether a file begins with a rejected flag, followed by etcd's usage text. */
-  static boolean isUsage(String head) {
-    return head.startsWith("flag provided but not defined: ") && head.contains("etcd [flags]");
-  }
-
   /**
    * Passes the lines that come from etcd to the handler.
    *
@@ -118,18 +113,16 @@ final class UntimedLines {
     boolean etcdStack =
         (head.contains("go.etcd.io/") || head.contains("/coreos/etcd/"))
             && !head.contains("containerd");
-    // If the user pasted only a few lines and no stack trace, nothing points to another program. So
-    // assume that the lines are from etcd.
+    // If there are only a few lines or they mention etcd, and there is no stack trace, nothing
+    // points to another program. So assume that the lines are from etcd.
     boolean alone =
-        lines.stream().filter(line -> !line.isBlank()).count() <= MAX_LINES_ALONE
+        (lines.stream().filter(line -> !line.isBlank()).count() <= MAX_LINES_ALONE
+                || head.contains("etcd"))
             && !head.contains("goroutine ")
             && !head.contains("containerd");
     for (int i = 0; i < lines.size(); i++) {
       String place = String.format(Locale.ROOT, "%010d.%03d", 1, i + 1);
-      String placed =
-          i == 0 && isUsage(head)
-              ? place + " etcd: " + lines.getFirst()
-              : placed(lines.get(i), place, etcdStack, alone);
+      String placed = placed(lines.get(i), place, etcdStack, alone);
       if (!placed.isEmpty()) {
         handler.line(placed, i + 1L, !placed.contains(place));
       }
@@ -141,7 +134,7 @@ final class UntimedLines {
    * string if the line is not from etcd.
    *
    * @param etcdStack whether the file has a Go stack trace that includes etcd's code
-   * @param alone whether the file has only a few lines and no stack trace
+   * @param alone whether nothing in the file points to another program
    */
   private String placed(String line, String place, boolean etcdStack, boolean alone) {
     // Remove quote markers such as ">", and line numbers that were copied from an editor.

@@ -109,6 +109,30 @@ class KnownErrorsTest {
     assertThat(lines).as("%s", advice).isLessThanOrEqualTo(9);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "corrupt",
+        "checksum",
+        "freepages",
+        "certificate",
+        "x509",
+        "tls",
+        "server.key",
+        "discovery",
+        "flag",
+        "data-dir",
+        "initial-cluster"
+      })
+  void ignoresWordsInFlagsAndPaths(String word) {
+    String fatal = "2026-12-01 06:30:00.123456 C | etcdmain: %s\n";
+
+    assertThat(Answer.of(fatal.formatted("flag provided but not defined: -no-" + word)))
+        .endsWith(": configuration");
+    assertThat(Answer.of(fatal.formatted("read /srv/" + word + ": is a directory")))
+        .endsWith(": crashed");
+  }
+
   @Test
   void quotesTheReasonAtTheEndOfALongError() {
     String line =

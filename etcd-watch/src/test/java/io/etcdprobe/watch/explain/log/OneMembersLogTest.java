@@ -2,6 +2,7 @@ package io.etcdprobe.watch.explain.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.explain.event.Event;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,20 +30,38 @@ class OneMembersLogTest {
           healthy                | QUIET
           leader-killed          | EXPLAINED m1: member-down
           leader-paused          | OPEN nobody, ask m1
-          follower-restarted     | EXPLAINED m3: member-down
+          follower-restarted     | QUIET
           two-of-three-stopped   | EXPLAINED m1: member-down, no quorum without m1 and m3
           leader-slow            | OPEN nobody, ask m3
           leader-cut-off         | EXPLAINED m3: network-partition
           peer-cut-off           | OPEN nobody, ask m1
-          follower-paused        | OPEN nobody, ask m1, ask m2
+          follower-paused        | OPEN nobody, ask m1
           follower-back          | EXPLAINED nobody, ask m2 m2: higher-term
-          follower-replaced      | EXPLAINED m2 c2b232f5: member-removed
+          follower-replaced      | QUIET
           member-never-started   | EXPLAINED d30b0b6d: not-started
-          all-restarted          | EXPLAINED m1: stopped m3: member-down
+          all-restarted          | QUIET
+          installed-one-by-one   | QUIET
+          installed-one-by-one-3.4 | QUIET
+          others-moved-leader    | QUIET
+          rolling-restart-3.4    | QUIET
+          leader-removed         | QUIET
+          replaced-on-same-node  | QUIET
+          removed                | EXPLAINED 23284278: member-removed
+          firewall-at-install    | EXPLAINED node1: join-failed
           disk-slow              | EXPLAINED m3: disk-stall or cpu-starved
           """)
   void namesCulpritOrAsksForMissingLog(String log, String answer) throws IOException {
     assertThat(Answer.of(List.of(LOGS.resolve(log + ".log"))).replace('\n', ' ')).isEqualTo(answer);
+  }
+
+  @Test
+  void namesThePeersAndPortThatANewMemberCannotReach() throws IOException {
+    String log = Files.readString(LOGS.resolve("firewall-at-install.log"));
+
+    assertThat(Answer.explained(log).incidents().getFirst().culprit().orElseThrow().evidence())
+        .extracting(Event::quote)
+        .containsExactly(
+            "cannot reach node2 (192.0.2.2:2380) and node3 (192.0.2.3:2380): no route to host");
   }
 
   /**

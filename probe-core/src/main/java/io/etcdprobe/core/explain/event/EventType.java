@@ -38,6 +38,11 @@ public enum EventType implements Keyed {
    * this event replaces the events of that election.
    */
   LEADER_MOVED(Weight.HINT, "moved the leadership to{peer} on request"),
+  /**
+   * A peer asked for the member's vote without a pre-vote, although the cluster uses pre-votes.
+   * Raft does that only in a leadership transfer.
+   */
+  DIRECT_VOTE(Weight.HINT, "was asked for a vote by{peer} without a pre-vote"),
   /** The member no longer has a leader. */
   LEADER_LOST(Weight.LEADERSHIP, "lost its leader{peer}{times}"),
   /** The member started to follow a leader. */
@@ -90,16 +95,25 @@ public enum EventType implements Keyed {
   UNKNOWN_PEER(Weight.ANCHOR, "refused{peer}, which has a different member list{times}"),
   /** A member was added to the cluster. */
   MEMBER_ADDED(Weight.HINT, "learned that{peer} was added to the cluster"),
+  /** A member was removed from the cluster. */
+  MEMBER_REMOVED(Weight.HINT, "learned that{peer} was removed from the cluster"),
+  /**
+   * The member was removed on request and stayed away. This event replaces the events that were
+   * logged while its connections closed.
+   */
+  LEFT(Weight.HINT, "was removed from the cluster on request"),
+  /** The member started for the first time, and reached too few peers to form a quorum. */
+  NO_FIRST_QUORUM(Weight.ANCHOR, "has had no quorum since its first start"),
   /**
    * The member was added to the cluster, and it connected within the usual time. This event
    * replaces the events that were logged while the cluster waited for the member.
    */
   JOINED(Weight.HINT, "joined the cluster{took} after it was added"),
   /**
-   * The member was stopped and started as part of a harmless rolling restart. This event replaces
-   * the events that were logged while the member was down.
+   * The member was stopped and started without harm to the cluster. This event replaces the events
+   * that were logged while the member was down.
    */
-  RESTARTED(Weight.HINT, "took part in a rolling restart{down}"),
+  RESTARTED(Weight.HINT, "restarted after a clean shutdown{down}"),
 
   /** The leader dropped heartbeats to a peer that had been inactive for a while. */
   HEARTBEAT_DROPPED(Weight.ANCHOR, "was the leader and could not send heartbeats to{peer}{times}"),

@@ -138,6 +138,12 @@ public final class MemberDirectory {
             || second.startsWith(first + "."));
   }
 
+  /** Returns whether two different members have the same name, apart from the appended ID. */
+  public static boolean shareName(String one, String other) {
+    int id = one.lastIndexOf(' ') + 1;
+    return id > 0 && !one.equals(other) && other.startsWith(one.substring(0, id));
+  }
+
   /**
    * Returns the names that several members share. This happens when a replacement member reuses the
    * old name. It also happens when a metrics agent on each host scrapes its local member at

@@ -35,6 +35,7 @@ final class AddedMembers {
       boolean heard =
           switch (event.type()) {
             case MEMBER_ADDED,
+                MEMBER_REMOVED,
                 PEER_OUT,
                 UNREACHABLE,
                 REFUSED,

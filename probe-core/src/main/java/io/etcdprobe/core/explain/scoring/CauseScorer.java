@@ -93,6 +93,11 @@ final class CauseScorer {
    */
   private static final Set<Cause> DISK = EnumSet.of(Cause.DISK_SLOW, Cause.DISK_STALL);
 
+  /** Causes that are inferred from missing responses, which an error can cause as well. */
+  private static final Set<Cause> INFERRED =
+      EnumSet.of(
+          Cause.CPU_STARVED, Cause.NETWORK_PARTITION, Cause.NETWORK_LOSS, Cause.NETWORK_SLOW);
+
   private record Explanation(String member, Cause cause) {}
 
   /** The evidence for one explanation, and its total weight. */
@@ -123,6 +128,7 @@ final class CauseScorer {
     expiredCertificates();
     restore();
     wholeClusterDown();
+    rankStatedErrorsFirst();
     rankStallBeforeDeadFollower();
   }
 
@@ -225,10 +231,11 @@ final class CauseScorer {
       return;
     }
     if (!late.isEmpty()) {
+      double weight = incident.noSlowSyncLogged(member, late) ? MEDIUM - WEAK / 4 : MEDIUM;
       add(
           member,
           Cause.DISK_STALL,
-          incident.slowDiskWouldShow(member, late) ? -MEDIUM : MEDIUM + several(late) / 2,
+          incident.slowDiskWouldShow(member) ? -MEDIUM : weight + several(late) / 2,
           late);
     }
     add(member, Cause.DISK_STALL, WEAK / 2, incident.of(member, EventType.SLOW_COMMIT));
@@ -241,8 +248,8 @@ final class CauseScorer {
     }
     boolean slowDisk = !incident.longEnough(incident.slowSyncs(member), late).isEmpty();
     if (!late.isEmpty()) {
-      double weight =
-          slowDisk ? 0 : incident.slowDiskWouldShow(member, late) ? STRONG : WEAK + WEAK / 2;
+      double unmeasured = incident.noSlowSyncLogged(member, late) ? MEDIUM : WEAK + WEAK / 2;
+      double weight = slowDisk ? 0 : incident.slowDiskWouldShow(member) ? STRONG : unmeasured;
       add(member, Cause.CPU_STARVED, weight + several(late) / 2, late);
     }
     if (slowDisk && incident.alsoRoundTrips(member)) {
@@ -295,7 +302,7 @@ final class CauseScorer {
             incident.of(member, EventType.SLOW_APPLY),
             event -> event.atLeastSeconds() >= Event.NOTICEABLE_SECONDS);
     if (incident.kind() == Kind.SLOW && incident.slowSyncs(member).isEmpty()) {
-      if (incident.slowDiskWouldShow(member, List.of())) {
+      if (incident.slowDiskWouldShow(member)) {
         add(member, Cause.OVERLOAD, MEDIUM + WEAK, slow);
       } else {
         // The disk may be the cause here. Applying a change also waits for database commits, and
@@ -427,6 +434,28 @@ final class CauseScorer {
           Stream.concat(evidence.stream(), parts.stream().flatMap(part -> part.evidence.stream()))
               .toList());
     }
+  }
+
+  /**
+   * Ranks an error that a log states above the causes inferred for the members that it involves.
+   */
+  private void rankStatedErrorsFirst() {
+    cases.forEach((stated, error) -> {
+      for (Event event : error.evidence) {
+        // Clock skew and a missing spare WAL segment do not disconnect a member.
+        if (event.type().stated()
+            && !event.is(
+                EventType.CLOCK_DIFFERENCE, EventType.NO_SEGMENT, EventType.QUOTA_REACHED)) {
+          cases.forEach((key, each) -> {
+            if (INFERRED.contains(key.cause)
+                && (key.member.equals(event.member()) || key.member.equals(event.peer()))
+                && each.evidence.stream().noneMatch(sign -> sign.is(EventType.WARNED_OF))) {
+              each.odds = Math.min(each.odds, error.odds - MEDIUM);
+            }
+          });
+        }
+      }
+    });
   }
 
   /**

@@ -157,13 +157,20 @@ final class IncidentEvidence extends ProcessEvidence {
     return where(delays, delay -> delay.begunNanos() >= elected);
   }
 
+  /** Returns whether the member's metrics would show a slow fdatasync. */
+  boolean slowDiskWouldShow(String member) {
+    return measured(member) && !diskUnmeasured(member);
+  }
+
   /**
-   * Returns whether a slow fdatasync would be visible in the member's log or metrics, if it had
-   * caused these late heartbeats. etcd logs only the calls that take over 1s, but metrics count all
-   * calls.
+   * Returns whether the member's log would show an fdatasync that explains these late heartbeats.
+   * This makes the disk less likely but does not rule it out, because etcd logs only calls over 1s,
+   * and does not time its other disk operations.
    */
-  boolean slowDiskWouldShow(String member, List<Event> late) {
-    return (logs(member) && worst(late) >= 1) || (measured(member) && !diskUnmeasured(member));
+  boolean noSlowSyncLogged(String member, List<Event> late) {
+    return late.stream()
+        .filter(event -> event.atLeastSeconds() >= 1)
+        .anyMatch(event -> covered(member, coverage -> coverage.logs(event.begunNanos())));
   }
 
   /**

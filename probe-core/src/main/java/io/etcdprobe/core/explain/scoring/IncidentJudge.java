@@ -104,15 +104,19 @@ public final class IncidentJudge {
     Set<String> voters = voters(members, others);
     List<Event> all = EmptyStarts.replace(store.events(), members, voters.size());
     LeadershipHistory leaders = new LeadershipHistory(all, LEADERSHIP_GAP_NANOS);
-    Joins joins = new Joins(PlannedMoves.replace(all, members), members);
-    List<Event> events =
-        new ArrayList<>(
-            RollingRestarts.replace(joins.replace(voters.size()), controlPlane, voters.size()));
+    Changes changes = Changes.of(store, all, members, controlPlane, voters.size());
+    FirstStarts firstStarts =
+        new FirstStarts(
+            IncidentEvents.where(emptyStarts(store), start -> !changes.joins.added(start.member())),
+            members);
+    List<Event> events = new ArrayList<>(firstStarts.withFailures(changes.events, others));
     events.removeAll(LeadershipHistory.lateLeaderLosses(events));
     events.removeAll(excerpt ? Set.of() : SlownessFilter.strayHandshakes(events));
     Set<String> neverStarted = AddedMembers.neverStarted(events, members);
     events.removeAll(new Restores(events, controlPlane, members, voters.size()).harmless());
+    Set<Event> waiting = firstStarts.waiting(events);
     events.removeAll(startupEvents(new EventTimeline(events), members));
+    events.removeAll(waiting);
     events.removeAll(singleVoterElections(new EventTimeline(events)));
     EventTimeline timeline = new EventTimeline(events);
     List<LeaderOutage> outages = new LeaderOutages(timeline, members, voters).find();
@@ -128,7 +132,7 @@ public final class IncidentJudge {
             voters.size(),
             neverStarted,
             outages,
-            joins,
+            changes.joins,
             new EventHistory(events));
     List<TimeRange> atStake = spans(anchors, outages, LEADERSHIP_GAP_NANOS);
     extendUnfinishedElection(atStake, events);
@@ -191,7 +195,7 @@ public final class IncidentJudge {
   }
 
   /**
-   * Returns the planned changes, the earliest first. These are new members that joined, rolling
+   * Returns the planned changes, the earliest first. These are members that joined or left, clean
    * restarts and requested leadership transfers. They are not incidents. The parameters are the
    * same as for {@link #judge}.
    */
@@ -202,10 +206,35 @@ public final class IncidentJudge {
       List<Event> controlPlane) {
     int voters = voters(members, others).size();
     List<Event> all = EmptyStarts.replace(store.events(), members, voters);
-    List<Event> events = new Joins(PlannedMoves.replace(all, members), members).replace(voters);
     return IncidentEvents.where(
-        RollingRestarts.replace(events, controlPlane, voters),
-        event -> event.is(EventType.JOINED, EventType.LEADER_MOVED, EventType.RESTARTED));
+        Changes.of(store, all, members, controlPlane, voters).events,
+        event ->
+            event.is(
+                EventType.JOINED, EventType.LEFT, EventType.LEADER_MOVED, EventType.RESTARTED));
+  }
+
+  /**
+   * The planned changes of a cluster.
+   *
+   * @param events all events in time order, with one summary in place of each planned change
+   */
+  private record Changes(List<Event> events, Joins joins) {
+
+    static Changes of(
+        EventStore store,
+        List<Event> all,
+        List<MemberCoverage> members,
+        List<Event> controlPlane,
+        int voters) {
+      List<Event> moved = PlannedMoves.replace(all, members);
+      Joins joins = new Joins(Removals.replace(moved, emptyStarts(store)), members);
+      return new Changes(
+          RollingRestarts.replace(joins.replace(voters), members, controlPlane, voters), joins);
+    }
+  }
+
+  private static List<Event> emptyStarts(EventStore store) {
+    return IncidentEvents.where(store.events(), event -> event.is(EventType.STARTED_EMPTY));
   }
 
   private static Set<String> voters(List<MemberCoverage> members, List<UnreadMember> others) {

@@ -38,13 +38,13 @@ final class Joins {
    * Errors within this time after a new member connects still belong to its join. Peers probe each
    * other every 5s, so they may still log errors shortly after connecting.
    */
-  private static final long SETTLED_NANOS = 10 * SECOND;
+  static final long SETTLED_NANOS = 10 * SECOND;
 
   /**
    * The time after startup in which a member replays old membership changes. A member that is
    * logged as added in this time is not new.
    */
-  private static final long REPLAY_NANOS = 10 * SECOND;
+  static final long REPLAY_NANOS = 10 * SECOND;
 
   /** Maps each new member to the event that added it. The entries are in time order. */
   private final Map<String, Event> added = new LinkedHashMap<>();
@@ -96,6 +96,11 @@ final class Joins {
         .anyMatch(each ->
             each.member().equals(added.peer())
                 && each.time().fromNanos() < added.fromNanos() - SETTLED_NANOS);
+  }
+
+  /** Returns whether a member was added to a running cluster. */
+  boolean added(String member) {
+    return added.containsKey(member);
   }
 
   /** Returns the members that were already added at the given time, but connected only later. */
@@ -164,7 +169,7 @@ final class Joins {
   }
 
   /** Returns whether an event only shows that the new member was not connected yet. */
-  private static boolean missed(String member, Event event) {
+  static boolean missed(String member, Event event) {
     return switch (event.type()) {
       case STARTED, NOT_PUBLISHED, CAMPAIGN, REQUEST_WITHOUT_LEADER, SLOW_READ_INDEX ->
           event.member().equals(member);
@@ -174,7 +179,8 @@ final class Joins {
     };
   }
 
-  private static boolean waitedForQuorum(Event event, long elected) {
+  /** Returns whether an event only shows that there was no leader before the given time. */
+  static boolean waitedForQuorum(Event event, long elected) {
     return event.type().ofLeadership()
         ? event.fromNanos() <= elected
         : event.is(

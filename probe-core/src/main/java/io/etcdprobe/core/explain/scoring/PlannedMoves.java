@@ -17,7 +17,7 @@ import java.util.Set;
  * Finds leadership transfers that were requested. Raft performs a transfer as an election, so
  * without this class, the log lines of a transfer would start an incident.
  *
- * <p>A leader that shuts down also transfers its leadership. The absence of that member is an
+ * <p>A leader that shuts down also transfers its leadership. The absence of that member may be an
  * incident, but the transfer does not count as an election.
  */
 final class PlannedMoves {
@@ -35,6 +35,12 @@ final class PlannedMoves {
    * the cluster has no leader for too long.
    */
   private static final long LONGEST_NANOS = 3 * SECOND;
+
+  /** A request that started this shortly before a transfer may be dropped by the old leader. */
+  private static final long IN_FLIGHT_NANOS = SECOND / 10;
+
+  /** A dropped request times out within this time. */
+  private static final long TIMEOUT_NANOS = 15 * SECOND;
 
   private final EventTimeline timeline;
   private final List<MemberCoverage> members;
@@ -62,6 +68,8 @@ final class PlannedMoves {
         found.consider(event, event.peer(), event.member());
       } else if (event.is(EventType.HANDING_OVER)) {
         found.consider(event, event.member(), event.peer());
+      } else if (event.is(EventType.LEADER_LOST) && !event.origin().metrics()) {
+        found.witnessed(event).ifPresent(to -> found.consider(event, event.peer(), to));
       }
     }
     found.replaceCounters();
@@ -70,6 +78,39 @@ final class PlannedMoves {
     result.addAll(found.moves);
     result.sort(Comparator.comparingLong(Event::fromNanos));
     return result;
+  }
+
+  /**
+   * Returns the new leader if a third member's log shows that the leadership was transferred.
+   * Either the vote had no pre-vote, or the old leader shut down cleanly right after the vote. The
+   * logs of the old and the new leader decide if they are available.
+   */
+  private Optional<String> witnessed(Event lost) {
+    List<Event> near =
+        IncidentEvents.where(
+            timeline.within(lost.fromNanos() - SECOND, lost.toNanos() + SECOND),
+            event -> event.member().equals(lost.member()));
+    boolean shutDown =
+        near.stream()
+            .filter(
+                event -> RollingRestarts.closedCleanly(event) && event.peer().equals(lost.peer()))
+            .findFirst()
+            .filter(closed -> closed.fromNanos() >= lost.fromNanos())
+            .isPresent();
+    return near.stream()
+        .filter(event ->
+            event.is(EventType.DIRECT_VOTE)
+                || (shutDown
+                    && event.is(EventType.LEADER_FOUND)
+                    && event.fromNanos() >= lost.fromNanos()))
+        .map(Event::peer)
+        .findFirst()
+        .filter(to -> !logs(to, lost) && !logs(lost.peer(), lost));
+  }
+
+  private boolean logs(String member, Event event) {
+    return members.stream()
+        .anyMatch(each -> each.member().equals(member) && each.logs(event.fromNanos()));
   }
 
   private void consider(Event start, String from, String to) {
@@ -93,6 +134,11 @@ final class PlannedMoves {
         replaced.add(event);
       }
     }
+    timeline.within(start.fromNanos(), start.toNanos() + TIMEOUT_NANOS).stream()
+        .filter(event -> event.is(EventType.SLOW_REQUEST) && !event.origin().metrics())
+        .filter(event -> event.begunNanos() >= start.fromNanos() - IN_FLIGHT_NANOS)
+        .filter(event -> event.begunNanos() <= elected.get().toNanos())
+        .forEach(replaced::add);
     Event move =
         new Event(
             EventType.LEADER_MOVED, from, to, start.time(), 1, null, start.origin(), List.of());
@@ -128,11 +174,8 @@ final class PlannedMoves {
         during.stream()
             .anyMatch(
                 event -> event.is(EventType.HANDED_OVER) && event.member().equals(start.peer()));
-    boolean targetLogs =
-        members.stream()
-            .anyMatch(each -> each.member().equals(start.peer()) && each.logs(start.fromNanos()));
     return targetAsked
-        || (!targetLogs
+        || (!logs(start.peer(), start)
             && timeline.within(start.fromNanos(), start.toNanos() + LONGEST_NANOS).stream()
                 .anyMatch(event ->
                     event.is(EventType.LEADER_LOST)

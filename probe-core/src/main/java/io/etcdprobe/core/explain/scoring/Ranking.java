@@ -114,6 +114,7 @@ record Ranking(List<Candidate> candidates) {
       case DEFRAGMENTATION -> cause == Cause.DEFRAGMENTATION;
       case STOPPED -> cause == Cause.STOPPED;
       case CHANGE_REFUSED -> cause == Cause.CHANGE_REFUSED;
+      case NO_FIRST_QUORUM -> cause == Cause.JOIN_FAILED;
       case SNAPSHOT_FAILED -> cause == Cause.SNAPSHOT_FAILED;
       case DISTRUSTED -> cause == Cause.CERTIFICATE || cause == Cause.ONE_SIDED_TLS;
       case WARNED_OF -> event.peer().equals(cause.key());

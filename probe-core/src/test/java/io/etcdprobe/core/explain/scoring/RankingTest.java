@@ -3,6 +3,7 @@ package io.etcdprobe.core.explain.scoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Confidence;
+import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.Event.Origin;
@@ -12,6 +13,21 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RankingTest {
+
+  @Test
+  void ranksARejectedCertificateAboveThePartitionThatItCauses() {
+    Story story = Story.of("a", "b", "c").then(-60, "a", EventType.LEADER_FOUND, "a");
+    for (String peer : List.of("a", "b")) {
+      story.then(0, peer, EventType.PEER_INACTIVE, "c").then(0, "c", EventType.PEER_INACTIVE, peer);
+    }
+    for (int second = 1; second < 5; second++) {
+      story
+          .then(second, "c", EventType.CAMPAIGN)
+          .quoted(second, "a", EventType.CERTIFICATE_REFUSED, "c", "x509: bad");
+    }
+
+    assertThat(story.judged().getFirst().culprit().map(Culprit::cause)).hasValue(Cause.CERTIFICATE);
+  }
 
   private static final Event SYNC = event("m1", EventType.SLOW_FDATASYNC);
   private static final Event LATE = event("m1", EventType.LATE_HEARTBEAT);

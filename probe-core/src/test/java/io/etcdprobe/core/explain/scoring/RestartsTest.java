@@ -55,9 +55,9 @@ class RestartsTest {
     assertThat(story.planned())
         .extracting(event -> event.member() + " " + event.text())
         .containsExactly(
-            "a took part in a rolling restart and was down for 2s",
-            "b took part in a rolling restart and was down for 2s",
-            "c took part in a rolling restart and was down for 2s");
+            "a restarted after a clean shutdown and was down for 2s",
+            "b restarted after a clean shutdown and was down for 2s",
+            "c restarted after a clean shutdown and was down for 2s");
   }
 
   @Test
@@ -121,6 +121,34 @@ class RestartsTest {
     assertThat(onlyCulprit())
         .extracting(Culprit::member, Culprit::cause)
         .containsExactly("a", Cause.STOPPED);
+  }
+
+  @Test
+  void reportsNoIncidentForASingleCleanRestart() {
+    restart("a", 0, 2);
+
+    assertThat(story.judged()).isEmpty();
+    assertThat(story.planned()).extracting(Event::member).containsExactly("a");
+  }
+
+  @Test
+  void reportsAMemberThatIsStoppedRightAfterItWasSlow() {
+    story.then(-20, "a", EventType.SLOW_APPLY, "", 9);
+    restart("a", 0, 2);
+
+    assertThat(story.judged()).isNotEmpty();
+    assertThat(story.planned()).isEmpty();
+  }
+
+  @Test
+  void reportsARemovedMemberOnlyIfItStartsAgain() {
+    story.then(0, "a", EventType.MEMBER_REMOVED, "b").then(0.1, "b", EventType.REMOVED);
+    assertThat(story.judged()).isEmpty();
+
+    story.within(1, 10, "b", EventType.STARTED).then(10.1, "b", EventType.REMOVED);
+    assertThat(onlyCulprit())
+        .extracting(Culprit::member, Culprit::cause)
+        .containsExactly("b", Cause.MEMBER_REMOVED);
   }
 
   @Test
