@@ -66,17 +66,13 @@ final class PastCheck {
     MemberLog log =
         local == null || source == null
             ? null
-            : read(new LocalLog(source, localId, names, local.timing()));
+            : new LocalLog(source, localId, names, local.timing()).read(ZoneId.systemDefault(), LOG_LIMIT);
     return new PastText(present)
         .with(new PastJudge(present.time(), period).judge(totals, all.known(), log), log);
   }
 
   /** Reads the log of a member that is down. */
   static MemberLog log(LogSource source) throws InterruptedException {
-    return read(new LocalLog(source, "", Map.of(), null));
-  }
-
-  private static MemberLog read(LocalLog log) throws InterruptedException {
-    return log.read(ZoneId.systemDefault(), LOG_LIMIT);
+    return new LocalLog(source, "", Map.of(), null).readLastProcess(ZoneId.systemDefault(), LOG_LIMIT);
   }
 }

@@ -41,10 +41,7 @@ public record MemberLog(
         .filter(time -> !LineOrder.is(time.toNanos()));
   }
 
-  /**
-   * Returns why the member exited, if the end of its log says so. An error from which the member
-   * recovered is not the reason.
-   */
+  /** Returns why the member exited, if this is the log of its last process and its end says so. */
   public Optional<Incident.Culprit> exit() {
     if (explanation == null) {
       return Optional.empty();
@@ -55,7 +52,7 @@ public record MemberLog(
         .flatMap(incident ->
             incident.suspects().stream()
                 .filter(suspect -> writers.contains(suspect.member()))
-                .flatMap(suspect -> stated(suspect, incident, end)))
+                .flatMap(suspect -> stated(suspect, end)))
         .findFirst();
   }
 
@@ -68,17 +65,11 @@ public record MemberLog(
         && time().filter(time -> instant(time.toNanos()).isBefore(from)).isEmpty();
   }
 
-  private static Stream<Incident.Culprit> stated(Suspect suspect, Incident incident, long end) {
-    long working =
-        incident.course().stream()
-            .filter(event -> event.is(EventType.STARTED))
-            .mapToLong(Event::toNanos)
-            .max()
-            .orElse(Long.MIN_VALUE);
+  private static Stream<Incident.Culprit> stated(Suspect suspect, long end) {
     List<Event> last =
         suspect.evidence().stream()
             .filter(event -> event.type().stated() || event.is(EventType.STOPPED))
-            .filter(event -> event.toNanos() >= Math.max(working, end - SHUTDOWN_NANOS))
+            .filter(event -> event.toNanos() >= end - SHUTDOWN_NANOS)
             .sorted(Comparator.comparing(event -> event.error().isEmpty()))
             .toList();
     return last.isEmpty()

@@ -32,8 +32,18 @@ public record LocalLog(
    * @param limit how long to wait for the log
    */
   public MemberLog read(ZoneId zone, Duration limit) throws InterruptedException {
-    String member = names.getOrDefault(id, "");
+    return explain(LogTail.read(source, limit), zone);
+  }
+
+  /** Reads only the lines of the last process, to find out why it exited. See {@link #read}. */
+  public MemberLog readLastProcess(ZoneId zone, Duration limit) throws InterruptedException {
     LogTail tail = LogTail.read(source, limit);
+    tail.keepLastProcess();
+    return explain(tail, zone);
+  }
+
+  private MemberLog explain(LogTail tail, ZoneId zone) {
+    String member = names.getOrDefault(id, "");
     if (tail.isEmpty()) {
       return new MemberLog(member, null, tail.problem(), "");
     }

@@ -1,5 +1,9 @@
 package io.etcdprobe.watch.explain.local;
 
+import java.util.stream.Collectors;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.SecretNames;
@@ -37,6 +41,15 @@ public final class LogTail {
   private static final int MAX_LINES = 20_000;
   private static final int BLOCK_BYTES = 256 << 10;
   private static final int MAX_QUOTE = 200;
+
+  /**
+   * Matches the first line of an etcd process. That is the command line (since 3.5),
+   * the version (3.4), or the error of Go's flag parser, which comes before any logging.
+   */
+  private static final Pattern FIRST_LINE =
+      Pattern.compile("\"msg\":\"Running: |etcdmain: etcd Version: |flag provided but not defined: |\" for flag -");
+
+  private static final Pattern MESSAGE = Pattern.compile("\"msg\":\"([^\"]+)\"");
 
   /** Consecutive blocks of a file or of a program's output. */
   private record Block(String name, byte[] bytes) {}
@@ -92,6 +105,27 @@ public final class LogTail {
     return cut;
   }
 
+  /**
+   * Drops all but the end of the last process's lines. In a series of restarts, an earlier process
+   * may have exited for another reason.
+   */
+  void keepLastProcess() {
+    if (isEmpty()) {
+      return;
+    }
+    String name = blocks.getLast().name;
+    String text =
+        blocks.stream()
+            .skip(Math.max(0, blocks.size() - 2))
+            .filter(block -> block.name.equals(name))
+            .map(block -> new String(block.bytes, StandardCharsets.ISO_8859_1))
+            .collect(Collectors.joining());
+    int match = FIRST_LINE.matcher(text).results().mapToInt(MatchResult::start).max().orElse(-1);
+    cut = match < 0 && text.length() > BLOCK_BYTES;
+    String kept = text.substring(text.lastIndexOf('\n', match) + 1);
+    blocks = List.of(new Block(name, kept.getBytes(StandardCharsets.ISO_8859_1)));
+  }
+
   /** Passes the lines to a reader, one file at a time. */
   public void feed(HistoryReader reader) {
     SequencedMap<String, List<InputStream>> files = new LinkedHashMap<>();
@@ -114,7 +148,7 @@ public final class LogTail {
     return 0;
   }
 
-  /** Returns the start of the last line, or an empty string if there is none. */
+  /** Returns the message or the start of the last line, or an empty string if there is none. */
   String lastLine() {
     return isEmpty() ? "" : lastLine(blocks.getLast());
   }
@@ -122,7 +156,8 @@ public final class LogTail {
   private static String lastLine(Block block) {
     String text = new String(block.bytes, StandardCharsets.UTF_8).stripTrailing();
     String line = text.substring(text.lastIndexOf('\n') + 1);
-    return OneLine.of(OneLine.cut(SecretNames.hideInText(line), MAX_QUOTE));
+    Matcher message = MESSAGE.matcher(line);
+    return OneLine.of(OneLine.cut(SecretNames.hideInText(message.find() ? message.group(1) : line), MAX_QUOTE));
   }
 
   private void fetch() {

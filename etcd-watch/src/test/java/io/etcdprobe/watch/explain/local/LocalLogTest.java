@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.explain.local;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.LoggedProblem;
@@ -62,6 +63,10 @@ class LocalLogTest {
     return new LogSource.OpenFile(Files.writeString(directory.resolve("log"), content), "etcd.log");
   }
 
+  private Path pod() throws IOException {
+    return Files.createDirectories(directory.resolve("kube-system_etcd-m1_" + "0".repeat(32) + "/etcd"));
+  }
+
   private static List<LoggedProblem> problems(MemberLog log, LookbackPeriod period) {
     return new PastJudge(NOW, period).judge(List.of(), 3, log).logged();
   }
@@ -117,9 +122,7 @@ class LocalLogTest {
 
   @Test
   void readsTheRotatedAndPreviousFilesOfAPod() throws Exception {
-    Path pod =
-        Files.createDirectories(
-            directory.resolve("kube-system_etcd-m1_" + "0".repeat(32) + "/etcd"));
+    Path pod = pod();
     int minutes = 30;
     for (String name : List.of("0.log.20260601-113000", "0.log", "1.log")) {
       Duration ago = Duration.ofMinutes(minutes);
@@ -142,14 +145,23 @@ class LocalLogTest {
     assertThat(read(file("hello\n")).problem()).isEqualTo("etcd.log has no lines of etcd");
   }
 
-  @Test
-  void givesTheReasonForAnExitOnlyIfTheLogEndsWithIt() throws Exception {
-    String failed = compaction(Duration.ofHours(3)) + BAD_FLAG;
+  private Optional<Cause> exit(String log) throws Exception {
+    Files.writeString(pod().resolve("0.log"), log);
+    return new LocalLog(new LogSource.Pods(directory, "kube-system"), "", Map.of(), null)
+        .readLastProcess(ZoneOffset.UTC, Duration.ofMinutes(1))
+        .exit()
+        .map(Incident.Culprit::cause);
+  }
 
-    assertThat(read(file(failed)).exit().map(Incident.Culprit::cause))
-        .contains(Cause.CONFIGURATION);
-    assertThat(
-            read(file(failed + compaction(Duration.ofHours(1)) + compaction(Duration.ZERO))).exit())
-        .isEmpty();
+  @Test
+  void takesTheReasonForAnExitOnlyFromTheLastProcess() throws Exception {
+    String failed = compaction(Duration.ofSeconds(9)) + BAD_FLAG;
+    String started = line(Duration.ofSeconds(5), "info", "\"msg\":\"Running: \",\"args\":[\"etcd\"]");
+    String full = line(Duration.ZERO, "fatal", "\"msg\":\"failed to save Raft hard state and entries\",\"error\":\"no space left on device\"");
+
+    assertThat(exit(failed)).contains(Cause.CONFIGURATION);
+    assertThat(exit(failed + started + compaction(Duration.ZERO))).isEmpty();
+    assertThat(exit(failed + started + full)).contains(Cause.DISK_FULL);
+    assertThat(exit(started + full + BAD_FLAG)).contains(Cause.CONFIGURATION);
   }
 }

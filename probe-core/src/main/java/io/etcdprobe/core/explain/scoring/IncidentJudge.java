@@ -423,6 +423,7 @@ public final class IncidentJudge {
                 .orElse(elected + SETTLED_NANOS);
         timeline.within(span.fromNanos() - SECOND, settled).stream()
             .filter(event -> event.toNanos() <= settled && !event.type().stated())
+            .filter(event -> !event.is(EventType.SLOW_FDATASYNC))
             .forEach(startupEvents::add);
       }
     }
