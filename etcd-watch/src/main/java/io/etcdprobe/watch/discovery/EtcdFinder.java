@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.discovery;
 
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.fsync.host.ProcessOwner;
@@ -280,6 +281,31 @@ public final class EtcdFinder {
       }
     }
     return null;
+  }
+
+  /**
+   * Reads the certificate files of the running member at an endpoint, and of the clients on its
+   * node. This works even if they have expired and no connection can be made.
+   *
+   * @return the chains without a member name, or null if no such member is visible
+   */
+  public @Nullable List<CertificateChain> certificates(URI endpoint) {
+    EtcdProcess process = LocalMembers.serving(endpoint);
+    StartSettings settings = process == null ? null : LocalMembers.settings(process);
+    if (process == null || settings == null) {
+      return null;
+    }
+    return new MemberCertificates(settings, file -> text(process, file)).chains();
+  }
+
+  /** Falls back to the node's files, because etcd's pod does not mount those of the API server. */
+  private @Nullable String text(EtcdProcess process, String file) {
+    String text = process.text(file);
+    try {
+      return text == null && process.hasOurRights() ? text(file) : text;
+    } catch (InvalidPathException invalid) {
+      return null;
+    }
   }
 
   /** Returns the directory described in {@link LocalEtcd#futureDataDirectory()}. */

@@ -1,5 +1,9 @@
 package io.etcdprobe.watch.discovery;
 
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.member.CertificateChain;
+import io.etcdprobe.core.member.CertificateChain.Use;
+import io.etcdprobe.watch.client.access.CertificatePaths;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.start.StartSettings;
 import java.io.ByteArrayInputStream;
@@ -20,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the CA and the client certificate for connecting to a member. The choice is based on the
- * member's startup options.
+ * member's startup options. Also lists the certificate files whose expiry matters to the member.
  */
 final class MemberCertificates {
 
@@ -92,7 +96,7 @@ final class MemberCertificates {
     }
     List<Pair> pairs = new ArrayList<>();
     for (String name : List.of("healthcheck-client", "client")) {
-      String file = ca.substring(0, ca.lastIndexOf('/') + 1) + name;
+      String file = directory(ca) + name;
       pairs.add(new Pair(file + ".crt", file + ".key"));
     }
     for (String prefix : List.of("client-", "", "peer-client-", "peer-")) {
@@ -107,6 +111,44 @@ final class MemberCertificates {
         .filter(pair -> isClient(read(pair.certificate), trusted) && files.apply(pair.key) != null)
         .min(Comparator.comparing(pair -> read(pair.certificate).stream().anyMatch(this::expired)))
         .orElse(null);
+  }
+
+  /**
+   * Returns the member's server and peer certificates, and the client certificates that kubeadm,
+   * k0s, k3s or RKE2 keep near its CA. The chains have no member name yet.
+   */
+  List<CertificateChain> chains() {
+    List<CertificateChain> chains = new ArrayList<>();
+    String ca = settings.value("trusted-ca-file");
+    if (settings.urls("listen-client-urls").stream().anyMatch(ClientUrl::secure)) {
+      add(chains, Use.SERVER, settings.value("cert-file"), ca);
+    }
+    if (settings.urls("listen-peer-urls").stream().anyMatch(ClientUrl::secure)) {
+      add(chains, Use.PEER, settings.value("peer-cert-file"), settings.value("peer-trusted-ca-file"));
+    }
+    if (ca != null) {
+      add(chains, Use.CLIENT, directory(ca) + "healthcheck-client.crt", ca);
+      String apiServer =
+          ca.endsWith("/server/tls/etcd/server-ca.crt")
+              ? directory(ca) + "client.crt"
+              : directory(ca).replaceFirst("etcd/$", "") + "apiserver-etcd-client.crt";
+      add(chains, Use.API_SERVER, apiServer, ca);
+    }
+    return chains;
+  }
+
+  private void add(List<CertificateChain> chains, Use use, @Nullable String file, @Nullable String ca) {
+    List<X509Certificate> chain = read(file);
+    List<X509Certificate> trusted = read(ca);
+    // A client's file is found by its name, so it counts only if the member would accept it.
+    boolean used = use == Use.SERVER || use == Use.PEER || isClient(chain, trusted);
+    if (file != null && !chain.isEmpty() && used) {
+      chains.add(new CertificateChain(use, "", OneLine.of(file), CertificatePaths.of(chain.stream().limit(MAX_CHAIN).toList(), trusted)));
+    }
+  }
+
+  private static String directory(String file) {
+    return file.substring(0, file.lastIndexOf('/') + 1);
   }
 
   private boolean expired(X509Certificate certificate) {

@@ -215,7 +215,7 @@ public final class ClusterProbe implements AutoCloseable {
                   true,
                   null),
               new MemberSources(
-                  Credentials.of(access),
+                  Credentials.evenIfExpired(access),
                   TIMEOUT,
                   new MetricsEndpoints(Map.of(), null, new LocalMembers()::at)))
           .nameKeys(false);

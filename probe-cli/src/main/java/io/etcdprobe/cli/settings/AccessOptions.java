@@ -188,12 +188,12 @@ public final class AccessOptions {
    * variables.
    */
   public Credentials credentials() throws ProbeException, UsageException {
-    return credentials(settings(null, Map.of()));
+    return credentials(settings(null, Map.of()), false);
   }
 
   /** Creates the data sources for reading from members. */
   public MemberSources sources(Settings settings) throws ProbeException, UsageException {
-    return new MemberSources(credentials(settings), timeout(), metricsAddresses(settings));
+    return new MemberSources(credentials(settings, true), timeout(), metricsAddresses(settings));
   }
 
   /** Prepares the engine with what the settings know about this machine. */
@@ -219,7 +219,16 @@ public final class AccessOptions {
    */
   public static void checkConnection(Settings settings, MemberSources sources)
       throws InterruptedException, ProbeException, UsageException {
-    new ConnectionCheck(settings, sources, uris(settings)).run();
+    new ConnectionCheck(settings, sources, uris(settings)).run(false);
+  }
+
+  /**
+   * Works like {@link #checkConnection}, but also passes if a certificate has expired. Use it in a
+   * command that reports this as a finding.
+   */
+  public static void checkConnectionUnlessExpired(Settings settings, MemberSources sources)
+      throws InterruptedException, ProbeException, UsageException {
+    new ConnectionCheck(settings, sources, uris(settings)).run(true);
   }
 
   /**
@@ -232,7 +241,7 @@ public final class AccessOptions {
     }
   }
 
-  private Credentials credentials(Settings settings) throws ProbeException, UsageException {
+  private Credentials credentials(Settings settings, boolean allowExpired) throws ProbeException, UsageException {
     Password password = settings.password();
     SettingValue name = settings.get(ClusterOptions.USER);
     Path passwordFile = file(settings, ClusterOptions.PASSWORD_FILE);
@@ -260,7 +269,8 @@ public final class AccessOptions {
             passwordFile,
             settings.opener());
     try {
-      return Credentials.of(insecure ? access.unverified() : access);
+      Access used = insecure ? access.unverified() : access;
+      return allowExpired ? Credentials.evenIfExpired(used) : Credentials.of(used);
     } catch (AccessException refused) {
       throw new ProbeException(
           EtcdctlVariables.withOrigin(settings.ofEtcdctl(), String.valueOf(refused.getMessage())),

@@ -1,5 +1,7 @@
 package io.etcdprobe.cli.settings;
 
+import io.etcdprobe.core.member.Certificate;
+import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
@@ -13,6 +15,7 @@ import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -89,8 +92,12 @@ final class ConnectionCheck {
     this.sources = sources;
   }
 
-  /** Runs the check described in {@link AccessOptions#checkConnection}. */
-  void run() throws ProbeException, InterruptedException {
+  /**
+   * Runs the check described in {@link AccessOptions#checkConnection}.
+   *
+   * @param allowExpired whether to pass if a certificate for one of the connections has expired
+   */
+  void run(boolean allowExpired) throws ProbeException, InterruptedException {
     List<Reply> replies = query(given);
     if (replies.stream().noneMatch(Reply::reached)
         && replies.stream().anyMatch(reply -> reply.failedWith(ReadError.Kind.NO_CONNECTION))) {
@@ -104,6 +111,9 @@ final class ConnectionCheck {
       replies = query(given);
     }
     if (replies.stream().noneMatch(Reply::reached)) {
+      if (allowExpired && certificateExpired(replies)) {
+        return;
+      }
       throw new ProbeException(
           explain(replies.getFirst())
               + (replies.size() > 1 ? " The other endpoints failed too." : ""));
@@ -114,6 +124,34 @@ final class ConnectionCheck {
       replies = query(given);
     }
     checkAgainstMembers(replies);
+  }
+
+  /**
+   * Returns whether a handshake with a client port failed while the member's certificate, our own
+   * or one of their CAs has expired.
+   */
+  private boolean certificateExpired(List<Reply> replies) throws InterruptedException {
+    for (Reply reply : replies) {
+      ClientUrl url = reply.url();
+      if (!url.secure()
+          || reply.failedWith(ReadError.Kind.NO_CONNECTION)
+          || url.port() == PEER_PORT
+          || EtcdFinder.SYSTEM.otherPort(url) != null) {
+        continue;
+      }
+      try (MemberSource source = sources.source(reply.endpoint)) {
+        List<Certificate> server = source.certificates(url.toString()).answer();
+        CertificateChain own = source.clientCertificate();
+        if (server != null && (expired(server) || (own != null && expired(own.certificates())))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean expired(List<Certificate> chain) {
+    return chain.stream().anyMatch(certificate -> certificate.expired(Instant.now()));
   }
 
   private void checkAgainstMembers(List<Reply> replies)

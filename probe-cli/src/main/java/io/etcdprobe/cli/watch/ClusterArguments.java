@@ -78,7 +78,7 @@ public final class ClusterArguments {
             .apply(cluster.isOn(ClusterOptions.NO_KEYS) ? builder : builder.nameKeys(continuous))
             .start();
     try {
-      AccessOptions.checkConnection(settings, sources);
+      AccessOptions.checkConnectionUnlessExpired(settings, sources);
       return probe;
     } catch (InterruptedException | UsageException | ProbeException failed) {
       probe.close();

@@ -14,6 +14,11 @@ import java.time.Instant;
  */
 public record Certificate(String subject, String issuer, Instant notBefore, Instant notAfter) {
 
+  /** Returns whether the certificate has expired at the given time. */
+  public boolean expired(Instant now) {
+    return notAfter.isBefore(now);
+  }
+
   /**
    * Returns the time at which the renewal of the certificate becomes overdue. This is 30 days
    * before expiry, or 10% of the lifetime before expiry if that is shorter.

@@ -16,7 +16,7 @@ import javax.security.auth.x500.X500Principal;
  * Finds the chain of CAs that signed a certificate. Java ignores the validity dates of a trusted
  * CA, but Go checks them (crypto/x509, isValid). So etcd and its clients fail when the CA expires.
  */
-final class CertificatePaths {
+public final class CertificatePaths {
 
   private static final Pattern COMMON_NAME = Pattern.compile("(?:^|[,+])CN=([^,+]+)");
 
@@ -30,7 +30,7 @@ final class CertificatePaths {
    * @param presented the certificate, followed by the CAs that came with it. The list must not be
    *     empty.
    */
-  static List<Certificate> of(List<X509Certificate> presented, List<X509Certificate> trusted) {
+  public static List<Certificate> of(List<X509Certificate> presented, List<X509Certificate> trusted) {
     List<X509Certificate> path = new ArrayList<>(List.of(presented.getFirst()));
     while (!trusted.contains(path.getLast()) && !signs(path.getLast(), path.getLast())) {
       X509Certificate last = path.getLast();

@@ -33,7 +33,15 @@ public final class Credentials {
    */
   private static final int CHECKS_UNTIL_REPORTED = 2;
 
+  /** What to do if the files cannot be used at the start. */
+  private enum Start {
+    FAIL,
+    WAIT,
+    FAIL_UNLESS_EXPIRED
+  }
+
   private final Access access;
+  private final Start start;
   private final NanoClock clock;
   private final InstantSource wallClock;
   private final ReentrantLock checking = new ReentrantLock();
@@ -51,10 +59,11 @@ public final class Credentials {
   private @Nullable SecretFile passwordFile;
   private int failedChecks;
 
-  private Credentials(Access access, boolean waitForFiles, NanoClock clock, InstantSource wallClock)
+  private Credentials(Access access, Start start, NanoClock clock, InstantSource wallClock)
       throws AccessException {
     access.requirePairs();
     this.access = access;
+    this.start = start;
     this.clock = clock;
     this.wallClock = wallClock;
     this.checkedAt = clock.nanoTime();
@@ -64,7 +73,7 @@ public final class Credentials {
       readFiles();
       readPassword();
     } catch (AccessException unusable) {
-      if (!waitForFiles || !unusable.isTransient()) {
+      if (start != Start.WAIT || !unusable.isTransient()) {
         throw unusable;
       }
       this.faults = List.of(unusable.getMessage() + "; waiting for it");
@@ -82,6 +91,17 @@ public final class Credentials {
   }
 
   /**
+   * Loads the credential files even if the client certificate has expired, so that the caller can
+   * report that together with the cluster's other certificates.
+   *
+   * @throws AccessException if the files cannot be used for another reason
+   */
+  public static Credentials evenIfExpired(Access access) throws AccessException {
+    return new Credentials(
+        access, Start.FAIL_UNLESS_EXPIRED, System::nanoTime, InstantSource.system());
+  }
+
+  /**
    * Loads the credential files for a long-running process. This method does not throw if a file is
    * missing, or if a certificate is expired or not yet valid. Instead, {@link #loadError} returns
    * the problem until the files become valid.
@@ -95,7 +115,7 @@ public final class Credentials {
   /** Loads the credential files for a long-running process, using the given clocks. */
   static Credentials awaited(Access access, NanoClock clock, InstantSource wallClock)
       throws AccessException {
-    return new Credentials(access, true, clock, wallClock);
+    return new Credentials(access, Start.WAIT, clock, wallClock);
   }
 
   /**
@@ -107,7 +127,7 @@ public final class Credentials {
    */
   public static Credentials of(Access access, NanoClock clock, InstantSource wallClock)
       throws AccessException {
-    return new Credentials(access, false, clock, wallClock);
+    return new Credentials(access, Start.FAIL, clock, wallClock);
   }
 
   /**
@@ -248,7 +268,7 @@ public final class Credentials {
     AccessFiles before = files;
     AccessFiles now = before == null ? AccessFiles.read(access) : before.reread();
     if (!now.equals(before)) {
-      identity = Identity.of(now, access);
+      identity = Identity.of(now, access, start == Start.FAIL_UNLESS_EXPIRED && before == null);
       files = now;
     }
   }

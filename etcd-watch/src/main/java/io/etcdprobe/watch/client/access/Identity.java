@@ -59,7 +59,7 @@ public final class Identity {
     this.ownPath = List.of();
   }
 
-  private Identity(AccessFiles files, Access access) throws AccessException {
+  private Identity(AccessFiles files, Access access, boolean allowExpired) throws AccessException {
     this.serverName = access.serverName();
     this.verifiesServer = access.verifiesServer();
     authorities =
@@ -68,7 +68,7 @@ public final class Identity {
       trusted = trusting(store(authorities));
     }
     if (files.certificate() != null && files.key() != null) {
-      X509Certificate[] chain = chain(new PemFile(files.certificate()));
+      X509Certificate[] chain = chain(new PemFile(files.certificate()), allowExpired);
       own = new ClientKeyManager(new PemFile(files.key()).key(chain[0]), chain);
       expiry = chain[0].getNotAfter().toInstant();
       ownPath = CertificatePaths.of(List.of(chain), authorities);
@@ -83,10 +83,11 @@ public final class Identity {
    * Parses the certificate, key and CA files.
    *
    * @param access specifies how to verify the members' certificates
+   * @param allowExpired whether to load a client certificate that has expired
    * @throws AccessException if a file cannot be used. The message names the file and the reason.
    */
-  static Identity of(AccessFiles files, Access access) throws AccessException {
-    return new Identity(files, access);
+  static Identity of(AccessFiles files, Access access, boolean allowExpired) throws AccessException {
+    return new Identity(files, access, allowExpired);
   }
 
   /** Returns the expiry time of the client certificate, or null if there is no certificate. */
@@ -166,12 +167,14 @@ public final class Identity {
     return trusted;
   }
 
-  private static X509Certificate[] chain(PemFile pem) throws AccessException {
+  private static X509Certificate[] chain(PemFile pem, boolean allowExpired) throws AccessException {
     X509Certificate[] chain = certificates(pem).toArray(X509Certificate[]::new);
     try {
       chain[0].checkValidity();
     } catch (CertificateExpiredException expired) {
-      throw pem.fault("expired at " + chain[0].getNotAfter().toInstant() + ". Renew it", expired);
+      if (!allowExpired) {
+        throw pem.fault("expired at " + chain[0].getNotAfter().toInstant() + ". Renew it", expired);
+      }
     } catch (CertificateNotYetValidException early) {
       throw pem.fault(
           "is not valid before "

@@ -14,11 +14,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
  * Reads the certificates at the members' client and peer URLs. Each read needs a new TLS handshake,
- * because an open connection keeps using its original certificate.
+ * because an open connection keeps using its original certificate. On a member's node, it also
+ * reads the certificate files, which include those of clients such as the API server.
  *
  * <p>Certificates are read hourly, and more often when they are due for renewal. Otherwise, the
  * probe could warn about a certificate that has already been replaced. This class is not
@@ -33,13 +35,17 @@ final class CertificateSampler implements AutoCloseable {
 
   private final SleepClock clock;
   private final ClusterMembers members;
+  private final boolean onNode;
+  private final BackgroundRequest<List<CertificateChain>> files;
 
   /** The certificate requests, by URL. */
   private Map<String, BackgroundRequest<List<Certificate>>> requests = Map.of();
 
-  CertificateSampler(SleepClock clock, ClusterMembers members) {
+  CertificateSampler(SleepClock clock, ClusterMembers members, boolean onNode) {
     this.clock = clock;
     this.members = members;
+    this.onNode = onNode;
+    this.files = new BackgroundRequest<>(clock);
   }
 
   /** Identifies a member's https URL. The certificate is read from this URL. */
@@ -79,14 +85,19 @@ final class CertificateSampler implements AutoCloseable {
    */
   List<CertificateChain> update(Instant now, boolean onDemand) {
     MemberSource source = source();
-    List<CertificateChain> chains = new ArrayList<>();
+    List<Target> targets = targets();
+    List<CertificateChain> local = onNode && !targets.isEmpty() ? files(source, now) : List.of();
+    List<CertificateChain> chains = new ArrayList<>(local);
     Map<String, BackgroundRequest<List<Certificate>>> current = new LinkedHashMap<>();
-    for (Target target : targets()) {
+    for (Target target : targets) {
       BackgroundRequest<List<Certificate>> request =
           requests.getOrDefault(target.url, new BackgroundRequest<>(clock));
       current.put(target.url, request);
       List<Certificate> chain = request.answer();
-      if (chain != null && (target.use != Use.PEER || PeerCertificate.of(chain).verified())) {
+      // etcd rereads its files for each handshake, so a file has the same certificate as the port.
+      boolean known =
+          local.stream().anyMatch(file -> file.use() == target.use && file.member().equals(target.member));
+      if (chain != null && !known && (target.use != Use.PEER || PeerCertificate.of(chain).verified())) {
         chains.add(new CertificateChain(target.use, target.member, target.url, chain));
       }
       boolean urgent = onDemand && target.use == Use.PEER;
@@ -97,10 +108,24 @@ final class CertificateSampler implements AutoCloseable {
     }
     requests = current;
     CertificateChain own = source.clientCertificate();
-    if (own != null && !current.isEmpty()) {
+    if (own != null && !current.isEmpty() && local.stream().noneMatch(file -> same(file, own))) {
       chains.add(own);
     }
     return chains;
+  }
+
+  private static boolean same(CertificateChain one, CertificateChain other) {
+    return one.certificates().getFirst().equals(other.certificates().getFirst());
+  }
+
+  /** Returns the chains in the local member's files, and rereads them if it is time to do so. */
+  private List<CertificateChain> files(MemberSource source, Instant now) {
+    WatchedMember member = members.first();
+    List<CertificateChain> chains = Objects.requireNonNullElse(files.answer(), List.of());
+    List<Certificate> all = chains.stream().flatMap(chain -> chain.certificates().stream()).toList();
+    files.refresh(
+        interval(all, now).toNanos(), SHORTEST.toNanos(), () -> source.certificateFiles(member.endpoint));
+    return chains.stream().map(chain -> chain.of(member.displayName())).toList();
   }
 
   /**
@@ -134,11 +159,12 @@ final class CertificateSampler implements AutoCloseable {
 
   /** Returns whether a request is in progress. */
   boolean busy() {
-    return requests.values().stream().anyMatch(BackgroundRequest::running);
+    return files.running() || requests.values().stream().anyMatch(BackgroundRequest::running);
   }
 
   @Override
   public void close() {
+    files.cancel();
     requests.values().forEach(BackgroundRequest::cancel);
   }
 }

@@ -15,6 +15,7 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.member.V2Store;
 import io.etcdprobe.core.member.VersionedOptions;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,9 @@ public interface MemberSource extends AutoCloseable {
 
   /** Reads the certificate and its CAs from an https URL, which may belong to any member. */
   ReadResult<List<Certificate>> certificates(String url) throws InterruptedException;
+
+  /** Reads the certificate files of the member at an endpoint, which must run on this machine. */
+  ReadResult<List<CertificateChain>> certificateFiles(URI endpoint) throws InterruptedException;
 
   /** Returns the client certificate in use, or null if there is none. This sends no request. */
   @Nullable CertificateChain clientCertificate();

@@ -27,6 +27,7 @@ import io.etcdprobe.watch.client.http.MemberHttp;
 import io.etcdprobe.watch.client.parse.MetricsParser;
 import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.client.start.StartSettings;
+import io.etcdprobe.watch.discovery.EtcdFinder;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -331,6 +332,15 @@ final class RemoteSource implements MemberSource {
   @Override
   public ReadResult<List<Certificate>> certificates(String url) throws InterruptedException {
     return send(() -> certificates.read(url));
+  }
+
+  @Override
+  public ReadResult<List<CertificateChain>> certificateFiles(URI endpoint) {
+    long now = clock.nanoTime();
+    List<CertificateChain> chains = EtcdFinder.SYSTEM.certificates(endpoint);
+    return chains == null
+        ? ReadResult.failed(now, now, new ReadError(ReadError.Kind.OTHER, "no process is visible"))
+        : ReadResult.answered(now, now, chains);
   }
 
   @Override

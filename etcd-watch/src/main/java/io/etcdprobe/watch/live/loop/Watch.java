@@ -128,7 +128,7 @@ public final class Watch implements AutoCloseable {
     }
     this.members =
         new ClusterMembers(options, leaders, endpoint -> sample(endpoint, sources.apply(endpoint)));
-    this.certificates = new CertificateSampler(clock, members);
+    this.certificates = new CertificateSampler(clock, members, onNode);
     this.data = new DataSampler(clock, options.canary().key());
   }
 

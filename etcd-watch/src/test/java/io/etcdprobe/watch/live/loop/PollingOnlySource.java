@@ -9,6 +9,7 @@ import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.V2Store;
 import io.etcdprobe.core.member.VersionedOptions;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,11 @@ interface PollingOnlySource extends MemberSource {
 
   @Override
   default ReadResult<List<Certificate>> certificates(String url) {
+    return refused();
+  }
+
+  @Override
+  default ReadResult<List<CertificateChain>> certificateFiles(URI endpoint) {
     return refused();
   }
 

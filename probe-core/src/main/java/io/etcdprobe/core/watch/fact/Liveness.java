@@ -155,7 +155,7 @@ final class Liveness {
     return cluster.certificates().stream()
         .filter(chain -> chain.use() == CertificateChain.Use.PEER)
         .flatMap(chain -> chain.certificates().stream())
-        .anyMatch(certificate -> certificate.notAfter().isBefore(cluster.now()));
+        .anyMatch(certificate -> certificate.expired(cluster.now()));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.setup;
 
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -23,8 +24,8 @@ import java.util.stream.Collectors;
 /**
  * Reports certificates that have expired or whose renewal is overdue ({@link Certificate}). Open
  * connections keep working after a certificate expires, so the problem stays hidden until a client
- * or peer reconnects. A problem with a CA or with the probe's own certificate is reported for the
- * cluster, not for a member.
+ * or peer reconnects. A problem with a CA or with a client certificate that is not from a
+ * member's node is reported for the cluster.
  */
 public final class CertificateRule implements Rule {
 
@@ -36,6 +37,19 @@ public final class CertificateRule implements Rule {
       Map.of(
           "kube-etcd-healthcheck-client", "etcd-healthcheck-client",
           "kube-apiserver-etcd-client", "apiserver-etcd-client");
+
+  private static final String KUBEADM_DIRECTORY = "/etc/kubernetes/pki/etcd/";
+
+  /** The parent of the directories in which k3s and RKE2 keep their certificates. */
+  private static final String RANCHER_DIRECTORY = "/var/lib/rancher/";
+
+  /** Certificates that expire within this time of each other are described together. */
+  private static final Duration TOGETHER = Duration.ofMinutes(1);
+
+  private static final Step RENEW_CA =
+      Step.run(
+          "Renew the CA, then restart each member and client, one at a time. To check a CA file",
+          "openssl x509 -noout -subject -enddate -in FILE");
 
   /** A certificate that is due for renewal, and the chain that contains it. */
   private record Due(CertificateChain chain, Certificate certificate, boolean authority) {}
@@ -66,33 +80,48 @@ public final class CertificateRule implements Rule {
     boolean imminent = due.stream().anyMatch(it -> !now.isBefore(it.certificate.imminentAt()));
     return Suspicion.of(
             member, Cause.CERTIFICATE_EXPIRY, imminent ? Severity.CRITICAL : Severity.WARNING)
-        .text(
-            due.stream()
-                .map(each -> name(each) + " " + expiry(each.certificate.notAfter(), now))
-                .distinct()
-                .collect(Collectors.joining(", and ")))
+        .text(text(due, now))
         .evidence(
             "seconds_until_expiry",
             Duration.between(now, first.certificate.notAfter()).toSeconds(),
             first.chain.source())
-        .advice(advice(due))
+        .advice(advice(due, now))
         // Wait briefly, because a member has a temporary name until the member list is read.
         .after(Thresholds.LASTING_NANOS);
+  }
+
+  /** Describes the certificates, which must be sorted by expiry. */
+  private static String text(List<Due> due, Instant now) {
+    Instant first = due.getFirst().certificate.notAfter();
+    List<Due> together =
+        due.stream()
+            .takeWhile(it ->
+                it.certificate.notAfter().isBefore(first.plus(TOGETHER))
+                    && it.certificate.expired(now) == first.isBefore(now))
+            .toList();
+    List<String> names = together.stream().map(CertificateRule::name).distinct().toList();
+    String left = rounded(Duration.between(now, first).abs());
+    String when =
+        first.isBefore(now)
+            ? "expired " + left + " ago"
+            : (names.size() == 1 ? "expires in " : "expire in ") + left;
+    List<Due> later = due.subList(together.size(), due.size());
+    return "%s %s (%s)".formatted(WordList.of(names), when, first)
+        + (later.isEmpty() ? "" : ", and " + text(later, now));
   }
 
   private static String name(Due due) {
     if (due.authority) {
       return "the CA certificate " + due.certificate.subject();
     }
-    return due.chain.use() == Use.CLIENT
-        ? "etcd-probe's client certificate"
-        : "its " + due.chain.use().key() + " certificate";
-  }
-
-  private static String expiry(Instant notAfter, Instant now) {
-    Duration left = Duration.between(now, notAfter);
-    return (left.isNegative() ? "expired %s ago (%s)" : "expires in %s (%s)")
-        .formatted(rounded(left.abs()), notAfter);
+    return switch (due.chain.use()) {
+      case SERVER, PEER -> "its " + due.chain.use().key() + " certificate";
+      case API_SERVER -> "the API server's client certificate";
+      case CLIENT ->
+          due.chain.member().equals(Finding.CLUSTER)
+              ? "etcd-probe's client certificate"
+              : "its health check certificate";
+    };
   }
 
   private static String rounded(Duration time) {
@@ -109,50 +138,81 @@ public final class CertificateRule implements Rule {
    * Returns the renewal advice. etcd reloads its certificates at each handshake, but reads its CAs
    * only at startup.
    */
-  private static Step advice(List<Due> due) {
-    Due first = due.getFirst();
-    if (first.authority) {
-      return Step.run(
-          "Renew the CA, then restart each member and client, one at a time. To check a CA file",
-          "openssl x509 -noout -subject -enddate -in FILE");
+  private static List<Step> advice(List<Due> due, Instant now) {
+    List<Step> steps = new ArrayList<>();
+    List<Due> leaves = due.stream().filter(it -> !it.authority).toList();
+    // A renewed certificate is useless while its CA has expired.
+    if (leaves.size() < due.size()
+        || leaves.stream()
+            .flatMap(it -> it.chain.certificates().stream().skip(1))
+            .anyMatch(authority -> authority.expired(now))) {
+      steps.add(RENEW_CA);
     }
-    List<String> names = due.stream().map(CertificateRule::kubeadmName).distinct().toList();
-    if (!names.contains("")) {
-      return Step.run(
-          "Renew it on "
-              + (first.chain.use() == Use.CLIENT ? "etcd-probe's node" : first.chain.member()),
-          names.stream()
-              .map(name -> "sudo kubeadm certs renew " + name)
-              .collect(Collectors.joining(" && ")));
+    List<String> names =
+        leaves.stream().map(CertificateRule::kubeadmName).filter(name -> !name.isEmpty()).distinct().sorted().toList();
+    if (!names.isEmpty()) {
+      String member = leaves.getFirst().chain.member();
+      steps.add(
+          Step.run(
+              "Renew %s on %s".formatted(names.size() == 1 ? "it" : "them",
+                  member.equals(Finding.CLUSTER) ? "etcd-probe's node" : member),
+              names.stream()
+                  .map(name -> "sudo kubeadm certs renew " + name)
+                  .collect(Collectors.joining(" && "))));
     }
-    String source = first.chain.source();
-    return first.chain.use() == Use.CLIENT
-        ? Step.run(
-                "Replace the file, which needs no restart. To check it",
-                "openssl x509 -noout -issuer -enddate -in")
-            .value(source)
-        : Step.run(
-                "Replace the certificate file on "
-                    + first.chain.member()
-                    + ", which needs no restart. To check it",
-                "openssl s_client -connect")
-            .value(source.replaceAll("^https://|/$", ""))
-            .words("</dev/null 2>/dev/null | openssl x509 -noout -issuer -enddate");
+    leaves.stream()
+        .filter(it -> kubeadmName(it).isEmpty())
+        .map(it -> replace(it.chain))
+        .distinct()
+        .forEach(steps::add);
+    if (names.contains("apiserver-etcd-client")) {
+      steps.add(
+          Step.run(
+              "Then restart the API server. Its other certificates may be due too",
+              "sudo kubeadm certs check-expiration"));
+    }
+    return steps;
+  }
+
+  /** Returns the advice for a certificate that kubeadm did not issue. */
+  private static Step replace(CertificateChain chain) {
+    String source = chain.source();
+    if (source.startsWith(RANCHER_DIRECTORY)) {
+      return Step.of(
+          "Restart k3s or RKE2 on one server at a time. It renews its certificates when it starts.");
+    }
+    if (source.startsWith("https://")) {
+      return Step.run(
+              "Replace the certificate file on " + chain.member() + ", which needs no restart. To check it",
+              "openssl s_client -connect")
+          .value(source.replaceAll("^https://|/$", ""))
+          .words("</dev/null 2>/dev/null | openssl x509 -noout -issuer -enddate");
+    }
+    return Step.run(
+            chain.use() == Use.API_SERVER
+                ? "Replace the file, and restart the API server. To check it"
+                : "Replace the file, which needs no restart. To check it",
+            "openssl x509 -noout -issuer -enddate -in")
+        .value(source);
   }
 
   /**
    * Returns the name that kubeadm uses for a certificate, or an empty string if kubeadm did not
    * issue it. The CA name alone does not identify kubeadm, because other installers use the same CA
-   * name. But those installers do not use the member's name as the subject of its certificates.
+   * name. But those installers use neither kubeadm's directory nor the member's name as the subject.
    */
   private static String kubeadmName(Due due) {
     String subject = due.certificate.subject();
-    if (due.authority || !due.certificate.issuer().equals(KUBEADM_CA)) {
+    if (!due.certificate.issuer().equals(KUBEADM_CA)) {
       return "";
     }
-    if (due.chain.use() == Use.CLIENT) {
-      return KUBEADM_CLIENTS.getOrDefault(subject, "");
-    }
-    return subject.equals(due.chain.member()) ? "etcd-" + due.chain.use().key() : "";
+    String use = due.chain.use().key();
+    return switch (due.chain.use()) {
+      case CLIENT, API_SERVER -> KUBEADM_CLIENTS.getOrDefault(subject, "");
+      case SERVER, PEER ->
+          subject.equals(due.chain.member()) || due.chain.source().equals(KUBEADM_DIRECTORY + use + ".crt")
+              ? "etcd-" + use
+              : "";
+    };
   }
 }
