@@ -37,7 +37,7 @@ public record CheckResult(Status status, String brief, String text, List<Perform
         : new CheckResult(
             report.status(),
             report.headline(),
-            report.headline() + ". " + report.next(),
+            report.headline() + ". " + MonitorLine.advice(report.next()),
             List.of());
   }
 

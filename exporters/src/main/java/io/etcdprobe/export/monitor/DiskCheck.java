@@ -4,7 +4,6 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.Verdict;
-import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.disk.DiskAdvice;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +25,7 @@ final class DiskCheck {
         verdict.summary()
             + (verdict.status() == Status.OK
                 ? ""
-                : ". Next: " + StepText.line(DiskAdvice.next(report))),
+                : ". Next: " + MonitorLine.advice(DiskAdvice.next(report))),
         performanceData(verdict.reasons()));
   }
 

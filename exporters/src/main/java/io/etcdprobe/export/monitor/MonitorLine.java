@@ -1,6 +1,9 @@
 package io.etcdprobe.export.monitor;
 
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.export.text.StepText;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /**
@@ -39,6 +42,17 @@ public final class MonitorLine {
       line = line.substring(0, blank > SHORT / 2 ? blank : SHORT - CUT.length()) + CUT;
     }
     out.println(line);
+  }
+
+  /** Formats advice for a result. It leaves out commands with a {@code |}, which can't be printed. */
+  static String advice(List<Step> steps) {
+    return StepText.line(
+        steps.stream()
+            .map(step ->
+                step.command().stream().anyMatch(word -> word.contains("|"))
+                    ? Step.of(step.text() + " (run without --format to see the command).")
+                    : step)
+            .toList());
   }
 
   private static String statusPrefix(CheckResult result) {

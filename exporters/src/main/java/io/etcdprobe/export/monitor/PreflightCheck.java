@@ -3,7 +3,6 @@ package io.etcdprobe.export.monitor;
 import io.etcdprobe.core.preflight.DatagramResult;
 import io.etcdprobe.core.preflight.PathResult;
 import io.etcdprobe.core.preflight.PreflightReport;
-import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.preflight.PreflightSummary;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -26,7 +25,7 @@ final class PreflightCheck {
         PreflightSummary.mainProblem(report)
             .map(problem -> "; " + problem.check().reason())
             .orElse("");
-    String next = StepText.line(PreflightSummary.next(report));
+    String next = MonitorLine.advice(PreflightSummary.next(report));
     return new CheckResult(
         report.status(),
         brief,

@@ -9,7 +9,6 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.CulpritText;
 import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.Quantity;
-import io.etcdprobe.export.text.StepText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +36,7 @@ record WatchCheck(WatchReport report) {
     String brief = headline.title() + " - " + CulpritText.detail(lead);
     String text =
         Stream.of(
-                brief + ".", FindingImpactText.of(lead), StepText.line(lead.advice()), others(lead))
+                brief + ".", FindingImpactText.of(lead), MonitorLine.advice(lead.advice()), others(lead))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(" "));
     return new CheckResult(report.status(), brief, text, performanceData());

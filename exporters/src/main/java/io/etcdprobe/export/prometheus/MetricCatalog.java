@@ -206,7 +206,7 @@ public enum MetricCatalog {
       "etcd_probe_certificate_expiry_timestamp_seconds",
       GAUGE,
       "Unix time at which the certificate expires. The use is server, peer, client"
-          + " (etcd-probe's own) or ca (the CA that is due first).",
+          + " (for tools such as etcd-probe), api-server or ca (the CA that is due first).",
       "member",
       "use"),
   CERTIFICATE_OVERDUE(

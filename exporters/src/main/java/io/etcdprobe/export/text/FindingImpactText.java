@@ -6,6 +6,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.Alarm;
 
 /** Describes the effect of a finding on etcd's clients. */
 public final class FindingImpactText {
@@ -51,7 +52,7 @@ public final class FindingImpactText {
       case NONE_SERVING ->
           "No write can commit, unless only etcd-probe's own connection is at fault.";
       case QUORUM_UNKNOWN -> "Clients of " + name + " need another member.";
-      case QUORUM_LOST -> "Too few members are available to commit writes. " + deadline();
+      case QUORUM_LOST -> "Too few members are available to commit writes. " + withoutLeader();
       case NO_SPARE_MEMBER -> "One more member failure stops all writes.";
       case SPARE_MEMBER ->
           "Clients can use the other members, and the cluster survives another failure.";
@@ -60,7 +61,7 @@ public final class FindingImpactText {
 
   private String implied() {
     return switch (finding.cause()) {
-      case NO_LEADER -> "No write can commit without a leader. " + deadline();
+      case NO_LEADER -> "No write can commit without a leader. " + withoutLeader();
 
       case NOT_REACHABLE ->
           "Clients may be unaffected, but a problem on " + name + " would go unnoticed.";
@@ -123,16 +124,34 @@ public final class FindingImpactText {
     return impact.apiServer() == Impact.LocalApiServer.ALIVE ? name + " and its API server" : name;
   }
 
+  private String withoutLeader() {
+    return impact.patroni()
+        ? "Lease renewals fail too, so Patroni demotes its primary, unless failsafe_mode is on."
+        : deadline();
+  }
+
   private String deadline() {
+    if (impact.patroni()) {
+      return "Patroni demotes its primary when lease renewals fail on all members (after 10s by default), not when writes fail.";
+    }
     return impact.kubernetes()
         ? "Kubernetes controllers lose their leases after waiting for " + LEASE + "."
         : "Writes fail after waiting for " + ValueText.nanos(impact.requestTimeoutNanos()) + ".";
   }
 
   private String leases() {
+    if (impact.patroni() && outOfSpace()) {
+      return "Patroni's primary then keeps running and looks healthy, but no replica can be promoted, so failover and switchover fail.";
+    }
     return impact.kubernetes()
         ? "Kubernetes controllers then lose their leases within " + LEASE + "."
         : "Clients then cannot store data or take locks.";
+  }
+
+  private boolean outOfSpace() {
+    String alarm = Alarm.evidenceKey(Alarm.NOSPACE);
+    return finding.cause() == Cause.QUOTA
+        || finding.evidence().stream().anyMatch(evidence -> evidence.key().equals(alarm));
   }
 
   private String election() {

@@ -71,13 +71,18 @@ public record Page(Appendable out, Style style) {
     }
   }
 
-  /** Wraps a long command with backslashes. A word is never split, even if it does not fit. */
+  /**
+   * Wraps a long command with backslashes, preferably after {@code &&}. A word is never split, even
+   * if it does not fit.
+   */
   private List<String> command(List<String> command, int width) {
     List<String> lines = new ArrayList<>();
     String line = " ";
+    boolean fits = TextWidth.of("  " + StepText.command(command)) <= width;
     for (String quoted : StepText.quoted(command)) {
       String word = style.plain(quoted);
-      if (!line.isBlank() && TextWidth.of(line + " " + word + " \\") > width) {
+      if ((!fits && line.endsWith(" &&"))
+          || (!line.isBlank() && TextWidth.of(line + " " + word + " \\") > width)) {
         lines.add(line + " \\");
         line = "   ";
       }

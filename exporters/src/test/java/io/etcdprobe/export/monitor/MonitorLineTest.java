@@ -81,6 +81,14 @@ class MonitorLineTest {
     assertThat(brief(result)).hasSizeLessThanOrEqualTo(80).startsWith(result.status() + ": ");
   }
 
+  @Test
+  void leavesOutCommandsWithAPipe() {
+    List<Step> steps = List.of(Step.run("Read the log", "dmesg | tail"), Step.run("Then run", "df"));
+
+    assertThat(MonitorLine.advice(steps))
+        .isEqualTo("Read the log (run without --format to see the command). Then run: `df`");
+  }
+
   @Property(tries = 300)
   void keepsValidFormatForAnyMemberName(@ForAll String name) {
     Finding finding =

@@ -23,7 +23,7 @@ public record Headline(String title, Optional<Finding> finding) {
       return new Headline(title(lead.get()), lead);
     }
     return new Headline(
-        report.status() == Status.UNKNOWN ? whyUnknown(report) : healthy(report), lead);
+        report.status() == Status.UNKNOWN ? whyUnknown(report) : healthy(report) + caveat(report), lead);
   }
 
   /**
@@ -111,6 +111,11 @@ public record Headline(String title, Optional<Finding> finding) {
             : responding.size() + " members are healthy";
     int others = members - responding.size();
     return others == 0 ? healthy : healthy + " (" + others + " more not checked)";
+  }
+
+  /** Returns the clause that follows a healthy verdict if no member may fail, or else "". */
+  public static String caveat(WatchReport report) {
+    return report.cluster().toleratesNoFailure() ? ", but the cluster tolerates no failure" : "";
   }
 
   /** Returns the text with a capital first letter. */

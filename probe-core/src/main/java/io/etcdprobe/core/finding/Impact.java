@@ -11,13 +11,21 @@ import io.etcdprobe.core.common.json.Keyed;
  * @param apiServer the Kubernetes API server on the member's node
  * @param kubernetes whether the cluster serves Kubernetes
  * @param requestTimeoutNanos how long etcd lets a write wait before it fails, in nanoseconds
+ * @param patroni whether the cluster serves Patroni
  */
 public record Impact(
     Effect effect,
     long delayNanos,
     LocalApiServer apiServer,
     boolean kubernetes,
-    long requestTimeoutNanos) {
+    long requestTimeoutNanos,
+    boolean patroni) {
+
+  /** Creates the impact on a cluster without Patroni. */
+  public Impact(
+      Effect effect, long delayNanos, LocalApiServer apiServer, boolean kubernetes, long requestTimeoutNanos) {
+    this(effect, delayNanos, apiServer, kubernetes, requestTimeoutNanos, false);
+  }
 
   /** What was observed. */
   public enum Effect implements Keyed {

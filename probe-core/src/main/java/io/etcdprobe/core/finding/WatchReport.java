@@ -110,6 +110,11 @@ public record WatchReport(
           null,
           null);
     }
+
+    /** Returns whether the quorum needs every voting member, as with one or two of them. */
+    public boolean toleratesNoFailure() {
+      return size > 0 && size == quorum;
+    }
   }
 
   /**

@@ -75,7 +75,8 @@ public final class KubernetesKeys {
         stored.getVersion());
   }
 
-  private static ReadResult<List<KeyValue>> range(MemberGrpc member, String key, String end) {
+  /** Returns the first keys of a range, without their values. */
+  static ReadResult<List<KeyValue>> range(MemberGrpc member, String key, String end) {
     return member.call(
         KVGrpc.getRangeMethod(),
         RangeRequest.newBuilder()

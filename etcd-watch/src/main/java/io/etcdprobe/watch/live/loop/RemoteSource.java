@@ -22,6 +22,7 @@ import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.grpc.HoldKey;
 import io.etcdprobe.watch.client.grpc.KubernetesKeys;
 import io.etcdprobe.watch.client.grpc.MemberGrpc;
+import io.etcdprobe.watch.client.grpc.PatroniKeys;
 import io.etcdprobe.watch.client.http.CertificateReader;
 import io.etcdprobe.watch.client.http.MemberHttp;
 import io.etcdprobe.watch.client.parse.MetricsParser;
@@ -327,6 +328,11 @@ final class RemoteSource implements MemberSource {
   @Override
   public ReadResult<ApiServerKeys> apiServers() {
     return overGrpc(() -> KubernetesKeys.read(grpc));
+  }
+
+  @Override
+  public ReadResult<Boolean> patroni() {
+    return overGrpc(() -> PatroniKeys.read(grpc));
   }
 
   @Override

@@ -35,6 +35,11 @@ interface PollingOnlySource extends MemberSource {
   }
 
   @Override
+  default ReadResult<Boolean> patroni() {
+    return refused();
+  }
+
+  @Override
   default ReadResult<String> moveLeader(String targetId) {
     return refused();
   }

@@ -152,7 +152,7 @@ public record ClusterChecklist(WatchReport watch) {
             .toList();
     return unknown.isEmpty() || watch.status() != OK
         ? headline.title()
-        : "No problem found. No data for: " + String.join(", ", unknown);
+        : "No problem found" + Headline.caveat(watch) + ". No data for: " + String.join(", ", unknown);
   }
 
   private List<Step> nextWithoutProblem() {
@@ -208,7 +208,7 @@ public record ClusterChecklist(WatchReport watch) {
     if (!suspected.isEmpty()) {
       return new Item(topic, UNKNOWN, "not confirmed: " + texts(suspected));
     }
-    Item measured = measured(topic);
+    Item measured = withScope(measured(topic));
     if (measured.status() == OK
         && topic != Topic.QUORUM
         && watch.status() == UNKNOWN
@@ -220,6 +220,16 @@ public record ClusterChecklist(WatchReport watch) {
     return all.isEmpty() || watch.status() != OK
         ? measured
         : new Item(topic, measured.status(), measured.text() + ". Note: " + texts(all));
+  }
+
+  /** Says so if a row about each member's machine covers only some of the members. */
+  private Item withScope(Item item) {
+    boolean perMember = item.topic() == Topic.DISK || item.topic() == Topic.CPU;
+    if (!perMember || item.status() == null || watch.respondingCount() == watch.members().size()) {
+      return item;
+    }
+    String names = WordList.of(responding().map(MemberReport::name).toList());
+    return new Item(item.topic(), item.status(), "only " + names + " checked: " + item.text());
   }
 
   private static List<Finding> about(Topic topic, List<Finding> findings) {
@@ -273,10 +283,11 @@ public record ClusterChecklist(WatchReport watch) {
               case UNKNOWN -> UNKNOWN;
               case WARNING, CRITICAL -> Status.WARNING;
             },
-        text + unwatched + silentMembers());
+        text + unwatched + margin());
   }
 
-  private String silentMembers() {
+  /** Names the members that do not respond, and says when no further member may fail. */
+  private String margin() {
     List<String> silent =
         watch.members().stream()
             .filter(member -> !member.reachable())
@@ -284,7 +295,7 @@ public record ClusterChecklist(WatchReport watch) {
             .sorted()
             .toList();
     if (silent.isEmpty()) {
-      return "";
+      return watch.cluster().toleratesNoFailure() ? "; tolerates no failure (that takes 3 voting members)" : "";
     }
     boolean last =
         watch.unwatched().isEmpty()

@@ -5,6 +5,7 @@ import static io.etcdprobe.core.watch.judge.Samples.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -75,6 +76,33 @@ class ImpactTest {
 
     assertThat(impactOfStall(RecordBuilder.from(allHang(4)).with("kubernetes", served).build()))
         .endsWith("Kubernetes controllers lose their leases after waiting for 10s.");
+  }
+
+  @Test
+  void saysThatPatroniDependsOnLeaseRenewalsAndNotOnWrites() {
+    assertThat(impactOfStall(withPatroni(allHang(4))))
+        .contains("Patroni demotes its primary when lease renewals fail", "not when writes fail");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "QUOTA, db_bytes, no replica can be promoted",
+    "ALARM, nospace_alarms, no replica can be promoted",
+    "ALARM, corrupt_alarms, cannot store data or take locks",
+    "NO_LEADER, quorum, 'Lease renewals fail too, so Patroni demotes its primary'"
+  })
+  void describesTheImpactOnPatroni(Cause cause, String evidence, String expected) {
+    Facts facts = Facts.of(withPatroni(Samples.cluster(Samples.leader().healthy(10))));
+    Finding finding =
+        new Finding("m1", cause, Severity.CRITICAL, Instant.EPOCH, "", List.of(new Evidence(evidence, 1, "test")), List.of());
+
+    assertThat(FindingImpactText.of(ImpactJudge.describe(finding, facts))).contains(expected);
+  }
+
+  private static ClusterWindow withPatroni(ClusterWindow cluster) {
+    return RecordBuilder.from(cluster)
+        .with("kubernetes", new KubernetesReadings(false, null, null, Map.of(), true))
+        .build();
   }
 
   @ParameterizedTest

@@ -35,12 +35,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -67,6 +69,28 @@ class CheckTextTest {
         Arguments.of("check-disks-not-visible", cluster(WatchReports.unseen())),
         Arguments.of("check-machine-healthy", machine(Reports.healthy(), true)),
         Arguments.of("check-machine-faulty", machine(Reports.stalling(), false)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1, true", "2, 2, true", "3, 2, false", "0, 0, false"})
+  void saysWhenAHealthyClusterToleratesNoFailure(int voters, int quorum, boolean said) {
+    WatchReport.Cluster size = new WatchReport.Cluster("1", 7, "m1", voters, 1, quorum, 0);
+    CheckReport report = cluster(RecordBuilder.from(WatchReports.healthy()).with("cluster", size).build());
+
+    assertThat(report.status()).isEqualTo(Status.OK);
+    assertThat(report.headline().contains("tolerates no failure")).isEqualTo(said);
+    assertThat(report.items().getFirst().text().contains("tolerates no failure")).isEqualTo(said);
+  }
+
+  @Test
+  void saysThatDiskAndCpuCoverOnlyTheRespondingMembers() {
+    List<MemberReport> members = new ArrayList<>(WatchReports.healthy().members());
+    members.add(RecordBuilder.from(members.removeLast()).with("reachable", false).build());
+
+    assertThat(cluster(RecordBuilder.from(WatchReports.healthy()).with("members", members).build()).items())
+        .filteredOn(item -> item.text().startsWith("only m1 and m2 checked: "))
+        .extracting(CheckReport.Item::topic)
+        .containsExactly(Topic.DISK, Topic.CPU);
   }
 
   @ParameterizedTest(name = "{0}")

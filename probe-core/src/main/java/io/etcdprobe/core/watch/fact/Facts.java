@@ -61,6 +61,12 @@ public record Facts(
     return readings != null && readings.served();
   }
 
+  /** Returns whether Patroni is known to use the cluster. This too stays true during an outage. */
+  public boolean servesPatroni() {
+    KubernetesReadings readings = window.kubernetes();
+    return readings != null && readings.patroni();
+  }
+
   /**
    * Returns whether losing this member is critical. That is the case if the cluster cannot lose
    * another voter. It is also the case if the member's node runs the only Kubernetes API server.

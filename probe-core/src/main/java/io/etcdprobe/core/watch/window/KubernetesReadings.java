@@ -15,15 +15,27 @@ import org.jspecify.annotations.Nullable;
  * @param error why the latest read failed; null if it succeeded
  * @param nodes maps an API server's address to the ID of the etcd member on the same node. An entry
  *     stays even after the API server's key in etcd expires
+ * @param patroni whether the probe has found Patroni's keys in any read. It looks for them only if
+ *     there is no Kubernetes data
  */
 public record KubernetesReadings(
     boolean served,
     @Nullable ReadResult<ApiServerKeys> latest,
     @Nullable ReadError error,
-    Map<String, String> nodes) {
+    Map<String, String> nodes,
+    boolean patroni) {
 
   public KubernetesReadings {
     nodes = Map.copyOf(nodes);
+  }
+
+  /** Creates the readings of a cluster without Patroni. */
+  public KubernetesReadings(
+      boolean served,
+      @Nullable ReadResult<ApiServerKeys> latest,
+      @Nullable ReadError error,
+      Map<String, String> nodes) {
+    this(served, latest, error, nodes, false);
   }
 
   /** Returns the keys of the latest successful read. */

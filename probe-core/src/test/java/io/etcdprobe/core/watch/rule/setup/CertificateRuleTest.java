@@ -106,6 +106,36 @@ class CertificateRuleTest {
         });
   }
 
+  @Test
+  void renewsAllExpiredCertificatesOfANodeInOneCommandEvenIfItsNameIsUnknown() {
+    Suspicion found =
+        found(
+                expiredFile(Use.SERVER, "etcd/server.crt", "node1"),
+                expiredFile(Use.API_SERVER, "apiserver-etcd-client.crt", "kube-apiserver-etcd-client"))
+            .getFirst();
+
+    assertThat(found.text())
+        .startsWith("its server certificate and the API server's client certificate expired 3 days ago");
+    assertThat(Steps.flat(found.advice()))
+        .contains(
+            "`sudo kubeadm certs renew apiserver-etcd-client && sudo kubeadm certs renew etcd-server`",
+            "restart the API server");
+  }
+
+  private static CertificateChain expiredFile(Use use, String file, String subject) {
+    return new CertificateChain(
+        use, "127.0.0.1:2379", "/etc/kubernetes/pki/" + file, List.of(certificate(subject, "etcd-ca", "P365D", "-P3D")));
+  }
+
+  @Test
+  void advisesToRenewAnExpiredCaBeforeItsCertificates() {
+    Certificate ca = certificate("etcd-ca", "etcd-ca", "P3650D", "-P1D");
+
+    assertThat(found(chain(Use.PEER, "m1", certificate("m1", "etcd-ca", "P365D", "-P1D"), ca)))
+        .hasSize(2)
+        .allMatch(found -> Steps.flat(found.advice()).startsWith("Renew the CA"));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "PEER, m1, m1, etcd-ca, 'on m1: `sudo kubeadm certs renew etcd-peer`'",
