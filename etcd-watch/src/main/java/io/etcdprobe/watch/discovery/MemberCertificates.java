@@ -124,7 +124,11 @@ final class MemberCertificates {
       add(chains, Use.SERVER, settings.value("cert-file"), ca);
     }
     if (settings.urls("listen-peer-urls").stream().anyMatch(ClientUrl::secure)) {
-      add(chains, Use.PEER, settings.value("peer-cert-file"), settings.value("peer-trusted-ca-file"));
+      add(
+          chains,
+          Use.PEER,
+          settings.value("peer-cert-file"),
+          settings.value("peer-trusted-ca-file"));
     }
     if (ca != null) {
       add(chains, Use.CLIENT, directory(ca) + "healthcheck-client.crt", ca);
@@ -137,13 +141,19 @@ final class MemberCertificates {
     return chains;
   }
 
-  private void add(List<CertificateChain> chains, Use use, @Nullable String file, @Nullable String ca) {
+  private void add(
+      List<CertificateChain> chains, Use use, @Nullable String file, @Nullable String ca) {
     List<X509Certificate> chain = read(file);
     List<X509Certificate> trusted = read(ca);
     // A client's file is found by its name, so it counts only if the member would accept it.
     boolean used = use == Use.SERVER || use == Use.PEER || isClient(chain, trusted);
     if (file != null && !chain.isEmpty() && used) {
-      chains.add(new CertificateChain(use, "", OneLine.of(file), CertificatePaths.of(chain.stream().limit(MAX_CHAIN).toList(), trusted)));
+      chains.add(
+          new CertificateChain(
+              use,
+              "",
+              OneLine.of(file),
+              CertificatePaths.of(chain.stream().limit(MAX_CHAIN).toList(), trusted)));
     }
   }
 

@@ -44,7 +44,9 @@ public final class MonitorLine {
     out.println(line);
   }
 
-  /** Formats advice for a result. It leaves out commands with a {@code |}, which can't be printed. */
+  /**
+   * Formats advice for a result. It leaves out commands with a {@code |}, which can't be printed.
+   */
   static String advice(List<Step> steps) {
     return StepText.line(
         steps.stream()

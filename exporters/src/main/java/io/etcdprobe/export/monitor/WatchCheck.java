@@ -36,7 +36,10 @@ record WatchCheck(WatchReport report) {
     String brief = headline.title() + " - " + CulpritText.detail(lead);
     String text =
         Stream.of(
-                brief + ".", FindingImpactText.of(lead), MonitorLine.advice(lead.advice()), others(lead))
+                brief + ".",
+                FindingImpactText.of(lead),
+                MonitorLine.advice(lead.advice()),
+                others(lead))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(" "));
     return new CheckResult(report.status(), brief, text, performanceData());

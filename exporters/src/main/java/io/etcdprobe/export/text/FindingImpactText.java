@@ -132,7 +132,8 @@ public final class FindingImpactText {
 
   private String deadline() {
     if (impact.patroni()) {
-      return "Patroni demotes its primary when lease renewals fail on all members (after 10s by default), not when writes fail.";
+      return "Patroni demotes its primary when lease renewals fail on all members (after 10s by"
+          + " default), not when writes fail.";
     }
     return impact.kubernetes()
         ? "Kubernetes controllers lose their leases after waiting for " + LEASE + "."
@@ -141,7 +142,8 @@ public final class FindingImpactText {
 
   private String leases() {
     if (impact.patroni() && outOfSpace()) {
-      return "Patroni's primary then keeps running and looks healthy, but no replica can be promoted, so failover and switchover fail.";
+      return "Patroni's primary then keeps running and looks healthy, but no replica can be"
+          + " promoted, so failover and switchover fail.";
     }
     return impact.kubernetes()
         ? "Kubernetes controllers then lose their leases within " + LEASE + "."

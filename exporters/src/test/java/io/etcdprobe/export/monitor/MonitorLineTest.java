@@ -83,7 +83,8 @@ class MonitorLineTest {
 
   @Test
   void leavesOutCommandsWithAPipe() {
-    List<Step> steps = List.of(Step.run("Read the log", "dmesg | tail"), Step.run("Then run", "df"));
+    List<Step> steps =
+        List.of(Step.run("Read the log", "dmesg | tail"), Step.run("Then run", "df"));
 
     assertThat(MonitorLine.advice(steps))
         .isEqualTo("Read the log (run without --format to see the command). Then run: `df`");

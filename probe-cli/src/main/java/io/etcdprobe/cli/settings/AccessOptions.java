@@ -241,7 +241,8 @@ public final class AccessOptions {
     }
   }
 
-  private Credentials credentials(Settings settings, boolean allowExpired) throws ProbeException, UsageException {
+  private Credentials credentials(Settings settings, boolean allowExpired)
+      throws ProbeException, UsageException {
     Password password = settings.password();
     SettingValue name = settings.get(ClusterOptions.USER);
     Path passwordFile = file(settings, ClusterOptions.PASSWORD_FILE);

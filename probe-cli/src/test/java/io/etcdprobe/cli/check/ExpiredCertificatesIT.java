@@ -52,7 +52,8 @@ class ExpiredCertificatesIT {
     assertThat(result.status()).as(result.err()).isEqualTo(2);
     assertThat(result.text())
         .contains(
-            "its server certificate, its health check certificate and the API server's client certificate expired",
+            "its server certificate, its health check certificate and the API server's client"
+                + " certificate expired",
             "kubeadm certs renew apiserver-etcd-client &&",
             "kubeadm certs renew etcd-healthcheck-client");
   }
@@ -90,7 +91,8 @@ class ExpiredCertificatesIT {
             "--cert-file=" + etcd.resolve("server.crt"),
             "--key-file=" + etcd.resolve("server.key"),
             "--trusted-ca-file=" + etcd.resolve("ca.crt"),
-            "--client-cert-auth", "--log-level=info")) {
+            "--client-cert-auth",
+            "--log-level=info")) {
       Waits.await("the member serves")
           .until(() -> Files.readString(member.log()).contains("ready to serve client requests"));
       return ProbeProcess.inside("check", "--endpoints=" + member.url(), "-v");
@@ -106,12 +108,15 @@ class ExpiredCertificatesIT {
         "ca -batch -notext -config config -keyfile ca.key -in csr -out %s.crt %s -startdate 200101000000Z %s"
             .formatted(
                 file,
-                file.equals("ca") ? "-selfsign -extensions authority" : "-cert ca.crt -extensions leaf",
+                file.equals("ca")
+                    ? "-selfsign -extensions authority"
+                    : "-cert ca.crt -extensions leaf",
                 expired.contains(file) ? "-enddate 210101000000Z" : "-days 365"));
   }
 
   private void openssl(String arguments) throws IOException, InterruptedException {
     Programs.run(
-        new ProcessBuilder(("openssl " + arguments).split(" ", -1)).directory(pki.resolve("etcd").toFile()));
+        new ProcessBuilder(("openssl " + arguments).split(" ", -1))
+            .directory(pki.resolve("etcd").toFile()));
   }
 }

@@ -18,7 +18,11 @@ class PatroniIT {
 
   @Concurrent
   @ParameterizedTest
-  @CsvSource({"/service/main/, true, true", "/pg/main/, true, true", "/service/main/, false, false"})
+  @CsvSource({
+    "/service/main/, true, true",
+    "/pg/main/, true, true",
+    "/service/main/, false, false"
+  })
   void saysThatNospacePreventsFailoverOnlyIfPatroniRuns(
       String scope, boolean leased, boolean said, @TempDir Path directory) throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(directory, 1)) {
@@ -35,7 +39,9 @@ class PatroniIT {
       Result result = ProbeProcess.inside("check", "--endpoints=" + member.url(), "-v");
 
       assertThat(result.status()).isEqualTo(2);
-      assertThat(result.text().contains("no replica can be promoted")).as(result.out()).isEqualTo(said);
+      assertThat(result.text().contains("no replica can be promoted"))
+          .as(result.out())
+          .isEqualTo(said);
     }
   }
 }

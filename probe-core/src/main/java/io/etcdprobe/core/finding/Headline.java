@@ -23,7 +23,8 @@ public record Headline(String title, Optional<Finding> finding) {
       return new Headline(title(lead.get()), lead);
     }
     return new Headline(
-        report.status() == Status.UNKNOWN ? whyUnknown(report) : healthy(report) + caveat(report), lead);
+        report.status() == Status.UNKNOWN ? whyUnknown(report) : healthy(report) + caveat(report),
+        lead);
   }
 
   /**

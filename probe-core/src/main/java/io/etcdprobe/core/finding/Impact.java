@@ -1,5 +1,7 @@
 package io.etcdprobe.core.finding;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.json.Keyed;
 
 /**
@@ -19,11 +21,15 @@ public record Impact(
     LocalApiServer apiServer,
     boolean kubernetes,
     long requestTimeoutNanos,
-    boolean patroni) {
+    @JsonSetter(nulls = Nulls.SET) boolean patroni) {
 
   /** Creates the impact on a cluster without Patroni. */
   public Impact(
-      Effect effect, long delayNanos, LocalApiServer apiServer, boolean kubernetes, long requestTimeoutNanos) {
+      Effect effect,
+      long delayNanos,
+      LocalApiServer apiServer,
+      boolean kubernetes,
+      long requestTimeoutNanos) {
     this(effect, delayNanos, apiServer, kubernetes, requestTimeoutNanos, false);
   }
 

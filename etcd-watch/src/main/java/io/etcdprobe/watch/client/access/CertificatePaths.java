@@ -30,7 +30,8 @@ public final class CertificatePaths {
    * @param presented the certificate, followed by the CAs that came with it. The list must not be
    *     empty.
    */
-  public static List<Certificate> of(List<X509Certificate> presented, List<X509Certificate> trusted) {
+  public static List<Certificate> of(
+      List<X509Certificate> presented, List<X509Certificate> trusted) {
     List<X509Certificate> path = new ArrayList<>(List.of(presented.getFirst()));
     while (!trusted.contains(path.getLast()) && !signs(path.getLast(), path.getLast())) {
       X509Certificate last = path.getLast();

@@ -86,7 +86,8 @@ public final class Identity {
    * @param allowExpired whether to load a client certificate that has expired
    * @throws AccessException if a file cannot be used. The message names the file and the reason.
    */
-  static Identity of(AccessFiles files, Access access, boolean allowExpired) throws AccessException {
+  static Identity of(AccessFiles files, Access access, boolean allowExpired)
+      throws AccessException {
     return new Identity(files, access, allowExpired);
   }
 

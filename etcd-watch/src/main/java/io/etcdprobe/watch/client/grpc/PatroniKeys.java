@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * Detects Patroni from the names of its keys. For each PostgreSQL cluster, Patroni writes {@code
- * NAMESPACE/SCOPE/initialize}, and each running node keeps {@code NAMESPACE/SCOPE/members/NAME} with
- * a lease (patroni/dcs/etcd3.py).
+ * NAMESPACE/SCOPE/initialize}, and each running node keeps {@code NAMESPACE/SCOPE/members/NAME}
+ * with a lease (patroni/dcs/etcd3.py).
  */
 public final class PatroniKeys {
 

@@ -96,8 +96,11 @@ final class CertificateSampler implements AutoCloseable {
       List<Certificate> chain = request.answer();
       // etcd rereads its files for each handshake, so a file has the same certificate as the port.
       boolean known =
-          local.stream().anyMatch(file -> file.use() == target.use && file.member().equals(target.member));
-      if (chain != null && !known && (target.use != Use.PEER || PeerCertificate.of(chain).verified())) {
+          local.stream()
+              .anyMatch(file -> file.use() == target.use && file.member().equals(target.member));
+      if (chain != null
+          && !known
+          && (target.use != Use.PEER || PeerCertificate.of(chain).verified())) {
         chains.add(new CertificateChain(target.use, target.member, target.url, chain));
       }
       boolean urgent = onDemand && target.use == Use.PEER;
@@ -122,9 +125,12 @@ final class CertificateSampler implements AutoCloseable {
   private List<CertificateChain> files(MemberSource source, Instant now) {
     WatchedMember member = members.first();
     List<CertificateChain> chains = Objects.requireNonNullElse(files.answer(), List.of());
-    List<Certificate> all = chains.stream().flatMap(chain -> chain.certificates().stream()).toList();
+    List<Certificate> all =
+        chains.stream().flatMap(chain -> chain.certificates().stream()).toList();
     files.refresh(
-        interval(all, now).toNanos(), SHORTEST.toNanos(), () -> source.certificateFiles(member.endpoint));
+        interval(all, now).toNanos(),
+        SHORTEST.toNanos(),
+        () -> source.certificateFiles(member.endpoint));
     return chains.stream().map(chain -> chain.of(member.displayName())).toList();
   }
 

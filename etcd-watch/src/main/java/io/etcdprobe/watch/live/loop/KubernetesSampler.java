@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the {@code masterleases} keys from one member in the background. Kubernetes API servers
  * write these keys to announce themselves. This class also finds the members that run on the same
- * node as an API server. Without Kubernetes data, it looks for Patroni instead. It is not thread-safe.
+ * node as an API server. Without Kubernetes data, it looks for Patroni instead. It is not
+ * thread-safe.
  */
 final class KubernetesSampler implements AutoCloseable {
 
@@ -111,7 +112,8 @@ final class KubernetesSampler implements AutoCloseable {
     ApiServerKeys found = result.answer();
     if (found == null) {
       readings =
-          new KubernetesReadings(before.served(), before.latest(), result.error(), before.nodes(), before.patroni());
+          new KubernetesReadings(
+              before.served(), before.latest(), result.error(), before.nodes(), before.patroni());
       return;
     }
     Set<String> addresses = new HashSet<>(before.nodes().keySet());
@@ -119,7 +121,8 @@ final class KubernetesSampler implements AutoCloseable {
     boolean served = before.served() || found.kubernetes();
     boolean patroni =
         before.patroni()
-            || (!served && Boolean.TRUE.equals(MemberSampler.guarded(clock, source::patroni).answer()));
+            || (!served
+                && Boolean.TRUE.equals(MemberSampler.guarded(clock, source::patroni).answer()));
     readings = new KubernetesReadings(served, result, null, nodes(addresses, listed), patroni);
   }
 

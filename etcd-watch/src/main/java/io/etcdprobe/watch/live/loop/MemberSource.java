@@ -89,7 +89,9 @@ public interface MemberSource extends AutoCloseable {
    */
   ReadResult<ApiServerKeys> apiServers();
 
-  /** Returns whether Patroni keeps its keys in the cluster. The member does not contact its peers. */
+  /**
+   * Returns whether Patroni keeps its keys in the cluster. The member does not contact its peers.
+   */
   ReadResult<Boolean> patroni();
 
   /** Reads the certificate and its CAs from an https URL, which may belong to any member. */

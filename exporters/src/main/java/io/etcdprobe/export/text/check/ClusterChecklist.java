@@ -152,7 +152,10 @@ public record ClusterChecklist(WatchReport watch) {
             .toList();
     return unknown.isEmpty() || watch.status() != OK
         ? headline.title()
-        : "No problem found" + Headline.caveat(watch) + ". No data for: " + String.join(", ", unknown);
+        : "No problem found"
+            + Headline.caveat(watch)
+            + ". No data for: "
+            + String.join(", ", unknown);
   }
 
   private List<Step> nextWithoutProblem() {
@@ -186,8 +189,13 @@ public record ClusterChecklist(WatchReport watch) {
     return "Found etcd"
         + (versions().isEmpty() ? "" : " " + versions())
         + place
-        + (members == 0 ? "" : ", " + Plural.of(members, "member"))
+        + (members == 0 || sizeUnknown() ? "" : ", " + Plural.of(members, "member"))
         + apiServers();
+  }
+
+  /** Returns whether the only known member did not say if there are others. */
+  private boolean sizeUnknown() {
+    return watch.known() == 1 && watch.cluster().size() == 0;
   }
 
   private String apiServers() {
@@ -262,11 +270,10 @@ public record ClusterChecklist(WatchReport watch) {
     String leader = watch.cluster().leader();
     int silent = watch.members().size() - watch.respondingCount();
     String text =
-        "%d of %s up, %s"
-            .formatted(
-                watch.respondingCount(),
-                Plural.of(watch.known(), "member"),
-                leader.isEmpty() ? "no leader is known" : leader + " leads");
+        (sizeUnknown()
+                ? "1 member up (no member list)"
+                : watch.respondingCount() + " of " + Plural.of(watch.known(), "member") + " up")
+            + (leader.isEmpty() ? ", no leader is known" : ", " + leader + " leads");
     if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_FAIL)) {
       return new Item(Topic.QUORUM, UNKNOWN, text + "; test requests fail");
     }
@@ -295,7 +302,7 @@ public record ClusterChecklist(WatchReport watch) {
             .sorted()
             .toList();
     if (silent.isEmpty()) {
-      return watch.cluster().toleratesNoFailure() ? "; tolerates no failure (that takes 3 voting members)" : "";
+      return watch.cluster().toleratesNoFailure() ? "; tolerates no failure" : "";
     }
     boolean last =
         watch.unwatched().isEmpty()
@@ -357,7 +364,7 @@ public record ClusterChecklist(WatchReport watch) {
   }
 
   private Item network() {
-    if (watch.known() == 1 && watch.cluster().size() <= 1) {
+    if (watch.known() == 1 && watch.cluster().size() == 1) {
       return new Item(Topic.NETWORK, OK, "a single member has no peers");
     }
     ClusterAvailability availability = watch.availability();

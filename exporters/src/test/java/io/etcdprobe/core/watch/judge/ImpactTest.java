@@ -94,7 +94,14 @@ class ImpactTest {
   void describesTheImpactOnPatroni(Cause cause, String evidence, String expected) {
     Facts facts = Facts.of(withPatroni(Samples.cluster(Samples.leader().healthy(10))));
     Finding finding =
-        new Finding("m1", cause, Severity.CRITICAL, Instant.EPOCH, "", List.of(new Evidence(evidence, 1, "test")), List.of());
+        new Finding(
+            "m1",
+            cause,
+            Severity.CRITICAL,
+            Instant.EPOCH,
+            "",
+            List.of(new Evidence(evidence, 1, "test")),
+            List.of());
 
     assertThat(FindingImpactText.of(ImpactJudge.describe(finding, facts))).contains(expected);
   }

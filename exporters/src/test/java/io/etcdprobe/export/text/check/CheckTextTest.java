@@ -75,7 +75,8 @@ class CheckTextTest {
   @CsvSource({"1, 1, true", "2, 2, true", "3, 2, false", "0, 0, false"})
   void saysWhenAHealthyClusterToleratesNoFailure(int voters, int quorum, boolean said) {
     WatchReport.Cluster size = new WatchReport.Cluster("1", 7, "m1", voters, 1, quorum, 0);
-    CheckReport report = cluster(RecordBuilder.from(WatchReports.healthy()).with("cluster", size).build());
+    CheckReport report =
+        cluster(RecordBuilder.from(WatchReports.healthy()).with("cluster", size).build());
 
     assertThat(report.status()).isEqualTo(Status.OK);
     assertThat(report.headline().contains("tolerates no failure")).isEqualTo(said);
@@ -83,11 +84,24 @@ class CheckTextTest {
   }
 
   @Test
+  void claimsNoClusterSizeWithoutAMemberList() {
+    WatchReport.Cluster unknown = new WatchReport.Cluster("", 7, "m1", 0, 0, 0, 0);
+    WatchReport one =
+        RecordBuilder.from(WatchReports.healthy().of("m1")).with("cluster", unknown).build();
+
+    assertThat(render(cluster(one), SCREEN))
+        .contains("1 member up (no member list)")
+        .doesNotContain("1 member.", "has no peers");
+  }
+
+  @Test
   void saysThatDiskAndCpuCoverOnlyTheRespondingMembers() {
     List<MemberReport> members = new ArrayList<>(WatchReports.healthy().members());
     members.add(RecordBuilder.from(members.removeLast()).with("reachable", false).build());
 
-    assertThat(cluster(RecordBuilder.from(WatchReports.healthy()).with("members", members).build()).items())
+    assertThat(
+            cluster(RecordBuilder.from(WatchReports.healthy()).with("members", members).build())
+                .items())
         .filteredOn(item -> item.text().startsWith("only m1 and m2 checked: "))
         .extracting(CheckReport.Item::topic)
         .containsExactly(Topic.DISK, Topic.CPU);

@@ -144,7 +144,13 @@ final class ImpactJudge {
           case MEMBER_DELAYS, LEADER_DELAYS, CLUSTER_DELAYS -> writeNanos();
           default -> 0;
         };
-    return new Impact(effect, nanos, apiServer(), facts.servesKubernetes(), requestTimeoutNanos(), facts.servesPatroni());
+    return new Impact(
+        effect,
+        nanos,
+        apiServer(),
+        facts.servesKubernetes(),
+        requestTimeoutNanos(),
+        facts.servesPatroni());
   }
 
   private Effect delay() {

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 /**
  * Reports certificates that have expired or whose renewal is overdue ({@link Certificate}). Open
  * connections keep working after a certificate expires, so the problem stays hidden until a client
- * or peer reconnects. A problem with a CA or with a client certificate that is not from a
- * member's node is reported for the cluster.
+ * or peer reconnects. A problem with a CA or with a client certificate that is not from a member's
+ * node is reported for the cluster.
  */
 public final class CertificateRule implements Rule {
 
@@ -149,13 +149,20 @@ public final class CertificateRule implements Rule {
       steps.add(RENEW_CA);
     }
     List<String> names =
-        leaves.stream().map(CertificateRule::kubeadmName).filter(name -> !name.isEmpty()).distinct().sorted().toList();
+        leaves.stream()
+            .map(CertificateRule::kubeadmName)
+            .filter(name -> !name.isEmpty())
+            .distinct()
+            .sorted()
+            .toList();
     if (!names.isEmpty()) {
       String member = leaves.getFirst().chain.member();
       steps.add(
           Step.run(
-              "Renew %s on %s".formatted(names.size() == 1 ? "it" : "them",
-                  member.equals(Finding.CLUSTER) ? "etcd-probe's node" : member),
+              "Renew %s on %s"
+                  .formatted(
+                      names.size() == 1 ? "it" : "them",
+                      member.equals(Finding.CLUSTER) ? "etcd-probe's node" : member),
               names.stream()
                   .map(name -> "sudo kubeadm certs renew " + name)
                   .collect(Collectors.joining(" && "))));
@@ -179,11 +186,14 @@ public final class CertificateRule implements Rule {
     String source = chain.source();
     if (source.startsWith(RANCHER_DIRECTORY)) {
       return Step.of(
-          "Restart k3s or RKE2 on one server at a time. It renews its certificates when it starts.");
+          "Restart k3s or RKE2 on one server at a time. It renews its certificates when it"
+              + " starts.");
     }
     if (source.startsWith("https://")) {
       return Step.run(
-              "Replace the certificate file on " + chain.member() + ", which needs no restart. To check it",
+              "Replace the certificate file on "
+                  + chain.member()
+                  + ", which needs no restart. To check it",
               "openssl s_client -connect")
           .value(source.replaceAll("^https://|/$", ""))
           .words("</dev/null 2>/dev/null | openssl x509 -noout -issuer -enddate");
@@ -199,7 +209,8 @@ public final class CertificateRule implements Rule {
   /**
    * Returns the name that kubeadm uses for a certificate, or an empty string if kubeadm did not
    * issue it. The CA name alone does not identify kubeadm, because other installers use the same CA
-   * name. But those installers use neither kubeadm's directory nor the member's name as the subject.
+   * name. But those installers use neither kubeadm's directory nor the member's name as the
+   * subject.
    */
   private static String kubeadmName(Due due) {
     String subject = due.certificate.subject();
@@ -210,7 +221,8 @@ public final class CertificateRule implements Rule {
     return switch (due.chain.use()) {
       case CLIENT, API_SERVER -> KUBEADM_CLIENTS.getOrDefault(subject, "");
       case SERVER, PEER ->
-          subject.equals(due.chain.member()) || due.chain.source().equals(KUBEADM_DIRECTORY + use + ".crt")
+          subject.equals(due.chain.member())
+                  || due.chain.source().equals(KUBEADM_DIRECTORY + use + ".crt")
               ? "etcd-" + use
               : "";
     };

@@ -111,20 +111,26 @@ class CertificateRuleTest {
     Suspicion found =
         found(
                 expiredFile(Use.SERVER, "etcd/server.crt", "node1"),
-                expiredFile(Use.API_SERVER, "apiserver-etcd-client.crt", "kube-apiserver-etcd-client"))
+                expiredFile(
+                    Use.API_SERVER, "apiserver-etcd-client.crt", "kube-apiserver-etcd-client"))
             .getFirst();
 
     assertThat(found.text())
-        .startsWith("its server certificate and the API server's client certificate expired 3 days ago");
+        .startsWith(
+            "its server certificate and the API server's client certificate expired 3 days ago");
     assertThat(Steps.flat(found.advice()))
         .contains(
-            "`sudo kubeadm certs renew apiserver-etcd-client && sudo kubeadm certs renew etcd-server`",
+            "`sudo kubeadm certs renew apiserver-etcd-client && sudo kubeadm certs renew"
+                + " etcd-server`",
             "restart the API server");
   }
 
   private static CertificateChain expiredFile(Use use, String file, String subject) {
     return new CertificateChain(
-        use, "127.0.0.1:2379", "/etc/kubernetes/pki/" + file, List.of(certificate(subject, "etcd-ca", "P365D", "-P3D")));
+        use,
+        "127.0.0.1:2379",
+        "/etc/kubernetes/pki/" + file,
+        List.of(certificate(subject, "etcd-ca", "P365D", "-P3D")));
   }
 
   @Test
