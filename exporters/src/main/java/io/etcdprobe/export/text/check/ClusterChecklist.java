@@ -152,7 +152,10 @@ public record ClusterChecklist(WatchReport watch) {
             .toList();
     return unknown.isEmpty() || watch.status() != OK
         ? headline.title()
-        : "No problem found. No data for: " + String.join(", ", unknown);
+        : "No problem found"
+            + Headline.caveat(watch)
+            + ". No data for: "
+            + String.join(", ", unknown);
   }
 
   private List<Step> nextWithoutProblem() {
@@ -186,8 +189,13 @@ public record ClusterChecklist(WatchReport watch) {
     return "Found etcd"
         + (versions().isEmpty() ? "" : " " + versions())
         + place
-        + (members == 0 ? "" : ", " + Plural.of(members, "member"))
+        + (members == 0 || sizeUnknown() ? "" : ", " + Plural.of(members, "member"))
         + apiServers();
+  }
+
+  /** Returns whether the only known member did not say if there are others. */
+  private boolean sizeUnknown() {
+    return watch.known() == 1 && watch.cluster().size() == 0;
   }
 
   private String apiServers() {
@@ -208,7 +216,7 @@ public record ClusterChecklist(WatchReport watch) {
     if (!suspected.isEmpty()) {
       return new Item(topic, UNKNOWN, "not confirmed: " + texts(suspected));
     }
-    Item measured = measured(topic);
+    Item measured = withScope(measured(topic));
     if (measured.status() == OK
         && topic != Topic.QUORUM
         && watch.status() == UNKNOWN
@@ -220,6 +228,16 @@ public record ClusterChecklist(WatchReport watch) {
     return all.isEmpty() || watch.status() != OK
         ? measured
         : new Item(topic, measured.status(), measured.text() + ". Note: " + texts(all));
+  }
+
+  /** Says so if a row about each member's machine covers only some of the members. */
+  private Item withScope(Item item) {
+    boolean perMember = item.topic() == Topic.DISK || item.topic() == Topic.CPU;
+    if (!perMember || item.status() == null || watch.respondingCount() == watch.members().size()) {
+      return item;
+    }
+    String names = WordList.of(responding().map(MemberReport::name).toList());
+    return new Item(item.topic(), item.status(), "only " + names + " checked: " + item.text());
   }
 
   private static List<Finding> about(Topic topic, List<Finding> findings) {
@@ -252,11 +270,10 @@ public record ClusterChecklist(WatchReport watch) {
     String leader = watch.cluster().leader();
     int silent = watch.members().size() - watch.respondingCount();
     String text =
-        "%d of %s up, %s"
-            .formatted(
-                watch.respondingCount(),
-                Plural.of(watch.known(), "member"),
-                leader.isEmpty() ? "no leader is known" : leader + " leads");
+        (sizeUnknown()
+                ? "1 member up (no member list)"
+                : watch.respondingCount() + " of " + Plural.of(watch.known(), "member") + " up")
+            + (leader.isEmpty() ? ", no leader is known" : ", " + leader + " leads");
     if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_FAIL)) {
       return new Item(Topic.QUORUM, UNKNOWN, text + "; test requests fail");
     }
@@ -273,10 +290,11 @@ public record ClusterChecklist(WatchReport watch) {
               case UNKNOWN -> UNKNOWN;
               case WARNING, CRITICAL -> Status.WARNING;
             },
-        text + unwatched + silentMembers());
+        text + unwatched + margin());
   }
 
-  private String silentMembers() {
+  /** Names the members that do not respond, and says when no further member may fail. */
+  private String margin() {
     List<String> silent =
         watch.members().stream()
             .filter(member -> !member.reachable())
@@ -284,7 +302,7 @@ public record ClusterChecklist(WatchReport watch) {
             .sorted()
             .toList();
     if (silent.isEmpty()) {
-      return "";
+      return watch.cluster().toleratesNoFailure() ? "; tolerates no failure" : "";
     }
     boolean last =
         watch.unwatched().isEmpty()
@@ -339,7 +357,7 @@ public record ClusterChecklist(WatchReport watch) {
   }
 
   private Item network() {
-    if (watch.known() == 1 && watch.cluster().size() <= 1) {
+    if (watch.known() == 1 && watch.cluster().size() == 1) {
       return new Item(Topic.NETWORK, OK, "a single member has no peers");
     }
     ClusterAvailability availability = watch.availability();
