@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.discovery;
 
+import io.etcdprobe.core.watch.window.NodeReading;
+import io.etcdprobe.watch.client.start.StoredMembers;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.EtcdProcess;
@@ -185,6 +187,28 @@ public final class EtcdFinder {
                   installed.etcd.name(), installed.etcd.endpoint(), running.etcd.endpoint()));
     }
     return running;
+  }
+
+  /** Reads the files of the node's member. Returns null unless it is stopped and has a WAL. */
+  public NodeReading.@Nullable Stopped stopped() {
+    Found found = ofNode();
+    LocalEtcd etcd = found == null || found.etcd.running() ? null : found.etcd;
+    StoredMembers.Owner owner = etcd == null ? null : etcd.storedOwner();
+    if (etcd == null || owner == null) {
+      return null;
+    }
+    StartSettings flags =
+        settings(
+            Layout.ALL.stream()
+                .filter(layout -> layout.name().equals(etcd.distribution()))
+                .findFirst()
+                .orElse(Layout.OTHER));
+    return new NodeReading.Stopped(
+        OneLine.of(Objects.requireNonNullElse(flags.value("name"), owner.id())),
+        owner.id(),
+        owner.clusterId(),
+        flags.peerUrls(),
+        etcd.logCommand());
   }
 
   /** Returns whether a process has neither the data nor the port of the installed member. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.discovery;
 
+import io.etcdprobe.watch.client.start.StoredMembers;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.watch.client.access.Access;
@@ -55,6 +56,14 @@ public record LocalEtcd(
     return distribution.isEmpty()
         ? ""
         : " (" + distribution + (ofNode ? "" : ", not this node's member") + ")";
+  }
+
+  /** Returns the IDs in the member's WAL, or null if it cannot be read. */
+  public StoredMembers.@Nullable Owner storedOwner() {
+    if (usableWalDirectory != null && !usableWalDirectory.equals(dataDirectory)) {
+      return StoredMembers.owner(usableWalDirectory);
+    }
+    return dataDirectory == null ? null : StoredMembers.owner(dataDirectory.resolve("member/wal"));
   }
 
   /** Returns whether this is an earlier member after a restart, with the same URL or data. */

@@ -79,6 +79,7 @@ public final class ClusterProbe implements AutoCloseable {
     private @Nullable SharedLimits shared;
     private @Nullable LocalHost host;
     private boolean onNode;
+    private boolean memberStopped;
     private Map<String, String> etcdctl = Map.of();
 
     /** Creates a builder with other sources of time and readings, such as simulated ones. */
@@ -91,6 +92,12 @@ public final class ClusterProbe implements AutoCloseable {
     /** Sets whether the first endpoint's member runs on this machine, which is then measured. */
     public Builder onNode(boolean local) {
       onNode = local;
+      return this;
+    }
+
+    /** Sets whether this node's member is stopped, so that its files are compared with the cluster. */
+    public Builder memberStopped(boolean stopped) {
+      memberStopped = stopped;
       return this;
     }
 
@@ -171,6 +178,9 @@ public final class ClusterProbe implements AutoCloseable {
             .withDoubts(List.of(new Doubt(Doubt.Kind.TOO_EARLY, Finding.CLUSTER)));
     watch = new Watch(setup.clock, setup.options, setup.members, host, setup.shared);
     due = setup.clock.nanoTime();
+    if (setup.sources != null && setup.shared == null) {
+      watch.compareNode(setup.sources, EtcdFinder.SYSTEM::stopped, setup.memberStopped);
+    }
     setup.features.forEach(feature -> feature.accept(watch));
   }
 

@@ -102,7 +102,7 @@ public final class FindingImpactText {
               : "Clients that cache data or watch from a revision keep outdated data and miss new"
                   + " writes.";
       case OTHER_CLUSTER ->
-          "Clients of " + name + " now read and write the data of another cluster.";
+          "Clients of " + name + " and clients of the other nodes do not see each other's writes.";
       case VERSION_DEFECT -> "Clients are not affected until the bug is triggered.";
       case CLOCK ->
           "Clients are not affected unless the clock is so far off that certificates or tokens are"

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.settings;
 
+import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
@@ -199,8 +200,10 @@ public final class AccessOptions {
   /** Prepares the engine with what the settings know about this machine. */
   public static ClusterProbe.Builder probe(
       Settings settings, WatchOptions options, MemberSources sources) throws UsageException {
+    LocalEtcd local = settings.local();
     try {
       return ClusterProbe.of(options, sources)
+          .memberStopped(local != null && !local.running())
           .onNode(settings.isLocal(options.endpoints().getFirst()))
           .etcdctl(settings.etcdctlCertificates());
     } catch (IllegalArgumentException refused) {

@@ -100,6 +100,10 @@ final class ConnectionCheck {
         // must be hanging.
         return;
       }
+      if (!sources.membersAtDefaultPeerPort(given.getFirst()).isEmpty()) {
+        // A member that waits for a quorum responds only at its peer port.
+        return;
+      }
       // Retry, because a process's first connection is slow on a busy machine.
       replies = query(given);
     }

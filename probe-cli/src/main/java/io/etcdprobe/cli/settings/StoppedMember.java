@@ -48,11 +48,7 @@ public final class StoppedMember {
 
   /** Returns the stopped member's ID, or null if its WAL cannot be read. */
   public static @Nullable String id(LocalEtcd stopped) {
-    Path data = stopped.dataDirectory();
-    Path wal = stopped.usableWalDirectory();
-    if (wal != null && !wal.equals(data)) {
-      return StoredMembers.ownId(wal);
-    }
-    return data == null ? null : StoredMembers.ownId(data.resolve("member/wal"));
+    StoredMembers.Owner owner = stopped.storedOwner();
+    return owner == null ? null : owner.id();
   }
 }

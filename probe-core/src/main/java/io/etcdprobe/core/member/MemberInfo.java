@@ -25,6 +25,11 @@ public record MemberInfo(
     return name.isEmpty() && clientUrls.isEmpty();
   }
 
+  /** Returns whether the member has one of these peer URLs. */
+  public boolean hasPeerUrl(List<String> urls) {
+    return urls.stream().anyMatch(peerUrls::contains);
+  }
+
   /** Returns the member's first peer URL that uses TLS, or null if there is none. */
   public @Nullable String securePeerUrl() {
     return peerUrls.stream().filter(url -> url.startsWith("https://")).findFirst().orElse(null);

@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.client.http;
 
+import io.etcdprobe.watch.client.parse.MemberParser;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.HealthReading;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.RaftReading;
@@ -147,6 +149,16 @@ public final class MemberHttp implements AutoCloseable {
             requireOk(answer);
           }
           return HealthParser.health(answer.status(), answer.body());
+        });
+  }
+
+  /** Reads {@code /members}, which etcd serves only on its peer URLs. */
+  public List<MemberInfo> members() throws SourceException, InterruptedException {
+    return get(
+        "/members",
+        answer -> {
+          requireOk(answer);
+          return MemberParser.members(answer.body());
         });
   }
 

@@ -1,5 +1,8 @@
 package io.etcdprobe.watch.client.start;
 
+import java.util.Objects;
+import java.util.LinkedHashMap;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.member.FlagsReading;
 import io.etcdprobe.core.member.VersionedOptions;
@@ -173,6 +176,24 @@ public final class StartSettings {
   public List<ClientUrl> urls(String name) {
     String urls = value(name);
     return urls == null ? List.of() : usable(urls).toList();
+  }
+
+  /** Returns the peer URLs that the member advertises, or none if the option is not set. */
+  public List<String> peerUrls() {
+    String urls = value("initial-advertise-peer-urls");
+    return urls == null ? List.of() : split(urls).map(String::strip).map(OneLine::of).toList();
+  }
+
+  /** Returns the names of the other members in {@code --initial-cluster}, by usable peer URL. */
+  public Map<String, String> initialPeers() {
+    String self = Objects.requireNonNullElse(value("name"), "default");
+    Map<String, String> peers = new LinkedHashMap<>();
+    split(Objects.requireNonNullElse(value("initial-cluster"), ""))
+        .map(entry -> entry.strip().split("=", 2))
+        .filter(pair -> pair.length == 2 && ClientUrl.unusable(pair[1]) == null)
+        .filter(pair -> !pair[0].equals(self) && !peerUrls().contains(pair[1]))
+        .forEach(pair -> peers.put(pair[1], OneLine.of(pair[0])));
+    return peers;
   }
 
   /** Returns the options that the diagnosis rules need. */

@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.client.start;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.etcdprobe.watch.client.parse.MemberParser;
+import io.etcdprobe.core.member.MemberInfo;
 import com.google.protobuf.UnknownFieldSet;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.watch.client.access.ClientUrl;
@@ -48,6 +49,9 @@ public final class StoredMembers {
    */
   private static final int MAX_READ_BYTES = 4 << 20;
 
+  /** The IDs of the member that wrote a WAL and of its cluster, in lowercase hexadecimal. */
+  public record Owner(String id, String clusterId) {}
+
   private final FileChannel file;
   private int pageBytes;
   private int readBytes;
@@ -61,41 +65,42 @@ public final class StoredMembers {
    * unreadable or damaged.
    */
   public static List<URI> clientUrls(Path dataDirectory) {
+    return members(dataDirectory).stream()
+        .flatMap(member ->
+            member.clientUrls().stream().filter(url -> ClientUrl.unusable(url) == null).limit(1))
+        .map(URI::create)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the members, or none if the database is missing, unreadable or damaged. */
+  public static List<MemberInfo> members(Path dataDirectory) {
     Path database = dataDirectory.resolve("member/snap/db");
     if (!Files.isRegularFile(database, LinkOption.NOFOLLOW_LINKS)) {
       return List.of();
     }
     try (FileChannel file =
         FileChannel.open(database, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
-      List<URI> urls = new ArrayList<>();
-      for (ByteBuffer value : new StoredMembers(file).members()) {
-        Json.mapper()
-            .readTree(text(value))
-            .path("clientURLs")
-            .valueStream()
-            .map(JsonNode::asText)
-            .filter(url -> ClientUrl.unusable(url) == null)
-            .findFirst()
-            .map(URI::create)
-            .ifPresent(urls::add);
+      List<MemberInfo> members = new ArrayList<>();
+      for (ByteBuffer value : new StoredMembers(file).values()) {
+        members.add(MemberParser.member(Json.mapper().readTree(text(value))));
       }
-      return urls.stream().distinct().toList();
+      return members;
     } catch (IOException | IndexOutOfBoundsException | IllegalArgumentException damaged) {
       return List.of();
     }
   }
 
   /**
-   * Returns the ID of the member that wrote a WAL, in lowercase hexadecimal, or null if it cannot
-   * be read. The database does not say which member it belongs to.
+   * Returns the member that wrote a WAL, or null if it cannot be read. The database does not say which member it belongs to.
    */
-  public static @Nullable String ownId(Path walDirectory) {
+  public static @Nullable Owner owner(Path walDirectory) {
     try (DirectoryStream<Path> segments = Files.newDirectoryStream(walDirectory, "*.wal")) {
       for (Path segment : segments) {
         if (Files.isRegularFile(segment, LinkOption.NOFOLLOW_LINKS)) {
           try (FileChannel file =
               FileChannel.open(segment, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
-            return new StoredMembers(file).nodeId();
+            return new StoredMembers(file).metadata();
           }
         }
       }
@@ -109,21 +114,23 @@ public final class StoredMembers {
    * Reads the second record of a WAL segment, which is its metadata (wal/wal.go, cut). Each record
    * follows its length, and is padded to 8 bytes (wal/encoder.go).
    */
-  private String nodeId() throws IOException {
+  private Owner metadata() throws IOException {
     long second = Long.BYTES + Math.ceilDiv(recordBytes(0), Long.BYTES) * Long.BYTES;
     UnknownFieldSet record =
         UnknownFieldSet.parseFrom(read(second + Long.BYTES, recordBytes(second)).array());
-    // Field 3 of walpb.Record is its data, and field 1 of etcdserverpb.Metadata is the ID.
+    // Field 3 of walpb.Record is its data, which is an etcdserverpb.Metadata.
     UnknownFieldSet metadata =
         UnknownFieldSet.parseFrom(record.getField(3).getLengthDelimitedList().getFirst());
-    return Long.toHexString(metadata.getField(1).getVarintList().getFirst());
+    return new Owner(
+        Long.toHexString(metadata.getField(1).getVarintList().getFirst()),
+        Long.toHexString(metadata.getField(2).getVarintList().getFirst()));
   }
 
   private long recordBytes(long position) throws IOException {
     return Integer.toUnsignedLong(read(position, Long.BYTES).getInt());
   }
 
-  private Collection<ByteBuffer> members() throws IOException {
+  private Collection<ByteBuffer> values() throws IOException {
     ByteBuffer first = read(0, META_BYTES);
     pageBytes = first.getInt(24);
     ByteBuffer second = read(pageBytes, META_BYTES);

@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
+import java.util.function.Function;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadResult;
@@ -93,6 +95,58 @@ final class ClusterChanges {
             && list.ok()
             && contradicting(own, known, watched).stream()
                 .anyMatch(other -> servedAround(other, list)));
+  }
+
+  /**
+   * Returns whether a cluster of one has the IDs of an earlier endpoint, but is another process.
+   * All members that first started with etcd's defaults have the same IDs. One member at two
+   * addresses differs in neither its member list nor its start time.
+   */
+  static boolean isTwin(WatchedMember member, List<WatchedMember> watched) {
+    return listsOnlyItself(member)
+        && watched.subList(0, watched.indexOf(member)).stream()
+            .filter(other -> listsOnlyItself(other) && other.latestId().equals(member.latestId()))
+            .anyMatch(other ->
+                differ(member.members, other.members, list -> list, member.twin)
+                    || differ(
+                        member.metrics,
+                        other.metrics,
+                        page -> page.value(EtcdMetric.PROCESS_START),
+                        member.twin));
+  }
+
+  private static boolean listsOnlyItself(WatchedMember member) {
+    List<MemberInfo> own = member.members.last();
+    return own != null && own.size() == 1 && own.getFirst().id().equals(member.latestId());
+  }
+
+  /**
+   * Returns whether two endpoints' latest values differ. A restart changes the values too, so each
+   * endpoint must have kept its value until after the other one first returned its own.
+   *
+   * @param known whether the endpoints are already known to be different processes
+   */
+  private static <T> boolean differ(
+      History<T> one, History<T> other, Function<T, Object> value, boolean known) {
+    List<ReadResult<T>> ones = unchanged(one, value);
+    List<ReadResult<T>> others = unchanged(other, value);
+    return !ones.isEmpty()
+        && !others.isEmpty()
+        && !Objects.equals(ones.getFirst().map(value).answer(), others.getFirst().map(value).answer())
+        && (known
+            || (ones.getFirst().startNanos() - others.getLast().endNanos() > 0
+                && others.getFirst().startNanos() - ones.getLast().endNanos() > 0));
+  }
+
+  /** Returns the successful results since the value last changed, newest first. */
+  private static <T> List<ReadResult<T>> unchanged(History<T> history, Function<T, Object> value) {
+    T last = history.last();
+    return last == null
+        ? List.of()
+        : history.all().reversed().stream()
+            .filter(ReadResult::ok)
+            .takeWhile(result -> value.apply(last).equals(result.map(value).answer()))
+            .toList();
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
+import java.util.Optional;
+import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.MemberInfo;
@@ -36,6 +38,8 @@ final class ClusterMembers {
 
   /** The cluster's member list, or null if no member has returned one yet. */
   private @Nullable ReadResult<List<MemberInfo>> list;
+
+  private NodeReading node = NodeReading.NONE;
 
   /**
    * Starts polling the configured endpoints.
@@ -161,17 +165,35 @@ final class ClusterMembers {
    * that joined, and stops watching discovered members that left.
    *
    * @param now the monotonic time, in nanoseconds
+   * @param local the latest reading of this node's flags, files and peer ports
    */
-  void update(long now) {
+  void update(long now, NodeReading local) {
+    node = local;
     detectProxies();
     ReadResult<List<MemberInfo>> led = latestList(true);
     ReadResult<List<MemberInfo>> latest = led == null ? latestList(false) : led;
     list = latest == null ? list : latest;
+    Optional.ofNullable(local.waiting()).ifPresent(waiting -> learn(waiting, now));
     watched().forEach(this::identify);
     watched().forEach(this::detectRemovedMember);
     if (list != null) {
       follow(now);
       tracker.see(listed(), list.endNanos());
+    }
+  }
+
+  /** Takes the names and the member list from a peer port, until the client API provides them. */
+  private void learn(NodeReading.Waiting waiting, long now) {
+    list = list == null ? ReadResult.answered(now, now, waiting.members()) : list;
+    for (WatchedMember member : watched()) {
+      MemberInfo info =
+          member == first()
+              ? waiting.self()
+              : Discovery.onHost(waiting.members(), member.endpoint).orElse(null);
+      if (info != null && member.id.isEmpty() && member.unwatched == null) {
+        member.id = info.id();
+        member.name = info.name();
+      }
     }
   }
 
@@ -182,6 +204,7 @@ final class ClusterMembers {
       boolean wasForeign = member.foreign();
       ClusterChanges.followLog(member);
       member.alone = ClusterChanges.isAlone(member, cluster, listed(), watched);
+      member.twin = ClusterChanges.isTwin(member, watched);
       member.unwatched = ProxyDetector.of(member, cluster);
       if (member.foreign() && !wasForeign) {
         leaders.reset();
@@ -325,6 +348,7 @@ final class ClusterMembers {
    */
   Membership membership(List<MemberWindow> members, boolean local, long now) {
     List<Membership.Moved> moved = new ArrayList<>();
+    List<String> separate = new ArrayList<>();
     boolean serving = met().stream().anyMatch(member -> member.linearizable.answers());
     for (WatchedMember member : watched()) {
       boolean pinned = local && member == first();
@@ -333,9 +357,34 @@ final class ClusterMembers {
           pinned
               || member.answers()
               || listed().stream().anyMatch(info -> Discovery.serves(info, member.endpoint));
-      ClusterChanges.update(member, pinned, serving).filter(move -> matters).ifPresent(moved::add);
+      ClusterChanges.update(member, pinned, serving)
+          .filter(move -> matters)
+          .ifPresentOrElse(moved::add, () -> separate(member).ifPresent(separate::add));
     }
-    return tracker.membership(listed(), members, now).with(moved);
+    return tracker.membership(listed(), members, now).with(moved, separate, listed(), node);
+  }
+
+  /**
+   * Returns the name of an endpoint that runs in another cluster. A discovered endpoint counts only
+   * if it has the expected name, because an advertised address can lead elsewhere from here.
+   */
+  private Optional<String> separate(WatchedMember member) {
+    if (!member.foreign()
+        || !member.answers()
+        || member.members.latest() == null
+        || met().stream().noneMatch(WatchedMember::answers)) {
+      return Optional.empty();
+    }
+    Optional<String> name =
+        Stream.ofNullable(member.members.last())
+            .flatMap(List::stream)
+            .filter(info -> info.id().equals(member.latestId()))
+            .map(MemberInfo::displayName)
+            .filter(own -> met().stream().noneMatch(other -> other.name.equals(own)))
+            .findFirst();
+    return options.endpoints().contains(member.endpoint)
+        ? name.or(() -> Optional.of(member.endpoint.getAuthority()))
+        : name.filter(own -> listed().stream().anyMatch(info -> info.name().equals(own)));
   }
 
   /**

@@ -199,6 +199,19 @@ final class Discovery {
     return member.clientUrls().stream().anyMatch(url -> plain(url).equals(plain));
   }
 
+  /** Returns the member whose peer URL has the endpoint's host, if there is exactly one. */
+  static Optional<MemberInfo> onHost(List<MemberInfo> members, URI endpoint) {
+    String host = ClientUrl.of(endpoint).host();
+    List<MemberInfo> found =
+        members.stream()
+            .filter(member ->
+                member.peerUrls().stream()
+                    .anyMatch(url ->
+                        ClientUrl.unusable(url) == null && ClientUrl.of(url).host().equals(host)))
+            .toList();
+    return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+  }
+
   private static String plain(String url) {
     return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
   }

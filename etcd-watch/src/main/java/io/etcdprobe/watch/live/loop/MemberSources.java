@@ -1,5 +1,9 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.start.StartSettings;
+import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.watch.client.access.Access;
@@ -21,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * credentials.
  */
 public final class MemberSources implements AutoCloseable {
+
+  private static final int CLIENT_PORT = 2379;
+  private static final int PEER_PORT = 2380;
 
   private final Credentials credentials;
   private final Duration timeout;
@@ -130,6 +137,33 @@ public final class MemberSources implements AutoCloseable {
   /** Watches all keys of one member, to find writes that may explain a finding. */
   public ReadResult<KeyActivity> watchKeys(URI endpoint, long nanos) throws InterruptedException {
     return keyWatch(endpoint).run(KeyWatch.Request.forFindings(), nanos);
+  }
+
+  /** Returns the startup flags of the member at an endpoint, or null if they are not readable. */
+  @Nullable StartSettings startSettings(URI endpoint) {
+    return metricsEndpoints.machine().start(endpoint);
+  }
+
+  /** Requests the member list at a peer URL, on a new connection. */
+  ReadResult<List<MemberInfo>> peerMembers(String url) throws InterruptedException {
+    long start = System.nanoTime();
+    try (MemberHttp peer = http(URI.create(url))) {
+      List<MemberInfo> members = peer.members();
+      return ReadResult.answered(start, System.nanoTime(), members);
+    } catch (SourceException failed) {
+      return ReadResult.failed(start, System.nanoTime(), failed.error());
+    }
+  }
+
+  /**
+   * Returns the member list at port 2380 of an endpoint's host. Returns none if the request fails,
+   * or if the endpoint does not use the default client port.
+   */
+  public List<MemberInfo> membersAtDefaultPeerPort(URI endpoint) throws InterruptedException {
+    ClientUrl client = ClientUrl.of(endpoint);
+    String peer = new ClientUrl(client.secure(), client.host(), PEER_PORT).toString();
+    List<MemberInfo> members = client.port() == CLIENT_PORT ? peerMembers(peer).answer() : null;
+    return members == null ? List.of() : members;
   }
 
   /** Returns the timeout of each request. */

@@ -63,7 +63,7 @@ final class ProxyDetector {
    */
   static @Nullable UnwatchedMember of(WatchedMember member, String cluster) {
     StatusReading status = member.status.last();
-    if (member.alone || (status != null && !status.clusterId().equals(cluster))) {
+    if (member.alone || member.twin || (status != null && !status.clusterId().equals(cluster))) {
       return unwatched(
           member,
           UnwatchedMember.Kind.OTHER_CLUSTER,

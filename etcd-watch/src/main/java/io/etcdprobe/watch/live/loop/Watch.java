@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
+import java.util.function.Supplier;
+import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
@@ -54,7 +56,7 @@ public final class Watch implements AutoCloseable {
   private final SleepClock clock;
   private final WatchOptions options;
   private final boolean alone;
-  private final boolean onNode;
+  private final @Nullable LocalSource machine;
   private final SharedLimits sharedLimits;
   private final PollingPolicy policy;
   private final QuietPeriod quiet;
@@ -86,6 +88,7 @@ public final class Watch implements AutoCloseable {
   private @Nullable KeysOnDemand keys;
 
   private @Nullable LeaderProtection protection;
+  private @Nullable NodeSampler node;
 
   /**
    * Creates a watch and starts polling.
@@ -107,7 +110,7 @@ public final class Watch implements AutoCloseable {
     this.kubernetes = new KubernetesSampler(clock, NameService.SYSTEM);
     this.timing = options.fallbackTiming();
     this.alone = shared == null;
-    this.onNode = machine != null;
+    this.machine = machine;
     this.sharedLimits = shared == null ? SharedLimits.none(clock) : shared;
     Duration rounds = options.rounds();
     long roundNanos = rounds == null ? 0 : rounds.toNanos();
@@ -165,6 +168,18 @@ public final class Watch implements AutoCloseable {
    */
   public void nameKeys(KeysOnDemand.Source source, boolean delayFindings) {
     keys = new KeysOnDemand(clock, source, delayFindings);
+  }
+
+  /**
+   * Compares the flags and files of this node's member with the cluster. Call this once, from the
+   * thread that calls {@link #judge}.
+   *
+   * @param files reads this node's member, and returns null unless it is stopped
+   * @param stopped whether that member is known to be stopped
+   */
+  public void compareNode(
+      MemberSources sources, Supplier<NodeReading.@Nullable Stopped> files, boolean stopped) {
+    node = new NodeSampler(clock, sources, machine, files, stopped);
   }
 
   /**
@@ -324,6 +339,7 @@ public final class Watch implements AutoCloseable {
         && !judge.tracker().suspects(startedAt + length.toNanos())
         && judge.tracker().recent().stream().allMatch(found -> found.cause().permanent())
         && local.settled()
+        && (node == null || node.settled())
         && !certificates.busy()
         && !data.busy()
         && SettledVerdict.is(
@@ -339,7 +355,9 @@ public final class Watch implements AutoCloseable {
     // A response that arrives during the evaluation is not in the report, so check this first.
 
     boolean wasReady = ready();
-    members.update(clock.nanoTime());
+    members.update(
+        clock.nanoTime(),
+        node == null ? NodeReading.NONE : node.update(members.samplers().iterator().next()));
     long now = clock.nanoTime();
     Instant wall = clock.instant();
     localMember = members.first().displayName();
@@ -440,7 +458,7 @@ public final class Watch implements AutoCloseable {
 
   private ClusterWindow window(long now, Instant wall) {
     List<MemberWindow> windows = members.met().stream().map(member -> window(member, now)).toList();
-    Membership membership = members.membership(windows, onNode, now);
+    Membership membership = members.membership(windows, machine != null, now);
     List<Alarm> alarms = members.alarms(now);
     KubernetesReadings apiServers =
         kubernetes.update(members.listed(), members.anySource(), quiet.inspecting(now));
@@ -499,6 +517,9 @@ public final class Watch implements AutoCloseable {
     }
     if (protection != null) {
       protection.close();
+    }
+    if (node != null) {
+      node.close();
     }
     inspector.close();
     kubernetes.close();

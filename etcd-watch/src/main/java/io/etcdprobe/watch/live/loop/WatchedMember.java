@@ -86,6 +86,9 @@ final class WatchedMember {
   /** Whether the member runs as a cluster of its own. See {@link ClusterChanges}. */
   boolean alone;
 
+  /** Whether the member is a separate cluster with the same IDs as an earlier endpoint. */
+  boolean twin;
+
   /** The latest commit index that the member reported while it had a leader. */
   long commit;
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.RaftReading;
@@ -143,8 +144,18 @@ final class Liveness {
   static boolean starting(MemberWindow member, ClusterWindow cluster) {
     return (!member.everAnswered() && (joined(member, cluster) || peerCertificateExpired(cluster)))
         || waitsForASnapshot(member, cluster)
+        || servesOnlyPeers(member, cluster)
         || LaggingMembers.writes(member, cluster)
         || Lookback.startedWithin(member.raft(), cluster.nowNanos(), Thresholds.STARTING_NANOS);
+  }
+
+  /** Returns whether a peer port shows that the member, which has never responded, is starting. */
+  private static boolean servesOnlyPeers(MemberWindow member, ClusterWindow cluster) {
+    NodeReading.Waiting waiting = cluster.membership().node().waiting();
+    return waiting != null
+        && waiting.includes(member.id())
+        && Lookback.last(member.raft()) == null
+        && Lookback.last(member.status()) == null;
   }
 
   /**

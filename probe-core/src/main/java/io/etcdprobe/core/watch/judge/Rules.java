@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.watch.rule.raft.NodeRule;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.database.CompactionRule;
 import io.etcdprobe.core.watch.rule.database.DefragmentationRule;
@@ -43,6 +44,7 @@ public final class Rules {
       List.of(
           new AvailabilityRule(),
           new MembershipRule(),
+          new NodeRule(),
           new ServingRule(),
           new DefragmentationRule(),
           new MaintenanceRule(),

@@ -90,6 +90,8 @@ public final class SuppressionTable {
           row(BLOCKED, Set.of(MEMBER_DOWN, NOT_REACHABLE))
               .escalating()
               .because("the state of etcd behind a blocked link is unknown"),
+          row(Set.of(NETWORK_PARTITION), Set.of(NOT_SERVING))
+              .because("a starting member serves no clients until it reaches a quorum"),
           row(Set.of(NETWORK_MTU), Set.of(NETWORK_PARTITION))
               .lingering()
               .escalating()

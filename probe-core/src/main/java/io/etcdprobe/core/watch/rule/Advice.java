@@ -116,19 +116,6 @@ public final class Advice {
         moveLeader(member, facts), hopeless ? List.of(usual.getFirst(), replace) : usual);
   }
 
-  /** Returns advice on how to read the log of a member that is down. */
-  public static List<Step> readLog(String member, Facts facts) {
-    String check =
-        "Log in to " + member + " and check why etcd exited, such as a full disk or an OOM kill";
-    return facts.servesKubernetes()
-        ? List.of(
-            Step.run(
-                check + ". For a static pod",
-                "sudo sh -c 'tail -n 50 /var/log/pods/*_etcd-*/etcd/*.log'"),
-            Step.run("For a service", "sudo journalctl -u etcd -u k3s -n 50"))
-        : List.of(Step.run(check, "sudo journalctl -u etcd -n 50"));
-  }
-
   /** Returns a step that asks whether a member can be stopped. */
   public static Step canStop(String text, String member) {
     return Step.run(text, "sudo etcd-probe can-stop").value(member);

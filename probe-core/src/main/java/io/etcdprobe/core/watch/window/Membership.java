@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.window;
 
+import java.util.Optional;
+import java.util.Objects;
 import io.etcdprobe.core.member.MemberInfo;
 import java.util.List;
 
@@ -15,6 +17,9 @@ import java.util.List;
  *     never started are not included
  * @param neverStarted the members that were added but have never started
  * @param moved the members that were seen in this cluster, and then in another one
+ * @param separate the names of the endpoints that have been in another cluster from the start
+ * @param listed the member list; empty if it is unknown
+ * @param node what this node's flags, files and peer ports show
  */
 public record Membership(
     int voters,
@@ -22,7 +27,10 @@ public record Membership(
     boolean known,
     List<MemberInfo> unwatched,
     List<NeverStarted> neverStarted,
-    List<Moved> moved) {
+    List<Moved> moved,
+    List<String> separate,
+    List<MemberInfo> listed,
+    NodeReading node) {
 
   /**
    * A member that was added but has never started. The member list shows it without a name.
@@ -44,17 +52,21 @@ public record Membership(
    */
   public record Moved(String name, String from, String to, boolean split) {}
 
-  /** Creates a membership in which no member has moved to another cluster. */
+  /** Creates a membership without a member list, in which all endpoints are in one cluster. */
   public Membership(
       int voters,
       int learners,
       boolean known,
       List<MemberInfo> unwatched,
       List<NeverStarted> neverStarted) {
-    this(voters, learners, known, unwatched, neverStarted, List.of());
+    this(voters, learners, known, unwatched, neverStarted, List.of(), List.of(), List.of(), NodeReading.NONE);
   }
 
   public Membership {
+    // Older recordings (traces) do not have this field.
+    node = Objects.requireNonNullElse(node, NodeReading.NONE);
+    separate = List.copyOf(separate);
+    listed = List.copyOf(listed);
     moved = List.copyOf(moved);
     unwatched = List.copyOf(unwatched);
     neverStarted = List.copyOf(neverStarted);
@@ -70,8 +82,15 @@ public record Membership(
     return voters / 2 + 1;
   }
 
-  /** Returns a copy with the given moved members. */
-  public Membership with(List<Moved> members) {
-    return new Membership(voters, learners, known, unwatched, neverStarted, members);
+  /** Returns the entry with this ID in the member list. */
+  public Optional<MemberInfo> member(String id) {
+    return listed.stream().filter(member -> member.id().equals(id)).findFirst();
+  }
+
+  /** Returns a copy with the given components. */
+  public Membership with(
+      List<Moved> away, List<String> apart, List<MemberInfo> list, NodeReading local) {
+    return new Membership(
+        voters, learners, known, unwatched, neverStarted, away, apart, list, local);
   }
 }

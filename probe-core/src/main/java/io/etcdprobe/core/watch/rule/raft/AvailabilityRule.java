@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.raft;
 
+import io.etcdprobe.core.watch.rule.Absence;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -13,7 +14,6 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.fact.Quorum;
-import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -66,7 +66,7 @@ public final class AvailabilityRule implements Rule {
       } else if (error != null && neverResolved(member, cluster, error)) {
         suspicions.add(refusesUs(member, cluster));
       } else if (error != null) {
-        suspicions.add(downSuspicion(member, facts, error, answered));
+        suspicions.add(Absence.explain(downSuspicion(member, facts, error, answered), member.id(), facts));
       } else if (facts.of(member).misconfigured()) {
         suspicions.add(refusesUs(member, cluster));
       } else if (facts.of(member).cutOff()) {
@@ -75,7 +75,7 @@ public final class AvailabilityRule implements Rule {
     }
     for (MemberInfo member : cluster.membership().unwatched()) {
       if (PeerReachability.of(member, cluster) == PeerReachability.UNREACHED) {
-        suspicions.add(unreachedByAll(member, quorum));
+        suspicions.add(Absence.explain(unreachedByAll(member, quorum), member.id(), facts));
       }
     }
     if (answered && !led && noneLed(facts)) {
@@ -145,15 +145,6 @@ public final class AvailabilityRule implements Rule {
                         : cluster.members().size() == 1
                             ? "no other member is known"
                             : "no other member responds, so check this machine's network too"))
-        .advice(
-            error.kind() == ReadError.Kind.REFUSED
-                ? Advice.readLog(member.name(), facts)
-                : List.of(
-                    Step.run(
-                        "Check that the node of "
-                            + member.name()
-                            + " is up and reachable. Then run there",
-                        "sudo etcd-probe check")))
         .evidence("silent_seconds", since / 1e9, "/debug/vars")
         .evidence("members_responding", quorum.serving(), "/debug/vars");
   }
@@ -180,12 +171,6 @@ public final class AvailabilityRule implements Rule {
     return Suspicion.of(member.displayName(), Cause.MEMBER_DOWN, Severity.WARNING)
         .text("its peers cannot reach it, and " + quorum.text())
         .evidence("members_responding", quorum.serving(), EtcdMetric.ACTIVE_PEERS)
-        .advice(
-            Step.run(
-                "Check that the node of "
-                    + member.displayName()
-                    + " is up and reachable. Then run there",
-                "sudo etcd-probe check"))
         .after(Thresholds.SUSTAINED_NANOS);
   }
 

@@ -1,5 +1,8 @@
 package io.etcdprobe.core.watch.rule.raft;
 
+import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.common.text.WordList;
+import io.etcdprobe.core.watch.rule.Absence;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
@@ -8,7 +11,6 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.LaggingMembers;
 import io.etcdprobe.core.watch.fact.Quorum;
-import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -26,7 +28,7 @@ import java.util.List;
  * after it is added. So it is reported only if its name is still missing several seconds later. If
  * it is connected to a peer, it has started, and {@link ServingRule} reports it instead.
  *
- * <p>Also reports a member that has come back in another cluster.
+ * <p>Also reports a member that has come back in another cluster, and endpoints that belong to separate clusters.
  */
 public final class MembershipRule implements Rule {
 
@@ -37,11 +39,25 @@ public final class MembershipRule implements Rule {
     for (NeverStarted member : cluster.membership().neverStarted()) {
       boolean runs = LaggingMembers.connected(member.member().id(), cluster);
       if (member.seenNanos() >= Thresholds.SETTLING_NANOS && !runs) {
-        suspicions.add(suspicion(member, facts));
+        suspicions.add(Absence.explain(suspicion(member, facts), member.member().id(), facts));
       }
     }
     cluster.membership().moved().forEach(moved -> suspicions.add(suspicion(moved, cluster)));
+    cluster.membership().separate().forEach(name -> suspicions.add(separate(name, cluster)));
     return suspicions;
+  }
+
+  private static Suspicion separate(String name, ClusterWindow cluster) {
+    List<String> others = cluster.members().stream().map(MemberWindow::name).sorted().toList();
+    return Suspicion.of(name, Cause.OTHER_CLUSTER, Severity.CRITICAL)
+        .text("a separate cluster that shares no writes with " + WordList.of(others))
+        .evidence("voters", cluster.voters(), "Cluster.MemberList")
+        .advice(
+            Step.of(
+                "If these endpoints should be one cluster, keep all data directories and follow"
+                    + " \"other-cluster\" in docs/runbook.md. Otherwise, pass the endpoints of one"
+                    + " cluster at a time."))
+        .asMeasured();
   }
 
   private static Suspicion suspicion(Moved moved, ClusterWindow cluster) {
@@ -81,12 +97,6 @@ public final class MembershipRule implements Rule {
                             + (quorum.margin() > 0 ? "" : ", with none to spare")))
         .evidence("members_responding", quorum.serving(), "/debug/vars")
         .evidence("quorum", cluster.quorum(), "Cluster.MemberList")
-        .evidence("voters", cluster.voters(), "Cluster.MemberList")
-        .advice(
-            Advice.etcdctl(
-                    "Start it with --initial-cluster-state=existing, or remove it",
-                    cluster,
-                    "member remove")
-                .value(member.id()));
+        .evidence("voters", cluster.voters(), "Cluster.MemberList");
   }
 }

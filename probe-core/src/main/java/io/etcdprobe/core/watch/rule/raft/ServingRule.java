@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.rule.raft;
 
+import io.etcdprobe.core.watch.window.NodeReading;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
@@ -51,7 +53,7 @@ public final class ServingRule implements Rule {
                 : "its port is open, but it has not responded since it started";
       }
       if (why != null) {
-        suspicions.add(suspicion(member.name(), member.learner(), why, facts));
+        suspicions.add(withoutQuorum(suspicion(member.name(), member.learner(), why, facts), member, facts));
       }
     }
     for (MemberInfo member : unwatched(cluster)) {
@@ -64,6 +66,23 @@ public final class ServingRule implements Rule {
       }
     }
     return suspicions;
+  }
+
+  /** Rates a member as critical if it waits for a quorum that does not exist. */
+  private static Suspicion withoutQuorum(Suspicion starting, MemberWindow member, Facts facts) {
+    NodeReading.Waiting waiting = facts.window().membership().node().waiting();
+    if (waiting == null || !waiting.includes(member.id()) || facts.quorum().margin() >= 0) {
+      return starting;
+    }
+    return starting
+        .withSeverity(Severity.CRITICAL)
+        .text("it runs but has not joined a quorum, and " + facts.quorum().text())
+        .advice(
+            waiting.peers().isEmpty()
+                ? Step.run("To test the peer ports, run on each node", "sudo etcd-probe check")
+                : Step.of(
+                    "The peer ports respond, so look in etcd's log for rejected peer certificates"
+                        + " or a cluster ID mismatch."));
   }
 
   private static List<MemberInfo> unwatched(ClusterWindow cluster) {

@@ -1,0 +1,99 @@
+package io.etcdprobe.core.watch.window;
+
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.ReadError;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this node knows about its member's cluster, apart from the client API. At most one component
+ * is set. None is set while the member serves clients together with other members.
+ *
+ * @param alone the member is a cluster of one
+ * @param waiting the member responds at its peer port, but not at its client port
+ * @param stopped the member is not running
+ */
+public record NodeReading(
+    @Nullable Alone alone, @Nullable Waiting waiting, @Nullable Stopped stopped) {
+
+  /** A reading with nothing to compare. */
+  public static final NodeReading NONE = new NodeReading(null, null, null);
+
+  /**
+   * The result of requesting {@code /members} at a peer URL from this node.
+   *
+   * @param name the peer's name, or its address if the name is unknown
+   * @param url the peer URL
+   * @param members the peer's member list; empty if the request failed
+   * @param error why the request failed; null if it succeeded
+   */
+  public record Peer(String name, String url, List<MemberInfo> members, @Nullable ReadError error) {
+
+    public Peer {
+      members = List.copyOf(members);
+    }
+
+    /** Returns whether a server responded, even if only to reject etcd-probe's certificate. */
+    public boolean responds() {
+      return error == null || error.kind() == ReadError.Kind.TLS;
+    }
+  }
+
+  /**
+   * A member that is a cluster of one.
+   *
+   * @param self its entry in its own member list
+   * @param peerUrls its {@code --initial-advertise-peer-urls}
+   * @param configured the other members in its {@code --initial-cluster}
+   * @param callers the other hosts that have a connection to its peer port
+   */
+  public record Alone(
+      MemberInfo self, List<String> peerUrls, List<Peer> configured, List<Peer> callers) {
+
+    public Alone {
+      peerUrls = List.copyOf(peerUrls);
+      configured = List.copyOf(configured);
+      callers = List.copyOf(callers);
+    }
+  }
+
+  /**
+   * A member that runs but does not serve clients. etcd serves its peers from the start, but its
+   * clients only after it has been part of a quorum (embed/etcd.go, servePeers and serveClients).
+   *
+   * @param self its entry in {@code members}
+   * @param members the members that it knows
+   * @param peers the other voters; empty unless the member is on this machine
+   */
+  public record Waiting(MemberInfo self, List<MemberInfo> members, List<Peer> peers) {
+
+    public Waiting {
+      members = List.copyOf(members);
+      peers = List.copyOf(peers);
+    }
+
+    /** Returns whether this member is the waiting one, or has never been part of a quorum. */
+    public boolean includes(String id) {
+      return self.id().equals(id)
+          || members.stream()
+              .anyMatch(member -> member.id().equals(id) && member.clientUrls().isEmpty());
+    }
+  }
+
+  /**
+   * A member that is not running.
+   *
+   * @param name its name, or its ID if the name is unknown
+   * @param id the member ID in its WAL
+   * @param clusterId the cluster ID in its WAL
+   * @param peerUrls its {@code --initial-advertise-peer-urls}; empty if unknown
+   * @param logCommand the command that prints its log
+   */
+  public record Stopped(
+      String name, String id, String clusterId, List<String> peerUrls, String logCommand) {
+
+    public Stopped {
+      peerUrls = List.copyOf(peerUrls);
+    }
+  }
+}
