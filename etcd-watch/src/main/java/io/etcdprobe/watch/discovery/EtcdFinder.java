@@ -1,8 +1,7 @@
 package io.etcdprobe.watch.discovery;
 
-import io.etcdprobe.core.watch.window.NodeReading;
-import io.etcdprobe.watch.client.start.StoredMembers;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.fsync.host.ProcessOwner;
@@ -11,6 +10,7 @@ import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.FileOpener;
 import io.etcdprobe.watch.client.start.StartSettings;
+import io.etcdprobe.watch.client.start.StoredMembers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package io.etcdprobe.watch.discovery;
 
-import io.etcdprobe.watch.client.start.StoredMembers;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.start.StoredMembers;
 import java.net.URI;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -95,7 +95,9 @@ public final class ClusterProbe implements AutoCloseable {
       return this;
     }
 
-    /** Sets whether this node's member is stopped, so that its files are compared with the cluster. */
+    /**
+     * Sets whether this node's member is stopped, so that its files are compared with the cluster.
+     */
     public Builder memberStopped(boolean stopped) {
       memberStopped = stopped;
       return this;

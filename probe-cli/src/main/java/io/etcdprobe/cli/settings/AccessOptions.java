@@ -1,11 +1,11 @@
 package io.etcdprobe.cli.settings;
 
-import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.MetricsEndpoints;

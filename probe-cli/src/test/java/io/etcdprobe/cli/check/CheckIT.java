@@ -134,6 +134,27 @@ class CheckIT {
     }
   }
 
+  @Concurrent
+  @Test
+  void reportsThatTheStoppedLocalMemberWasRemoved() throws Exception {
+    Path varLib = Files.createDirectory(scratch.resolve("lib"));
+    Path etcd = Files.createDirectory(varLib.resolve("etcd"));
+    try (EtcdCluster cluster = new EtcdCluster(etcd, 3, "--strict-reconfig-check=false")) {
+      Waits.await("the database lists all members")
+          .until(() -> StoredMembers.clientUrls(etcd.resolve("m1")).size() == 3);
+      String id = cluster.member(0).id();
+      cluster.lead(1);
+      cluster.member(0).kill();
+      cluster.member(1).ctl("member", "remove", id);
+      Files.move(etcd.resolve("m1"), etcd.resolve("default"));
+
+      Result result = inNamespaces("--mount", varLib, "check", "--verbose");
+
+      assertThat(result.text()).contains("removed from the cluster, which no longer lists its ID");
+      assertThat(result.status()).isIn(1, 2);
+    }
+  }
+
   /** The README tells users both halves of this. */
   @Concurrent
   @Test

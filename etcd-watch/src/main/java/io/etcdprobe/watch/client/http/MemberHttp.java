@@ -1,8 +1,7 @@
 package io.etcdprobe.watch.client.http;
 
-import io.etcdprobe.watch.client.parse.MemberParser;
-import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.HealthReading;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError.Kind;
@@ -13,6 +12,7 @@ import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.client.http.Connection.Stage;
 import io.etcdprobe.watch.client.parse.DebugVarsParser;
 import io.etcdprobe.watch.client.parse.HealthParser;
+import io.etcdprobe.watch.client.parse.MemberParser;
 import io.etcdprobe.watch.client.parse.MetricsParser;
 import io.etcdprobe.watch.client.parse.MetricsReadings;
 import io.etcdprobe.watch.client.parse.SourceException;

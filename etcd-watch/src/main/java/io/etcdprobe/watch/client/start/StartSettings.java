@@ -1,7 +1,5 @@
 package io.etcdprobe.watch.client.start;
 
-import java.util.Objects;
-import java.util.LinkedHashMap;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.member.FlagsReading;
@@ -10,9 +8,11 @@ import io.etcdprobe.watch.client.access.ClientUrl;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;

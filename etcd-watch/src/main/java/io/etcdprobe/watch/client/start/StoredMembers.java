@@ -1,10 +1,10 @@
 package io.etcdprobe.watch.client.start;
 
-import io.etcdprobe.watch.client.parse.MemberParser;
-import io.etcdprobe.core.member.MemberInfo;
 import com.google.protobuf.UnknownFieldSet;
 import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.parse.MemberParser;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -92,7 +92,8 @@ public final class StoredMembers {
   }
 
   /**
-   * Returns the member that wrote a WAL, or null if it cannot be read. The database does not say which member it belongs to.
+   * Returns the member that wrote a WAL, or null if it cannot be read. The database does not say
+   * which member it belongs to.
    */
   public static @Nullable Owner owner(Path walDirectory) {
     try (DirectoryStream<Path> segments = Files.newDirectoryStream(walDirectory, "*.wal")) {

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import java.util.function.Function;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.RaftReading;
@@ -10,6 +9,7 @@ import io.etcdprobe.core.watch.window.Membership.Moved;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Detects a member that comes back in another cluster, usually because it started without its data.
@@ -132,7 +132,8 @@ final class ClusterChanges {
     List<ReadResult<T>> others = unchanged(other, value);
     return !ones.isEmpty()
         && !others.isEmpty()
-        && !Objects.equals(ones.getFirst().map(value).answer(), others.getFirst().map(value).answer())
+        && !Objects.equals(
+            ones.getFirst().map(value).answer(), others.getFirst().map(value).answer())
         && (known
             || (ones.getFirst().startNanos() - others.getLast().endNanos() > 0
                 && others.getFirst().startNanos() - ones.getLast().endNanos() > 0));

@@ -1,7 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import java.util.Optional;
-import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.MemberInfo;
@@ -9,6 +7,7 @@ import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.Membership;
+import io.etcdprobe.core.watch.window.NodeReading;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;

@@ -1,19 +1,19 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.watch.client.access.ClientUrl;
-import io.etcdprobe.watch.client.start.StartSettings;
-import io.etcdprobe.watch.client.parse.SourceException;
-import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
+import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.grpc.HoldKey;
 import io.etcdprobe.watch.client.grpc.KeyWatch;
 import io.etcdprobe.watch.client.grpc.MemberGrpc;
 import io.etcdprobe.watch.client.http.CertificateReader;
 import io.etcdprobe.watch.client.http.MemberHttp;
+import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.watch.client.start.StartSettings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

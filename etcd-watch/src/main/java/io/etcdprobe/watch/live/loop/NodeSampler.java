@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import java.net.URI;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
@@ -15,6 +14,7 @@ import io.etcdprobe.watch.client.start.StartSettings;
 import io.etcdprobe.watch.client.start.StoredMembers;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -142,7 +142,9 @@ final class NodeSampler implements AutoCloseable {
     NodeReading reading =
         new NodeReading(
             wanted == State.ALONE && flags != null ? alone(flags, first) : null,
-            wanted != State.SILENT ? null : flags == null ? waiting(first.member.endpoint) : waiting(flags),
+            wanted != State.SILENT
+                ? null
+                : flags == null ? waiting(first.member.endpoint) : waiting(flags),
             wanted == State.DOWN ? files.get() : null);
     return ReadResult.answered(start, clock.nanoTime(), reading);
   }

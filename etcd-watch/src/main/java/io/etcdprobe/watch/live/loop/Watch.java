@@ -1,7 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import java.util.function.Supplier;
-import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
@@ -23,6 +21,7 @@ import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.Membership;
+import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.live.keys.KeysOnDemand;
@@ -40,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

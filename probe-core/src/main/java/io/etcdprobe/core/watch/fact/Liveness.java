@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.fact;
 
-import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.RaftReading;
@@ -11,6 +10,7 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.watch.window.NodeReading;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.judge;
 
-import io.etcdprobe.core.watch.rule.raft.NodeRule;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.database.CompactionRule;
 import io.etcdprobe.core.watch.rule.database.DefragmentationRule;
@@ -31,6 +30,7 @@ import io.etcdprobe.core.watch.rule.raft.ApplyBacklogRule;
 import io.etcdprobe.core.watch.rule.raft.AvailabilityRule;
 import io.etcdprobe.core.watch.rule.raft.CommitRule;
 import io.etcdprobe.core.watch.rule.raft.MembershipRule;
+import io.etcdprobe.core.watch.rule.raft.NodeRule;
 import io.etcdprobe.core.watch.rule.raft.RaftRule;
 import io.etcdprobe.core.watch.rule.raft.ServingRule;
 import io.etcdprobe.core.watch.rule.setup.CertificateRule;

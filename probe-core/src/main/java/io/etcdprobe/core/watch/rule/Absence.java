@@ -69,8 +69,7 @@ public final class Absence {
     List<MemberInfo> listed = cluster.membership().listed();
     return Optional.ofNullable(cluster.membership().node().stopped())
         .filter(local -> !listed.isEmpty() && wasIn(cluster, local))
-        .filter(
-            local -> listed.stream().noneMatch(member -> isOfThisNode(member, local, cluster)));
+        .filter(local -> listed.stream().noneMatch(member -> isOfThisNode(member, local, cluster)));
   }
 
   private static boolean isOfThisNode(MemberInfo member, Stopped local, ClusterWindow cluster) {

@@ -1,9 +1,9 @@
 package io.etcdprobe.core.watch.window;
 
-import java.util.Optional;
-import java.util.Objects;
 import io.etcdprobe.core.member.MemberInfo;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The known members of a cluster.
@@ -59,7 +59,16 @@ public record Membership(
       boolean known,
       List<MemberInfo> unwatched,
       List<NeverStarted> neverStarted) {
-    this(voters, learners, known, unwatched, neverStarted, List.of(), List.of(), List.of(), NodeReading.NONE);
+    this(
+        voters,
+        learners,
+        known,
+        unwatched,
+        neverStarted,
+        List.of(),
+        List.of(),
+        List.of(),
+        NodeReading.NONE);
   }
 
   public Membership {

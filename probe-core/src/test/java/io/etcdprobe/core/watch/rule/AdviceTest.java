@@ -90,11 +90,12 @@ class AdviceTest {
   }
 
   @Test
-  void mentionsFullDiskAsPossibleCauseWhenMemberIsDown() {
+  void coversReturnAndRemovalOfAMemberThatIsDown() {
     Samples down = follower("m2").healthy(20).silent(ReadError.Kind.REFUSED, 3);
 
     assertThat(Steps.flat(only(leader().healthy(23), down, follower("m3").healthy(23)).advice()))
-        .contains("a full disk", "`sudo journalctl -u etcd -n 50`");
+        .contains("`sudo etcd-probe check`", "gone for good", "member remove m2`")
+        .doesNotContain("journalctl");
   }
 
   @Test

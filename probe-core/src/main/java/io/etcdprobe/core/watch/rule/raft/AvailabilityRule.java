@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.rule.raft;
 
-import io.etcdprobe.core.watch.rule.Absence;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -14,6 +13,7 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.fact.Quorum;
+import io.etcdprobe.core.watch.rule.Absence;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -66,7 +66,8 @@ public final class AvailabilityRule implements Rule {
       } else if (error != null && neverResolved(member, cluster, error)) {
         suspicions.add(refusesUs(member, cluster));
       } else if (error != null) {
-        suspicions.add(Absence.explain(downSuspicion(member, facts, error, answered), member.id(), facts));
+        suspicions.add(
+            Absence.explain(downSuspicion(member, facts, error, answered), member.id(), facts));
       } else if (facts.of(member).misconfigured()) {
         suspicions.add(refusesUs(member, cluster));
       } else if (facts.of(member).cutOff()) {

@@ -1,9 +1,7 @@
 package io.etcdprobe.core.watch.rule.raft;
 
-import io.etcdprobe.core.watch.window.MemberWindow;
-import io.etcdprobe.core.common.text.WordList;
-import io.etcdprobe.core.watch.rule.Absence;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.MemberInfo;
@@ -11,9 +9,11 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.LaggingMembers;
 import io.etcdprobe.core.watch.fact.Quorum;
+import io.etcdprobe.core.watch.rule.Absence;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.Membership.Moved;
 import io.etcdprobe.core.watch.window.Membership.NeverStarted;
 import java.util.ArrayList;
@@ -28,7 +28,8 @@ import java.util.List;
  * after it is added. So it is reported only if its name is still missing several seconds later. If
  * it is connected to a peer, it has started, and {@link ServingRule} reports it instead.
  *
- * <p>Also reports a member that has come back in another cluster, and endpoints that belong to separate clusters.
+ * <p>Also reports a member that has come back in another cluster, and endpoints that belong to
+ * separate clusters.
  */
 public final class MembershipRule implements Rule {
 

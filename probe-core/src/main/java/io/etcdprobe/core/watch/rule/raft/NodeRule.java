@@ -186,14 +186,10 @@ public final class NodeRule implements Rule {
                 .text(text)
                 .evidence("peers_unreachable", lost.size(), SOURCE)
                 .advice(
-                    Step.run("Check that etcd runs on " + names(lost) + ". Run there", "sudo etcd-probe check"),
                     Step.run(
-                            "If it does, open the peer port in the firewalls of all nodes. To test"
-                                + " it from "
-                                + member.name(),
-                            "nc -vz -w 3")
-                        .value(lost.getFirst().url().replaceAll(".*//\\[?|]?:\\d+/?$", ""))
-                        .value(lost.getFirst().url().replaceAll(".*:|/$", "")))
+                        "Check that etcd runs on " + names(lost) + ". Run there",
+                        "sudo etcd-probe check"),
+                    Step.of("If it does, open these peer ports in the firewalls of all nodes."))
                 .asMeasured());
   }
 
@@ -202,7 +198,10 @@ public final class NodeRule implements Rule {
     ReadError error = peer.error();
     return error == null
         ? ""
-        : error.reason().replaceFirst("\\. .*", "").replaceFirst("^cannot reach.*\\((.*)\\)$", "$1");
+        : error
+            .reason()
+            .replaceFirst("\\. .*", "")
+            .replaceFirst("^cannot reach.*\\((.*)\\)$", "$1");
   }
 
   private static Suspicion removed(Stopped local) {

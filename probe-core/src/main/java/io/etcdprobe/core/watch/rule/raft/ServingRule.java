@@ -1,8 +1,7 @@
 package io.etcdprobe.core.watch.rule.raft;
 
-import io.etcdprobe.core.watch.window.NodeReading;
-import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -17,6 +16,7 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.watch.window.NodeReading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -53,7 +53,8 @@ public final class ServingRule implements Rule {
                 : "its port is open, but it has not responded since it started";
       }
       if (why != null) {
-        suspicions.add(withoutQuorum(suspicion(member.name(), member.learner(), why, facts), member, facts));
+        suspicions.add(
+            withoutQuorum(suspicion(member.name(), member.learner(), why, facts), member, facts));
       }
     }
     for (MemberInfo member : unwatched(cluster)) {
