@@ -137,7 +137,9 @@ final class ConnectionCheck {
                       member.clientUrls().getFirst()));
         }
       }
+      // An endpoint from a stopped member's database is not the user's mistake.
       if (!reply.reached()
+          && settings.endpointsGiven()
           && !members.isEmpty()
           && accountedFor(members, replies)
           && !query(List.of(reply.endpoint)).getFirst().reached()) {

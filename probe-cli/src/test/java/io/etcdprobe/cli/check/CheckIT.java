@@ -150,7 +150,9 @@ class CheckIT {
 
       Result result = inNamespaces("--mount", varLib, "check", "--verbose");
 
-      assertThat(result.text()).contains("removed from the cluster, which no longer lists its ID");
+      assertThat(result.text())
+          .contains("removed from the cluster, which no longer lists its ID")
+          .doesNotContain("connection refused");
       assertThat(result.status()).isIn(1, 2);
     }
   }

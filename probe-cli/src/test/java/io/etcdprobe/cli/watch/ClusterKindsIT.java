@@ -224,6 +224,7 @@ class ClusterKindsIT {
       assertThat(report.at("/members")).hasSize(1);
       assertThat(report.at("/unwatched/0/kind").asText()).isEqualTo("other-cluster");
       assertThat(report.at("/unwatched/0/name").asText()).isEqualTo(two.url(0));
+      assertThat(causes(report)).contains("other-cluster");
     }
   }
 

@@ -277,7 +277,7 @@ final class ClusterMembers {
     URI endpoint = member.endpoint;
     if (!listed().isEmpty()
         && options.endpoints().contains(endpoint)
-        && !member.id.isEmpty()
+        && (!member.id.isEmpty() || isOutdated(member))
         && !member.answers()
         && listed().stream()
             .noneMatch(info -> info.id().equals(member.id) || Discovery.serves(info, endpoint))) {
@@ -291,6 +291,14 @@ final class ClusterMembers {
                   + endpoint
                   + ". Remove this endpoint");
     }
+  }
+
+  /** Returns whether a failing endpoint may come from the old member list of a stopped member. */
+  private boolean isOutdated(WatchedMember member) {
+    NodeReading.Stopped local = node.stopped();
+    return local != null
+        && member.raft.fails()
+        && (member != first() || listed().stream().noneMatch(info -> info.id().equals(local.id())));
   }
 
   private void follow(long now) {
