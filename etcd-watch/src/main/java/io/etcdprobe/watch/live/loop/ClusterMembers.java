@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -383,9 +384,9 @@ final class ClusterMembers {
         || met().stream().noneMatch(WatchedMember::answers)) {
       return Optional.empty();
     }
+    List<MemberInfo> itsList = Objects.requireNonNullElse(member.members.last(), List.of());
     Optional<String> name =
-        Stream.ofNullable(member.members.last())
-            .flatMap(List::stream)
+        itsList.stream()
             .filter(info -> info.id().equals(member.latestId()))
             .map(MemberInfo::displayName)
             .filter(own -> met().stream().noneMatch(other -> other.name.equals(own)))
