@@ -107,6 +107,10 @@ final class ConnectionCheck {
         // must be hanging.
         return;
       }
+      if (!sources.membersAtDefaultPeerPort(given.getFirst()).isEmpty()) {
+        // A member that waits for a quorum responds only at its peer port.
+        return;
+      }
       // Retry, because a process's first connection is slow on a busy machine.
       replies = query(given);
     }
@@ -171,7 +175,9 @@ final class ConnectionCheck {
                       member.clientUrls().getFirst()));
         }
       }
+      // An endpoint from a stopped member's database is not the user's mistake.
       if (!reply.reached()
+          && settings.endpointsGiven()
           && !members.isEmpty()
           && accountedFor(members, replies)
           && !query(List.of(reply.endpoint)).getFirst().reached()) {

@@ -7,6 +7,7 @@ import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.Membership;
+import io.etcdprobe.core.watch.window.NodeReading;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -36,6 +39,8 @@ final class ClusterMembers {
 
   /** The cluster's member list, or null if no member has returned one yet. */
   private @Nullable ReadResult<List<MemberInfo>> list;
+
+  private NodeReading node = NodeReading.NONE;
 
   /**
    * Starts polling the configured endpoints.
@@ -161,17 +166,35 @@ final class ClusterMembers {
    * that joined, and stops watching discovered members that left.
    *
    * @param now the monotonic time, in nanoseconds
+   * @param local the latest reading of this node's flags, files and peer ports
    */
-  void update(long now) {
+  void update(long now, NodeReading local) {
+    node = local;
     detectProxies();
     ReadResult<List<MemberInfo>> led = latestList(true);
     ReadResult<List<MemberInfo>> latest = led == null ? latestList(false) : led;
     list = latest == null ? list : latest;
+    Optional.ofNullable(local.waiting()).ifPresent(waiting -> learn(waiting, now));
     watched().forEach(this::identify);
     watched().forEach(this::detectRemovedMember);
     if (list != null) {
       follow(now);
       tracker.see(listed(), list.endNanos());
+    }
+  }
+
+  /** Takes the names and the member list from a peer port, until the client API provides them. */
+  private void learn(NodeReading.Waiting waiting, long now) {
+    list = list == null ? ReadResult.answered(now, now, waiting.members()) : list;
+    for (WatchedMember member : watched()) {
+      MemberInfo info =
+          member == first()
+              ? waiting.self()
+              : Discovery.onHost(waiting.members(), member.endpoint).orElse(null);
+      if (info != null && member.id.isEmpty() && member.unwatched == null) {
+        member.id = info.id();
+        member.name = info.name();
+      }
     }
   }
 
@@ -182,6 +205,7 @@ final class ClusterMembers {
       boolean wasForeign = member.foreign();
       ClusterChanges.followLog(member);
       member.alone = ClusterChanges.isAlone(member, cluster, listed(), watched);
+      member.twin = ClusterChanges.isTwin(member, watched);
       member.unwatched = ProxyDetector.of(member, cluster);
       if (member.foreign() && !wasForeign) {
         leaders.reset();
@@ -254,7 +278,7 @@ final class ClusterMembers {
     URI endpoint = member.endpoint;
     if (!listed().isEmpty()
         && options.endpoints().contains(endpoint)
-        && !member.id.isEmpty()
+        && (!member.id.isEmpty() || isOutdated(member))
         && !member.answers()
         && listed().stream()
             .noneMatch(info -> info.id().equals(member.id) || Discovery.serves(info, endpoint))) {
@@ -268,6 +292,14 @@ final class ClusterMembers {
                   + endpoint
                   + ". Remove this endpoint");
     }
+  }
+
+  /** Returns whether a failing endpoint may come from the old member list of a stopped member. */
+  private boolean isOutdated(WatchedMember member) {
+    NodeReading.Stopped local = node.stopped();
+    return local != null
+        && member.raft.fails()
+        && (member != first() || listed().stream().noneMatch(info -> info.id().equals(local.id())));
   }
 
   private void follow(long now) {
@@ -325,6 +357,7 @@ final class ClusterMembers {
    */
   Membership membership(List<MemberWindow> members, boolean local, long now) {
     List<Membership.Moved> moved = new ArrayList<>();
+    List<String> separate = new ArrayList<>();
     boolean serving = met().stream().anyMatch(member -> member.linearizable.answers());
     for (WatchedMember member : watched()) {
       boolean pinned = local && member == first();
@@ -333,9 +366,34 @@ final class ClusterMembers {
           pinned
               || member.answers()
               || listed().stream().anyMatch(info -> Discovery.serves(info, member.endpoint));
-      ClusterChanges.update(member, pinned, serving).filter(move -> matters).ifPresent(moved::add);
+      ClusterChanges.update(member, pinned, serving)
+          .filter(move -> matters)
+          .ifPresentOrElse(moved::add, () -> separate(member).ifPresent(separate::add));
     }
-    return tracker.membership(listed(), members, now).with(moved);
+    return tracker.membership(listed(), members, now).with(moved, separate, listed(), node);
+  }
+
+  /**
+   * Returns the name of an endpoint that runs in another cluster. A discovered endpoint counts only
+   * if it has the expected name, because an advertised address can lead elsewhere from here.
+   */
+  private Optional<String> separate(WatchedMember member) {
+    if (!member.foreign()
+        || !member.answers()
+        || member.members.latest() == null
+        || met().stream().noneMatch(WatchedMember::answers)) {
+      return Optional.empty();
+    }
+    List<MemberInfo> itsList = Objects.requireNonNullElse(member.members.last(), List.of());
+    Optional<String> name =
+        itsList.stream()
+            .filter(info -> info.id().equals(member.latestId()))
+            .map(MemberInfo::displayName)
+            .filter(own -> met().stream().noneMatch(other -> other.name.equals(own)))
+            .findFirst();
+    return options.endpoints().contains(member.endpoint)
+        ? name.or(() -> Optional.of(member.endpoint.getAuthority()))
+        : name.filter(own -> listed().stream().anyMatch(info -> info.name().equals(own)));
   }
 
   /**

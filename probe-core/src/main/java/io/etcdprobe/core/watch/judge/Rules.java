@@ -30,6 +30,7 @@ import io.etcdprobe.core.watch.rule.raft.ApplyBacklogRule;
 import io.etcdprobe.core.watch.rule.raft.AvailabilityRule;
 import io.etcdprobe.core.watch.rule.raft.CommitRule;
 import io.etcdprobe.core.watch.rule.raft.MembershipRule;
+import io.etcdprobe.core.watch.rule.raft.NodeRule;
 import io.etcdprobe.core.watch.rule.raft.RaftRule;
 import io.etcdprobe.core.watch.rule.raft.ServingRule;
 import io.etcdprobe.core.watch.rule.setup.CertificateRule;
@@ -43,6 +44,7 @@ public final class Rules {
       List.of(
           new AvailabilityRule(),
           new MembershipRule(),
+          new NodeRule(),
           new ServingRule(),
           new DefragmentationRule(),
           new MaintenanceRule(),
