@@ -1,6 +1,5 @@
 package io.etcdprobe.lab.bench;
 
-import io.etcdprobe.lab.bench.past.CheckLog;
 import io.etcdprobe.lab.bench.allocation.Allocation;
 import io.etcdprobe.lab.bench.cloop.CLoop;
 import io.etcdprobe.lab.bench.distribution.SizeAndStart;
@@ -9,6 +8,7 @@ import io.etcdprobe.lab.bench.fidelity.Fidelity;
 import io.etcdprobe.lab.bench.fleet.Fleets;
 import io.etcdprobe.lab.bench.footprint.Footprint;
 import io.etcdprobe.lab.bench.forecast.Forecasts;
+import io.etcdprobe.lab.bench.past.CheckLog;
 import io.etcdprobe.lab.bench.past.ClusterLogs;
 import io.etcdprobe.lab.bench.past.Past;
 import io.etcdprobe.lab.bench.verdict.Verdicts;

@@ -66,13 +66,15 @@ final class PastCheck {
     MemberLog log =
         local == null || source == null
             ? null
-            : new LocalLog(source, localId, names, local.timing()).read(ZoneId.systemDefault(), LOG_LIMIT);
+            : new LocalLog(source, localId, names, local.timing())
+                .read(ZoneId.systemDefault(), LOG_LIMIT);
     return new PastText(present)
         .with(new PastJudge(present.time(), period).judge(totals, all.known(), log), log);
   }
 
   /** Reads the log of a member that is down. */
   static MemberLog log(LogSource source) throws InterruptedException {
-    return new LocalLog(source, "", Map.of(), null).readLastProcess(ZoneId.systemDefault(), LOG_LIMIT);
+    return new LocalLog(source, "", Map.of(), null)
+        .readLastProcess(ZoneId.systemDefault(), LOG_LIMIT);
   }
 }

@@ -72,10 +72,11 @@ public record MemberLog(
             .filter(event -> event.toNanos() >= end - SHUTDOWN_NANOS)
             .sorted(Comparator.comparing(event -> event.error().isEmpty()))
             .toList();
-    return last.isEmpty()
+    Confidence confidence = suspect.confidence();
+    return last.isEmpty() || confidence == null
         ? Stream.empty()
-        : Stream.ofNullable(suspect.confidence())
-            .map(sure -> new Incident.Culprit(suspect.member(), suspect.cause(), sure, null, last));
+        : Stream.of(
+            new Incident.Culprit(suspect.member(), suspect.cause(), confidence, null, last));
   }
 
   /** Converts nanoseconds since the epoch. */

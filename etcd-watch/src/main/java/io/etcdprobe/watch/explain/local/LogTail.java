@@ -1,9 +1,5 @@
 package io.etcdprobe.watch.explain.local;
 
-import java.util.stream.Collectors;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.SecretNames;
@@ -27,6 +23,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,11 +43,13 @@ public final class LogTail {
   private static final int MAX_QUOTE = 200;
 
   /**
-   * Matches the first line of an etcd process. That is the command line (since 3.5),
-   * the version (3.4), or the error of Go's flag parser, which comes before any logging.
+   * Matches the first line of an etcd process. That is the command line (since 3.5), the version
+   * (3.4), or the error of Go's flag parser, which comes before any logging.
    */
   private static final Pattern FIRST_LINE =
-      Pattern.compile("\"msg\":\"Running: |etcdmain: etcd Version: |flag provided but not defined: |\" for flag -");
+      Pattern.compile(
+          "\"msg\":\"Running: |etcdmain: etcd Version: |flag provided but not defined: |\" for flag"
+              + " -");
 
   private static final Pattern MESSAGE = Pattern.compile("\"msg\":\"([^\"]+)\"");
 
@@ -157,7 +159,8 @@ public final class LogTail {
     String text = new String(block.bytes, StandardCharsets.UTF_8).stripTrailing();
     String line = text.substring(text.lastIndexOf('\n') + 1);
     Matcher message = MESSAGE.matcher(line);
-    return OneLine.of(OneLine.cut(SecretNames.hideInText(message.find() ? message.group(1) : line), MAX_QUOTE));
+    return OneLine.of(
+        OneLine.cut(SecretNames.hideInText(message.find() ? message.group(1) : line), MAX_QUOTE));
   }
 
   private void fetch() {

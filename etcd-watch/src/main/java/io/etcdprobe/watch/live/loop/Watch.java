@@ -131,7 +131,7 @@ public final class Watch implements AutoCloseable {
     }
     this.members =
         new ClusterMembers(options, leaders, endpoint -> sample(endpoint, sources.apply(endpoint)));
-    this.certificates = new CertificateSampler(clock, members, onNode);
+    this.certificates = new CertificateSampler(clock, members, machine != null);
     this.data = new DataSampler(clock, options.canary().key());
   }
 

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.explain.local;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.LoggedProblem;
@@ -21,6 +20,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,8 @@ class LocalLogTest {
   }
 
   private Path pod() throws IOException {
-    return Files.createDirectories(directory.resolve("kube-system_etcd-m1_" + "0".repeat(32) + "/etcd"));
+    return Files.createDirectories(
+        directory.resolve("kube-system_etcd-m1_" + "0".repeat(32) + "/etcd"));
   }
 
   private static List<LoggedProblem> problems(MemberLog log, LookbackPeriod period) {
@@ -156,8 +157,14 @@ class LocalLogTest {
   @Test
   void takesTheReasonForAnExitOnlyFromTheLastProcess() throws Exception {
     String failed = compaction(Duration.ofSeconds(9)) + BAD_FLAG;
-    String started = line(Duration.ofSeconds(5), "info", "\"msg\":\"Running: \",\"args\":[\"etcd\"]");
-    String full = line(Duration.ZERO, "fatal", "\"msg\":\"failed to save Raft hard state and entries\",\"error\":\"no space left on device\"");
+    String started =
+        line(Duration.ofSeconds(5), "info", "\"msg\":\"Running: \",\"args\":[\"etcd\"]");
+    String full =
+        line(
+            Duration.ZERO,
+            "fatal",
+            "\"msg\":\"failed to save Raft hard state and entries\",\"error\":\"no space left on"
+                + " device\"");
 
     assertThat(exit(failed)).contains(Cause.CONFIGURATION);
     assertThat(exit(failed + started + compaction(Duration.ZERO))).isEmpty();
