@@ -54,6 +54,7 @@ public final class LogTail {
   private static final Pattern MESSAGE = Pattern.compile("\"msg\":\"([^\"]+)\"");
 
   /** Consecutive blocks of a file or of a program's output. */
+  @SuppressWarnings("ArrayRecordComponent") // Blocks are never compared.
   private record Block(String name, byte[] bytes) {}
 
   /** The oldest block comes first. The reading thread may add more after the time limit. */
@@ -217,7 +218,9 @@ public final class LogTail {
     program = started;
     started.getOutputStream().close();
     try (InputStream out = started.getInputStream()) {
-      for (byte[] bytes; (bytes = out.readNBytes(BLOCK_BYTES)).length > 0; ) {
+      for (byte[] bytes = out.readNBytes(BLOCK_BYTES);
+          bytes.length > 0;
+          bytes = out.readNBytes(BLOCK_BYTES)) {
         arrived.addLast(new Block(printed.name(), bytes));
         if (arrived.size() > MAX_BYTES / BLOCK_BYTES) {
           arrived.removeFirst();
