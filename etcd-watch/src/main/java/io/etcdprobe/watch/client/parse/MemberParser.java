@@ -2,17 +2,14 @@ package io.etcdprobe.watch.client.parse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.core.common.json.Json;
-import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.watch.client.start.StoredMembers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/**
- * Parses members in the JSON that etcd stores in its database and serves to its peers
- * (api/membership/member.go).
- */
+/** Parses the member list that etcd serves to its peers. */
 public final class MemberParser {
 
   private static final int MAX_BYTES = 64 << 10;
@@ -25,25 +22,11 @@ public final class MemberParser {
     try {
       JsonNode list = Json.mapper().readTree(json);
       if (list.isArray()) {
-        return list.valueStream().map(MemberParser::member).toList();
+        return list.valueStream().map(StoredMembers::member).toList();
       }
     } catch (IOException malformed) {
       throw new SourceException(ReadError.Kind.GARBAGE, "the response is not JSON", malformed);
     }
     throw new SourceException(ReadError.Kind.GARBAGE, "the response is not a member list");
-  }
-
-  /** Parses one member. */
-  public static MemberInfo member(JsonNode json) {
-    return new MemberInfo(
-        json.path("id").bigIntegerValue().toString(16),
-        OneLine.of(json.path("name").asText()),
-        urls(json.path("clientURLs")),
-        urls(json.path("peerURLs")),
-        json.path("isLearner").asBoolean());
-  }
-
-  private static List<String> urls(JsonNode array) {
-    return array.valueStream().map(JsonNode::asText).map(OneLine::of).toList();
   }
 }

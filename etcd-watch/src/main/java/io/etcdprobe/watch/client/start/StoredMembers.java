@@ -1,10 +1,11 @@
 package io.etcdprobe.watch.client.start;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.UnknownFieldSet;
 import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.watch.client.access.ClientUrl;
-import io.etcdprobe.watch.client.parse.MemberParser;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -73,6 +74,22 @@ public final class StoredMembers {
         .toList();
   }
 
+  /**
+   * Parses a member in the JSON that etcd stores and serves to its peers (membership/member.go).
+   */
+  public static MemberInfo member(JsonNode json) {
+    return new MemberInfo(
+        json.path("id").bigIntegerValue().toString(16),
+        OneLine.of(json.path("name").asText()),
+        urls(json.path("clientURLs")),
+        urls(json.path("peerURLs")),
+        json.path("isLearner").asBoolean());
+  }
+
+  private static List<String> urls(JsonNode array) {
+    return array.valueStream().map(JsonNode::asText).map(OneLine::of).toList();
+  }
+
   /** Returns the members, or none if the database is missing, unreadable or damaged. */
   public static List<MemberInfo> members(Path dataDirectory) {
     Path database = dataDirectory.resolve("member/snap/db");
@@ -83,7 +100,7 @@ public final class StoredMembers {
         FileChannel.open(database, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
       List<MemberInfo> members = new ArrayList<>();
       for (ByteBuffer value : new StoredMembers(file).values()) {
-        members.add(MemberParser.member(Json.mapper().readTree(text(value))));
+        members.add(member(Json.mapper().readTree(text(value))));
       }
       return members;
     } catch (IOException | IndexOutOfBoundsException | IllegalArgumentException damaged) {

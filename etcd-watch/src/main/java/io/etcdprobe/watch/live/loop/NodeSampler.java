@@ -3,6 +3,7 @@ package io.etcdprobe.watch.live.loop;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.core.watch.window.NodeReading.Alone;
@@ -15,7 +16,10 @@ import io.etcdprobe.watch.client.start.StoredMembers;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -161,9 +165,26 @@ final class NodeSampler implements AutoCloseable {
     List<Peer> callers = request(calling);
     // Read the own list last, because one of these peers may have just joined.
     List<MemberInfo> own = first.source.members().answer();
-    return own == null || own.size() != 1
+    StatusReading status = first.source.status().answer();
+    return status == null || own == null || own.size() != 1
         ? null
-        : new Alone(own.getFirst(), flags.peerUrls(), configured, callers);
+        : new Alone(own.getFirst(), foundedAlone(status), flags.peerUrls(), configured, callers);
+  }
+
+  /**
+   * Returns whether the member was the only one when its cluster was created. The cluster ID is a
+   * hash of the initial members' IDs (api/membership/cluster.go, genID).
+   */
+  private static boolean foundedAlone(StatusReading status) {
+    try {
+      long id = Long.parseUnsignedLong(status.memberId(), 16);
+      byte[] hash =
+          MessageDigest.getInstance("SHA-1")
+              .digest(ByteBuffer.allocate(Long.BYTES).putLong(id).array());
+      return Long.toHexString(ByteBuffer.wrap(hash).getLong()).equals(status.clusterId());
+    } catch (NoSuchAlgorithmException required) {
+      throw new IllegalStateException(required);
+    }
   }
 
   /**

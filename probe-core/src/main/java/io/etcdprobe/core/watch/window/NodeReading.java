@@ -43,12 +43,17 @@ public record NodeReading(
    * A member that is a cluster of one.
    *
    * @param self its entry in its own member list
+   * @param founder whether it was the only member when its cluster was created
    * @param peerUrls its {@code --initial-advertise-peer-urls}
    * @param configured the other members in its {@code --initial-cluster}
    * @param callers the other hosts that have a connection to its peer port
    */
   public record Alone(
-      MemberInfo self, List<String> peerUrls, List<Peer> configured, List<Peer> callers) {
+      MemberInfo self,
+      boolean founder,
+      List<String> peerUrls,
+      List<Peer> configured,
+      List<Peer> callers) {
 
     public Alone {
       peerUrls = List.copyOf(peerUrls);

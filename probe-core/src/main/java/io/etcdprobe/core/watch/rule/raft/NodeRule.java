@@ -6,7 +6,6 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
-import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Absence;
@@ -14,16 +13,12 @@ import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
-import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.core.watch.window.NodeReading.Alone;
 import io.etcdprobe.core.watch.window.NodeReading.Peer;
 import io.etcdprobe.core.watch.window.NodeReading.Stopped;
 import io.etcdprobe.core.watch.window.NodeReading.Waiting;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -112,8 +107,7 @@ public final class NodeRule implements Rule {
   private static Optional<Suspicion> neverJoined(Alone alone, ClusterWindow cluster) {
     MemberInfo self = alone.self();
     MemberWindow member = watched(self, cluster).orElse(null);
-    StatusReading status = member == null ? null : Lookback.last(member.status());
-    if (member == null || status == null || !foundedAlone(status)) {
+    if (member == null || !alone.founder()) {
       return Optional.empty();
     }
     List<Peer> running = alone.configured().stream().filter(Peer::responds).toList();
@@ -143,22 +137,6 @@ public final class NodeRule implements Rule {
                 Step.of("Then follow \"other-cluster\" in docs/runbook.md to join the nodes."))
             .asMeasured()
             .after(Thresholds.LASTING_NANOS));
-  }
-
-  /**
-   * Returns whether the member was the only one when its cluster was created. The cluster ID is a
-   * hash of the initial members' IDs (api/membership/cluster.go, genID).
-   */
-  private static boolean foundedAlone(StatusReading status) {
-    try {
-      long id = Long.parseUnsignedLong(status.memberId(), 16);
-      byte[] hash =
-          MessageDigest.getInstance("SHA-1")
-              .digest(ByteBuffer.allocate(Long.BYTES).putLong(id).array());
-      return Long.toHexString(ByteBuffer.wrap(hash).getLong()).equals(status.clusterId());
-    } catch (NoSuchAlgorithmException required) {
-      throw new IllegalStateException(required);
-    }
   }
 
   /** Suspects a member that reaches too few peers for a quorum. */

@@ -29,7 +29,8 @@ class NodeRuleTest {
 
   @Test
   void reportsAClusterOfOneThatItsFormerPeersStillList() {
-    Alone alone = new Alone(M1, M1.peerUrls(), List.of(), List.of(responding(M2, M1, M2, M3)));
+    Alone alone =
+        new Alone(M1, false, M1.peerUrls(), List.of(), List.of(responding(M2, M1, M2, M3)));
 
     Suspicion found = only(judge(alone));
 
@@ -42,7 +43,7 @@ class NodeRuleTest {
   void acceptsAnOutdatedInitialCluster() {
     List<Peer> former = List.of(responding(M2, M2, member("m9")), refusing(M3));
 
-    assertThat(judge(new Alone(M1, M1.peerUrls(), former, List.of()))).isEmpty();
+    assertThat(judge(new Alone(M1, false, M1.peerUrls(), former, List.of()))).isEmpty();
   }
 
   @Test
