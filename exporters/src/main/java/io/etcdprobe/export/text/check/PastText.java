@@ -167,7 +167,7 @@ public record PastText(CheckReport present) {
       List<LoggedProblem> logged, List<CountedProblem> counted, boolean fromLog, boolean titled) {
     List<String> parts = new ArrayList<>();
     if (fromLog) {
-      parts.add(titled ? title(logged.getFirst()) : evidence(logged.getFirst()));
+      parts.add(titled ? withEvidence(logged.getFirst()) : evidence(logged.getFirst()));
     } else {
       CountedProblem main = counted.getFirst();
       parts.add(
@@ -183,6 +183,10 @@ public record PastText(CheckReport present) {
         .forEach(parts::add);
     return parts.stream().limit(MAX_LISTED).collect(Collectors.joining("; "))
         + (parts.size() > MAX_LISTED ? " (and " + (parts.size() - MAX_LISTED) + " more)" : "");
+  }
+
+  private String withEvidence(LoggedProblem problem) {
+    return title(problem) + (problem.sure() ? " (" + evidence(problem) + ")" : "");
   }
 
   /** Describes the main evidence, summed up over the worst incident. */
