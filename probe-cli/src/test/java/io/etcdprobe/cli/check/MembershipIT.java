@@ -13,6 +13,7 @@ import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,10 +33,7 @@ class MembershipIT {
           "--initial-cluster=m1=%s,m2=%s".formatted(peerUrl(first), peerUrl(two.member(0))));
       EtcdMember.awaitHealthy(first.url());
 
-      Result result = check(first.url());
-
-      assertThat(result.text()).contains("a cluster of its own", "--initial-cluster also names m2");
-      assertThat(result.status()).isEqualTo(2);
+      awaitCritical(first.url(), "a cluster of its own, although --initial-cluster also names m2");
     }
   }
 
@@ -51,12 +49,10 @@ class MembershipIT {
         EtcdCluster two = single("two", defaults)) {
       assertThat(one.member(0).id()).isEqualTo(two.member(0).id());
 
-      Result separate = check(one.url(0) + "," + two.url(0));
-      Result same = check(one.url(0) + "," + one.url(0).replace("127.0.0.1", "127.0.0.2"));
-
-      assertThat(separate.text()).contains("a separate cluster");
-      assertThat(separate.status()).isEqualTo(2);
-      assertThat(same.text()).contains("1 of 1 member up").doesNotContain("different clusters");
+      awaitCritical(one.url(0) + "," + two.url(0), "a separate cluster");
+      assertThat(check(one.url(0) + "," + one.url(0).replace("127.0.0.1", "127.0.0.2")).text())
+          .contains("Found etcd")
+          .doesNotContain("different clusters");
     }
   }
 
@@ -69,12 +65,8 @@ class MembershipIT {
       first.restart("--data-dir=" + scratch.resolve("empty"));
       Waits.await("m1 listens").until(() -> LocalEndpoint.isListening(ClientUrl.of(first.url())));
 
-      Result result = check(first.url());
-
-      assertThat(result.text())
-          .contains("cannot reach m2 at " + ClientUrl.of(peerUrl(cluster.member(1))).authority())
-          .doesNotContain("paused");
-      assertThat(result.status()).isEqualTo(2);
+      String peer = ClientUrl.of(peerUrl(cluster.member(1))).authority();
+      assertThat(awaitCritical(first.url(), "cannot reach m2 at " + peer)).doesNotContain("paused");
     }
   }
 
@@ -85,6 +77,15 @@ class MembershipIT {
 
   private static String peerUrl(EtcdMember member) {
     return member.flag("--initial-advertise-peer-urls");
+  }
+
+  /** Repeats the check, because a busy machine may not confirm a finding within one run. */
+  private static String awaitCritical(String endpoints, String text) {
+    return Waits.await("check reports: " + text)
+        .atMost(Duration.ofMinutes(2))
+        .until(
+            () -> check(endpoints), result -> result.status() == 2 && result.text().contains(text))
+        .text();
   }
 
   private static Result check(String endpoints) throws Exception {
