@@ -146,6 +146,22 @@ class LocalLogTest {
     assertThat(read(file("hello\n")).problem()).isEqualTo("etcd.log has no lines of etcd");
   }
 
+  @Test
+  void reportsTheLatestOfSeveralErrorsAndCountsOnlyThat() throws Exception {
+    String error = "\"msg\":\"discovery failed\",\"error\":\"%s\"";
+    String log =
+        line(
+                Duration.ofSeconds(30),
+                "fatal",
+                error.formatted("listen tcp 127.0.0.1:2380: bind: address already in use"))
+            + line(Duration.ofSeconds(20), "fatal", error.formatted("no space left on device"));
+
+    Incident.Culprit culprit = read(file(log)).incidents().getLast().culprit().orElseThrow();
+
+    assertThat(culprit.cause()).isEqualTo(Cause.DISK_FULL);
+    assertThat(culprit.evidence()).noneMatch(event -> event.quote().contains("already in use"));
+  }
+
   private Optional<Cause> exit(String log) throws Exception {
     Files.writeString(pod().resolve("0.log"), log);
     return new LocalLog(new LogSource.Pods(directory, "kube-system"), "", Map.of(), null)

@@ -47,7 +47,7 @@ public record PastText(CheckReport present) {
       EnumSet.of(Cause.MEMBER_DOWN, Cause.NOT_STARTED, Cause.NO_LEADER);
 
   private static final Step CONFIRM =
-      Step.of("After a fix, check with --since 10m to leave out what is older.");
+      Step.of("To confirm a fix, pass the time since then, as in --since 10m.");
 
   /** Returns the result with a row that says why nothing earlier is known. */
   public CheckReport withoutPast(String reason) {
@@ -108,18 +108,28 @@ public record PastText(CheckReport present) {
     String when = log.time().isEmpty() ? "" : ago(MemberLog.instant(error.toNanos())) + ", ";
     Status status = present.status().worse(Status.WARNING);
     WatchReport watch = present.watch();
-    boolean onlyMissing =
+    // The cluster knows better than the log how to bring back a member that left without an error.
+    boolean logKnowsBest =
         watch == null
-            || Headline.of(watch)
-                .finding()
-                .map(Finding::cause)
-                .filter(MISSING::contains)
-                .isPresent();
+            || (reason.cause() != Cause.STOPPED
+                && reason.cause() != Cause.MEMBER_REMOVED
+                && Headline.of(watch)
+                    .finding()
+                    .map(Finding::cause)
+                    .filter(MISSING::contains)
+                    .isPresent());
     return lead(
         withRows(List.of(new Item(Topic.LOG, status, when + "etcd " + error.text())), null),
         present.headline() + ". Reason in its log: " + reason.why(),
         present.impact(),
-        onlyMissing ? reason.advice() : present.next());
+        logKnowsBest ? reason.advice().stream().map(PastText::elsewhere).toList() : present.next());
+  }
+
+  /** Sends the user to another node if a step is the command that has just run on this one. */
+  private static Step elsewhere(Step step) {
+    return step.command().equals(List.of("sudo", "etcd-probe", "check"))
+        ? new Step(step.text() + ", run on another member", step.command())
+        : step;
   }
 
   private String noReason(MemberLog log) {
@@ -198,17 +208,18 @@ public record PastText(CheckReport present) {
             first -> sums.stream().filter(sum -> sameKind(sum, first)).findFirst().orElse(first))
         .or(() -> IncidentSummary.course(sums, 1).stream().findFirst())
         .map(event ->
-            event.member()
-                + " "
-                + event.text()
-                + (event.is(EventType.STARTED)
-                    ? " again, and logged no stop or error before that"
-                    : ""))
+            event.member() + " " + (event.is(EventType.STARTED) ? crashed(event) : event.text()))
         .orElse("see etcd-probe explain");
   }
 
+  private static String crashed(Event start) {
+    return "restarted " + CounterText.times(start.count()) + " without logging a stop or an error";
+  }
+
   private static boolean sameKind(Event one, Event other) {
-    return one.type() == other.type()
+    // Errors are not summed up, because each exit may have had another one.
+    return other.quote().isEmpty()
+        && one.type() == other.type()
         && one.member().equals(other.member())
         && one.peer().equals(other.peer());
   }

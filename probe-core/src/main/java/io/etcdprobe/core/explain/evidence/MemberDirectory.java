@@ -54,7 +54,7 @@ public final class MemberDirectory {
         name = shortestOnNode(called(source), sources);
       } else {
         String known = byId.computeIfAbsent(id, _ -> called(source));
-        name = shared.contains(known) ? known + " " + brief(id) : known;
+        name = shared.contains(known) && !peers.isKnown(id) ? known + " " + brief(id) : known;
         names.put(id, name);
         // Also map the member's address to its name, because log lines about rejected connections
         // show only the address.

@@ -82,6 +82,11 @@ public final class PeerNames {
     peer(id);
   }
 
+  /** Returns whether a member was recorded with {@link #known}. */
+  boolean isKnown(String id) {
+    return known.containsKey(id);
+  }
+
   /** Records that a peer with this ID exists. */
   public void peer(String id) {
     address(id, "");

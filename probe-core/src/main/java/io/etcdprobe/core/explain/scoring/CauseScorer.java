@@ -185,7 +185,8 @@ final class CauseScorer {
 
   private void down(String member) {
     List<Event> ends =
-        incident.own(member, EventType.STOPPED, EventType.DIED, EventType.OUT_OF_MEMORY);
+        StatedCauses.withoutEarlierErrors(
+            incident.own(member, EventType.STOPPED, EventType.DIED, EventType.OUT_OF_MEMORY));
     List<Event> starts = incident.own(member, EventType.STARTED);
     List<Event> missed =
         incident.about(member, EventType.STREAM_LOST, EventType.PEER_INACTIVE, EventType.REFUSED);

@@ -143,7 +143,7 @@ final class Episodes {
               ? IncidentEvents.where(
                   course, each -> each.type() == event.type() && each.member().equals(member))
               : List.of();
-      evidence.add(all.isEmpty() ? event : Event.sum(all));
+      evidence.add(all.isEmpty() ? event : Event.sum(StatedCauses.withoutEarlierErrors(all)));
     }
     return new Suspect(suspect.member(), suspect.cause(), suspect.confidence(), evidence);
   }
