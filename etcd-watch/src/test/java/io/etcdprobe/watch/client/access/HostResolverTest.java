@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.etcdprobe.core.member.ReadError.Kind;
+import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.watch.client.http.MemberHttp;
-import io.etcdprobe.watch.client.http.RawServer;
 import io.etcdprobe.watch.client.parse.MetricsParser;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.net.InetAddress;
@@ -56,10 +56,7 @@ class HostResolverTest {
 
   @Test
   void reportsConnectionRefusedWhenOneAddressRefusesAndAnotherIsUnreachable() throws Exception {
-    int port;
-    try (RawServer gone = new RawServer(RawServer::linger)) {
-      port = gone.http().getPort();
-    }
+    int port = FreePorts.one();
     InetAddress refusing = InetAddress.ofLiteral("127.0.0.1");
     InetAddress unreachable = InetAddress.ofLiteral("2001:db8:dead::1");
     try (MemberHttp member =
