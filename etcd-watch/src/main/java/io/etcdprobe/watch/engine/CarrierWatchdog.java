@@ -24,10 +24,7 @@ public final class CarrierWatchdog {
    */
   private static final Duration CARRIER_TIMEOUT = Duration.ofSeconds(2);
 
-  /**
-   * The JDK's own limit on carrier threads. A high limit is harmless, because a carrier is created
-   * only when a virtual thread is ready to run. Idle carriers exit.
-   */
+  /** The JDK's own limit on carrier threads. Idle carriers exit. */
   private static final int MAX_CARRIERS = 256;
 
   /**
@@ -74,7 +71,11 @@ public final class CarrierWatchdog {
     VirtualThreadSchedulerMXBean scheduler =
         ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
     int usual = scheduler.getParallelism();
-    scheduler.setParallelism(Math.max(MAX_CARRIERS, 2 * usual));
+    // One carrier for each virtual thread is enough. On a slow CPU, the empty tasks below would
+    // otherwise each get a carrier, until the process reaches its limit on threads.
+    long needed =
+        scheduler.getMountedVirtualThreadCount() + scheduler.getQueuedVirtualThreadCount();
+    scheduler.setParallelism(Math.clamp(usual + needed, usual, Math.max(MAX_CARRIERS, 2 * usual)));
     try {
       // Submits empty tasks to make the scheduler create carrier threads. It creates one only when
       // a task is submitted to a queue that is empty or full.
