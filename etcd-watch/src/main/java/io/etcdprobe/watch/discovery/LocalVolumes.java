@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.discovery;
 
+import java.util.function.Consumer;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.fsync.host.EtcdProcess.Directories;
@@ -28,6 +29,7 @@ public final class LocalVolumes {
   private final URI endpoint;
   private final @Nullable Path probed;
   private @Nullable EtcdProcess process;
+  private Consumer<EtcdProcess> whenFound = _ -> {};
 
   /** The fallback directories. They are used when the member's process is not visible. */
   private @Nullable Directories lasting;
@@ -52,6 +54,11 @@ public final class LocalVolumes {
       lasting = new Directories(data, probed, false);
       use(lasting);
     }
+  }
+
+  /** Sets a listener for each search that finds the member's process, even without its files. */
+  public void whenFound(Consumer<EtcdProcess> listener) {
+    whenFound = listener;
   }
 
   /** Returns the volumes, or null if they are unknown or cannot be read. */
@@ -85,6 +92,9 @@ public final class LocalVolumes {
 
   private void search() {
     EtcdProcess serving = LocalMembers.serving(endpoint);
+    if (serving != null) {
+      whenFound.accept(serving);
+    }
     Directories found = serving == null ? null : serving.directories();
     if (serving != null && found != null) {
       Directories shared = serving.sharedDirectories();

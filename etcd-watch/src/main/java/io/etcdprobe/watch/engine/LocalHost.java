@@ -1,5 +1,10 @@
 package io.etcdprobe.watch.engine;
 
+import java.util.function.LongPredicate;
+import java.util.Map;
+import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.stall.Wait;
+import io.etcdprobe.fsync.host.wait.WaitSampler;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
@@ -38,13 +43,14 @@ public final class LocalHost implements LocalSource, AutoCloseable {
 
   private final PauseWatch pauses = PauseWatch.start();
   private final ConnectionReader sockets = new ConnectionReader();
+  private final WaitSampler waits = new WaitSampler();
   private volatile LocalHostPoller machine;
   private volatile @Nullable DiskProbeReport last;
 
   /** Creates a host that writes nothing, for the member at an endpoint. */
   public LocalHost(URI endpoint) {
     machine =
-        new LocalHostPoller(new Target(endpoint, null, null, null), _ -> {}, () -> {}, pauses);
+        new LocalHostPoller(new Target(endpoint, null, null, null), _ -> {}, () -> {}, pauses, waits);
   }
 
   /**
@@ -55,7 +61,7 @@ public final class LocalHost implements LocalSource, AutoCloseable {
    */
   public void use(Target target, Consumer<DiskSample> samples, Runnable stalled) {
     machine.close();
-    machine = new LocalHostPoller(target, samples, stalled, pauses);
+    machine = new LocalHostPoller(target, samples, stalled, pauses, waits);
   }
 
   /** Returns the meter for pauses of this process. */
@@ -66,6 +72,21 @@ public final class LocalHost implements LocalSource, AutoCloseable {
   @Override
   public List<ProbeDelay> probeDelays() {
     return pauses.delays();
+  }
+
+  @Override
+  public void sampleThreadsWhile(LongPredicate late) {
+    waits.hurryWhile(() -> late.test(machine.probeWaitingNanos()));
+  }
+
+  @Override
+  public List<Wait> waits() {
+    return waits.recent();
+  }
+
+  /** Returns the nanoseconds that the member has waited during its stalls, by reason. */
+  public Map<WaitReason, Long> waitTotals() {
+    return waits.totals();
   }
 
   @Override
@@ -104,6 +125,7 @@ public final class LocalHost implements LocalSource, AutoCloseable {
   @Override
   public void close() {
     machine.close();
+    waits.close();
     sockets.close();
     pauses.close();
   }

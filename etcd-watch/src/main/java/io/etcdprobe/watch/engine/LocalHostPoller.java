@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.engine;
 
+import io.etcdprobe.fsync.host.wait.WaitSampler;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
@@ -55,9 +56,10 @@ final class LocalHostPoller implements AutoCloseable {
 
   /** Creates a poller that has not started yet. See {@link LocalHost#use} for the arguments. */
   LocalHostPoller(
-      LocalHost.Target target, Consumer<DiskSample> samples, Runnable stalled, PauseWatch pauses) {
+      LocalHost.Target target, Consumer<DiskSample> samples, Runnable stalled, PauseWatch pauses, WaitSampler waits) {
     this.directory = target.directory();
     this.volumes = new LocalVolumes(target.endpoint(), directory, target.data());
+    volumes.whenFound(etcd -> waits.follow(etcd.waits()));
     this.wanted = target.diskProbe();
     this.samples = samples;
     this.stalled = stalled;
@@ -221,6 +223,12 @@ final class LocalHostPoller implements AutoCloseable {
     if (running != null) {
       running.pause(pause);
     }
+  }
+
+  /** Returns how long the disk probe's current write has taken so far, in nanoseconds, or 0. */
+  long probeWaitingNanos() {
+    DiskProbe running = probe;
+    return running == null ? 0 : running.waitingNanos();
   }
 
   /** Returns the disk probe's report without blocking. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host;
 
+import io.etcdprobe.fsync.host.wait.WaitReader;
 import io.etcdprobe.fsync.host.facts.Mount;
 import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.facts.SmallFile;
@@ -327,6 +328,13 @@ public final class EtcdProcess {
   public Path absolute(String file) {
     Path path = Path.of("/", target(procDirectory.resolve("cwd"))).resolve(file);
     return ofNode ? path : path.normalize();
+  }
+
+  /** Returns a reader for what the process waits for. Only etcd's own files count as its disk. */
+  public WaitReader waits() {
+    return new WaitReader(
+        procDirectory,
+        file -> file.contains("/member/snap/") || SEGMENT.matcher(fileName(file)).matches());
   }
 
   /** Returns the root directory of the process, as a path below /proc. */

@@ -114,6 +114,11 @@ public final class DiskProbe implements AutoCloseable {
     return sampling.refusal();
   }
 
+  /** Returns how long the current write has taken so far, in nanoseconds, or 0. Never blocks. */
+  public long waitingNanos() {
+    return sampling.underWayNanos(CLOCK.nanoTime());
+  }
+
   /** Pauses or resumes the probe. A paused probe removes its files and keeps its statistics. */
   public void pause(boolean pause) {
     if (sampling.pause(pause)) {

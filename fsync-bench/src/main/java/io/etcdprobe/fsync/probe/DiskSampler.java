@@ -393,7 +393,7 @@ final class DiskSampler {
    * Returns how long the current sample or other disk operation has been running, or 0 if there is
    * none.
    */
-  private long underWayNanos(long now) {
+  long underWayNanos(long now) {
     long since = write.underWaySince();
     since = since == TimedWrite.IDLE ? stepSince : since;
     return since == TimedWrite.IDLE ? 0 : Math.max(0, now - since);

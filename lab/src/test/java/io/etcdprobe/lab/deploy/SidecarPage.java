@@ -94,6 +94,7 @@ final class SidecarPage implements AutoCloseable {
             List.of(),
             List.of(Step.of("move the leader")),
             null,
+            null,
             Culprit.of(
                 List.of(
                     new Contributor(

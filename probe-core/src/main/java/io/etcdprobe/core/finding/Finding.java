@@ -1,5 +1,6 @@
 package io.etcdprobe.core.finding;
 
+import io.etcdprobe.core.common.stall.StallReason;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param advice the next steps, in order
  * @param latestStall when the member last stalled because of its disk or a lack of CPU. It is null
  *     for other causes, or if the stall was more than 25s ago
+ * @param reason what etcd waited for during that stall; null unless its threads showed it
  * @param culprit the processes or keys that caused the load, or why none is named; null if that is
  *     unknown
  */
@@ -40,6 +42,7 @@ public record Finding(
         List<Evidence> evidence,
     List<Step> advice,
     @Nullable StallPeriod latestStall,
+    @Nullable StallReason reason,
     @Nullable Culprit culprit) {
 
   /** The member name for a finding about the whole cluster. */
@@ -60,7 +63,7 @@ public record Finding(
       String text,
       List<Evidence> evidence,
       List<Step> advice) {
-    this(member, cause, severity, since, text, null, evidence, advice, null, null);
+    this(member, cause, severity, since, text, null, evidence, advice, null, null, null);
   }
 
   /** Returns the processes that caused the load, most important first, if they are known. */
@@ -71,25 +74,31 @@ public record Finding(
   /** Returns a copy with the given culprit. */
   public Finding withCulprit(Culprit found) {
     return new Finding(
-        member, cause, severity, since, text, impact, evidence, advice, latestStall, found);
+        member, cause, severity, since, text, impact, evidence, advice, latestStall, reason, found);
   }
 
   /** Returns a copy with different advice. */
   public Finding withAdvice(List<Step> steps) {
     return new Finding(
-        member, cause, severity, since, text, impact, evidence, steps, latestStall, culprit);
+        member, cause, severity, since, text, impact, evidence, steps, latestStall, reason, culprit);
   }
 
   /** Returns a copy with the given effect on clients. */
   public Finding withImpact(Impact newImpact) {
     return new Finding(
-        member, cause, severity, since, text, newImpact, evidence, advice, latestStall, culprit);
+        member, cause, severity, since, text, newImpact, evidence, advice, latestStall, reason, culprit);
   }
 
   /** Returns a copy with the time of the latest stall. */
   public Finding withLatestStall(@Nullable StallPeriod stall) {
     return new Finding(
-        member, cause, severity, since, text, impact, evidence, advice, stall, culprit);
+        member, cause, severity, since, text, impact, evidence, advice, stall, reason, culprit);
+  }
+
+  /** Returns a copy with a measured reason, and the cause that it implies. */
+  public Finding withReason(Cause implied, StallReason found) {
+    return new Finding(
+        member, implied, severity, since, text, impact, evidence, advice, latestStall, found, culprit);
   }
 
   /** Returns the status of the worst finding, or {@link Status#OK} if none needs action. */

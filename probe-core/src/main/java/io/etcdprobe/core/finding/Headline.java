@@ -1,5 +1,7 @@
 package io.etcdprobe.core.finding;
 
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.limit.Status;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +36,32 @@ public record Headline(String title, Optional<Finding> finding) {
   public static String title(Finding finding) {
     return finding.member().equals(Finding.CLUSTER)
         ? capitalized(finding.cause().text())
-        : finding.member() + ": " + label(finding);
+        : finding.member() + ": " + explained(finding);
+  }
+
+  /** Returns the label of a finding, with its measured reason if there is one. */
+  private static String explained(Finding finding) {
+    StallReason reason = finding.reason();
+    if (reason == null) {
+      return label(finding);
+    }
+    WaitDetail detail = reason.detail();
+    String limit = detail == null ? "" : " of " + detail.limit();
+    String because = finding.cause().text() + " because ";
+    return switch (reason.kind()) {
+      case DISK -> finding.cause().text();
+      case DEVICE -> because + "the device is slow to write or flush";
+      case BUSY_DEVICE -> because + "another process keeps it busy";
+      case IO_LIMIT -> because + "etcd hit its I/O limit" + limit;
+      case FROZEN_FILESYSTEM -> because + "the file system was frozen";
+      case CPU_LIMIT -> "etcd hit its CPU limit" + limit;
+      case CPU_WAIT -> "etcd had to wait for a CPU";
+      case MEMORY_LIMIT -> "etcd hit its memory limit" + limit;
+      case PAGE_FAULT -> "etcd had to wait for pages from disk";
+      case STOPPED -> "etcd was stopped by a signal (SIGSTOP)";
+      case FROZEN_CGROUP -> "etcd's cgroup was frozen";
+      case LOG_OUTPUT -> "etcd's log output was blocked";
+    };
   }
 
   /**

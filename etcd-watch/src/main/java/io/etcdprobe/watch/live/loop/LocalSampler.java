@@ -1,5 +1,12 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.core.watch.judge.Evaluation;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.Cause;
+import java.util.stream.Stream;
+import java.util.EnumSet;
+import java.util.Set;
+import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
@@ -25,12 +32,19 @@ final class LocalSampler {
    */
   private static final int KEPT = 320;
 
+  /** The threads are sampled often at first, so that a short check has a reason in time. */
+  private static final long FIRST_NANOS = 10 * SECOND;
+
+  private static final Set<Cause> STALLS =
+      EnumSet.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.CPU_STARVED);
+
   private final SleepClock clock;
   private final @Nullable LocalSource machine;
 
   private final History<HostReading> host = new History<>(KEPT, KEPT * SECOND);
 
   private final PeerSampler peers;
+  private volatile boolean stalling;
 
   /**
    * Creates a sampler without starting it.
@@ -52,6 +66,15 @@ final class LocalSampler {
    */
   void start(PollingThreads threads, WatchedMember member) {
     if (machine != null) {
+      long started = clock.nanoTime();
+      machine.sampleThreadsWhile(probeNanos -> {
+        long now = clock.nanoTime();
+        long longest =
+            Stream.of(member.raft, member.puts, member.linearizable)
+                .mapToLong(requests -> requests.waitingNanos(now))
+                .reduce(probeNanos, Math::max);
+        return stalling || longest >= member.heartbeatNanos() || now - started < FIRST_NANOS;
+      });
       threads.start(
           "host",
           SourceInterval.always(SECOND),
@@ -71,6 +94,20 @@ final class LocalSampler {
                   member.heartbeatNanos(),
                   member.electionNanos()));
     }
+  }
+
+  /** Has the member's threads sampled often while the rules suspect that it stalls. */
+  void saw(Evaluation evaluation, String member) {
+    stalling =
+        evaluation.fired().stream()
+            .map(Evaluation.Fired::suspicion)
+            .filter(each -> each.member().equals(member) && each.severity() != Severity.INFO)
+            .anyMatch(each -> STALLS.contains(each.cause()));
+  }
+
+  /** Returns the latest samples of the member's threads, oldest first. */
+  List<Wait> waits() {
+    return machine == null ? List.of() : machine.waits();
   }
 
   /** Returns the latest measurements of the machine, oldest first. */

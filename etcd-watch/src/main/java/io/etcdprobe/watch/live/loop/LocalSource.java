@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
+import java.util.function.LongPredicate;
+import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
@@ -42,4 +44,15 @@ public interface LocalSource {
 
   /** Returns the recent periods in which this process was paused, oldest first. Never blocks. */
   List<ProbeDelay> probeDelays();
+
+  /**
+   * Sets when the member's threads are sampled often.
+   *
+   * @param late gets the nanoseconds that the disk test's current write has taken. It runs on
+   *     another thread and must not block
+   */
+  void sampleThreadsWhile(LongPredicate late);
+
+  /** Returns the latest samples of the member's threads, oldest first. Never blocks. */
+  List<Wait> waits();
 }

@@ -382,6 +382,7 @@ public final class Watch implements AutoCloseable {
     lastEvaluation = evaluation;
     List<Finding> findings = evaluation.findings();
     quiet.found(findings);
+    local.saw(evaluation, localMember);
     if (judge.tracker().suspects()) {
       quiet.suspect();
     }
@@ -506,7 +507,8 @@ public final class Watch implements AutoCloseable {
             here ? local.host() : List.of(),
             here ? local.connections() : List.of(),
             here ? local.probe() : null,
-            member.start),
+            member.start,
+            here ? local.waits() : List.of()),
         member.sizes.all());
   }
 

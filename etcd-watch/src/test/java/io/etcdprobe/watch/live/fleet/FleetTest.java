@@ -198,6 +198,7 @@ class FleetTest {
             List.of(),
             List.of(),
             null,
+            null,
             Culprit.of(List.of(backup)));
     sidecarReport = WatchReport.unknown(clock.instant()).withFindings(List.of(stalls));
     follow(0, 1);

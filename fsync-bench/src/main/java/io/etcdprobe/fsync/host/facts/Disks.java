@@ -110,11 +110,9 @@ public final class Disks {
   }
 
   private Set<String> under(Mount mount, int remainingDepth) {
-    Mount stored = mount.type().equals("overlay") ? upper(mount) : mount;
-    Path device = stored == null ? null : new DeviceFacts(sys).directory(stored);
+    String device = device(mount);
     Set<String> disks = new TreeSet<>();
-    for (String disk :
-        device == null ? Set.<String>of() : under(String.valueOf(device.getFileName()))) {
+    for (String disk : device == null ? Set.<String>of() : under(device)) {
       disks.add(disk);
       Mount file =
           mountOf(SmallFile.text(sys.resolve("class/block/" + disk + "/loop/backing_file")));
@@ -123,6 +121,13 @@ public final class Disks {
       }
     }
     return disks;
+  }
+
+  /** Returns the kernel name of the device that stores a mount, or null if there is none. */
+  public @Nullable String device(Mount mount) {
+    Mount stored = mount.type().equals("overlay") ? upper(mount) : mount;
+    Path device = stored == null ? null : new DeviceFacts(sys).directory(stored);
+    return device == null ? null : String.valueOf(device.getFileName());
   }
 
   /** Clears the cached mounts. Without this call, the mounts are read only once. */

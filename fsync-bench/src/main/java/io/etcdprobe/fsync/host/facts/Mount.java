@@ -80,7 +80,7 @@ public record Mount(
    * Returns the mount that contains a path. If several mounts match, returns the one with the
    * longest mount point. If several have that same mount point, returns the last one.
    */
-  static @Nullable Mount of(Path path, List<Mount> mounts) {
+  public static @Nullable Mount of(Path path, List<Mount> mounts) {
     Mount best = null;
     for (Mount mount : mounts) {
       if (path.startsWith(mount.mountPoint)

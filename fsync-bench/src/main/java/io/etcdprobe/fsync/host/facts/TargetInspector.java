@@ -125,12 +125,16 @@ public final class TargetInspector {
     disks.add(device);
     for (String disk : disks) {
       String number = number(disk);
-      String limit = number == null ? null : IoLimits.own(proc, sys.resolve("fs/cgroup"), number);
-      if (limit != null) {
+      List<Cgroups.Limit> limits =
+          number == null
+              ? List.of()
+              : new Cgroups(proc.resolve("self"), sys.resolve("fs/cgroup")).writeLimits(number);
+      if (!limits.isEmpty()) {
+        String limit = limits.getFirst().detail().limit();
         return List.of(
             new TargetWarning(
                 TargetWarning.IO_LIMIT,
-                "etcd-probe's cgroup is limited to " + limit + " per second on " + disk,
+                "etcd-probe's cgroup is limited to " + limit + " on " + disk,
                 false,
                 Step.of("Measure without that limit, unless etcd has it too.")));
       }

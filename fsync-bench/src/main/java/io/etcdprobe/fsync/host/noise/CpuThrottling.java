@@ -1,5 +1,7 @@
 package io.etcdprobe.fsync.host.noise;
 
+import java.util.Objects;
+import io.etcdprobe.fsync.host.facts.Cgroups;
 import io.etcdprobe.fsync.host.facts.SmallFile;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -21,37 +23,13 @@ final class CpuThrottling {
    * @param groups the cgroup mount point
    */
   CpuThrottling(Path proc, Path groups) {
-    String membership = SmallFile.text(proc.resolve("self/cgroup"));
-    stat = membership == null ? null : find(membership, groups);
-  }
-
-  private static @Nullable Path find(String membership, Path groups) {
-    for (String line : membership.split("\n", -1)) {
-      String[] fields = line.split(":", 3);
-      if (fields.length < 3) {
-        continue;
-      }
-      boolean cgroupV2 = fields[0].equals("0") && fields[1].isEmpty();
-      List<String> controllers = List.of(fields[1].split(",", -1));
-      if (!cgroupV2 && !controllers.contains("cpu")) {
-        continue;
-      }
-      Path mount = cgroupV2 ? groups : groups.resolve("cpu");
-      // In a container, /proc/self/cgroup may show the host's path, while the cgroup mount starts
-      // at the container's own cgroup. So also try the root of the mount.
-      for (String path : List.of(fields[2].replaceFirst("^/+", ""), "")) {
-        try {
-          Path file = mount.resolve(path).resolve("cpu.stat");
-          String text = SmallFile.text(file);
-          if (text != null && parse(text) >= 0) {
-            return file;
-          }
-        } catch (InvalidPathException notAPath) {
-          break;
-        }
-      }
-    }
-    return null;
+    stat =
+        new Cgroups(proc.resolve("self"), groups)
+            .lineage("cpu").stream()
+                .map(group -> group.resolve("cpu.stat"))
+                .filter(file -> parse(Objects.requireNonNullElse(SmallFile.text(file), "")) >= 0)
+                .findFirst()
+                .orElse(null);
   }
 
   /** Returns the cgroup's total throttled time in nanoseconds, or -1 if unknown. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.noise;
 
+import io.etcdprobe.fsync.host.facts.DeviceStat;
 import io.etcdprobe.core.disk.HostNoise.DeviceActivity;
 import io.etcdprobe.core.disk.HostNoise.OtherWriter;
 import io.etcdprobe.core.disk.HostNoise.Pressure;

@@ -20,13 +20,17 @@ class IoLimitsTest {
 
       assertThat(IoLimits.of(node.hostCgroups, Cgroup2Recording.DISK))
           .containsExactly("/system.slice/limited.service");
-      assertThat(IoLimits.own(node.proc, node.sys.resolve("fs/cgroup"), Cgroup2Recording.DISK))
-          .isNull();
+      Path self = node.proc.resolve("self");
+      assertThat(
+              new Cgroups(self, node.sys.resolve("fs/cgroup")).writeLimits(Cgroup2Recording.DISK))
+          .isEmpty();
 
       // Simulate a process that runs inside the systemd unit limited.service.
       Files.writeString(node.proc.resolve("self/cgroup"), "0::/system.slice/limited.service\n");
-      assertThat(IoLimits.own(node.proc, node.hostCgroups, Cgroup2Recording.DISK))
-          .isEqualTo("1000000 bytes");
+      assertThat(new Cgroups(self, node.hostCgroups).writeLimits(Cgroup2Recording.DISK))
+          .singleElement()
+          .satisfies(limit -> assertThat(limit.detail().limit()).isEqualTo("1 MB/s"))
+          .satisfies(limit -> assertThat(limit.count()).isPositive());
     }
   }
 }

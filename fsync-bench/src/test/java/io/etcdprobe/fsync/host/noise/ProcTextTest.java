@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.noise;
 
+import io.etcdprobe.fsync.host.facts.DeviceStat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 

@@ -238,7 +238,26 @@ final class Attributor {
     if (!users.isEmpty()) {
       return new Attribution(State.MORE, users);
     }
-    return Attribution.of(usual == null ? State.UNKNOWN : State.UNACCOUNTED);
+    return usual == null ? withoutBaseline() : Attribution.of(State.UNACCOUNTED);
+  }
+
+  /**
+   * Returns the {@link Account} that causes most of the disk's I/O in a stall that began before the
+   * first scan. Nothing is known about its earlier usage, so its usage must be high.
+   */
+  private Attribution withoutBaseline() {
+    List<Span> stall = List.of(new Span(from, to));
+    List<User> heavy =
+        intervals.stream()
+            .filter(interval -> resource == Resource.DISK && interval.toNanos() > from)
+            .flatMap(interval -> interval.users().stream().map(Usage::account))
+            .distinct()
+            .map(account -> user(account, stall, 0, amount(account, stall), 0))
+            .filter(user -> user.share() != null && user.share() > DOMINANT_SHARE)
+            .filter(user -> user.perSecond() >= resource.heavyPerSecond())
+            .limit(1)
+            .toList();
+    return heavy.isEmpty() ? Attribution.of(State.UNKNOWN) : new Attribution(State.MORE, heavy);
   }
 
   /**
@@ -477,7 +496,7 @@ final class Attributor {
       // Ignores writes from before monitoring began, because they may have gone to another disk.
       long since = Math.max(began, from - LONG_NANOS);
       double its = amount(user.account(), since, from) * SECOND / Math.max(SECOND, from - since);
-      if (its >= DOMINANT_SHARE * total && its >= 10 * resource.minPerSecond()) {
+      if (its >= DOMINANT_SHARE * total && its >= resource.heavyPerSecond()) {
         boolean reads = user.amounts().readBytes() > user.amounts().writtenBytes();
         return List.of(
             new User(

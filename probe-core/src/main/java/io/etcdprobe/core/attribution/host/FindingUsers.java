@@ -1,5 +1,6 @@
 package io.etcdprobe.core.attribution.host;
 
+import io.etcdprobe.core.common.stall.StallReason;
 import static io.etcdprobe.core.attribution.host.UsageHistory.SECOND;
 
 import io.etcdprobe.core.attribution.host.Attribution.State;
@@ -179,6 +180,11 @@ public final class FindingUsers {
       return completed;
     }
     List<Step> remedy = List.of(remedy(finding.member(), culprit.contributors()));
+    StallReason reason = finding.reason();
+    if (reason != null
+        && !"etcd".equals(culprit.contributors().getFirst().process())) {
+      completed = completed.withReason(finding.cause(), reason.withBusyDevice());
+    }
     List<Step> kept = finding.advice().stream().takeWhile(step -> !CulpritSearch.is(step)).toList();
     return completed.withAdvice(
         kept.equals(finding.advice()) ? Step.concat(remedy, kept) : Step.concat(kept, remedy));

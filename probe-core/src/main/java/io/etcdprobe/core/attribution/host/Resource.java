@@ -1,5 +1,7 @@
 package io.etcdprobe.core.attribution.host;
 
+import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +29,26 @@ public enum Resource {
     return minPerSecond;
   }
 
+  /** Returns the rate from which a process is worth naming even if its usage did not rise. */
+  double heavyPerSecond() {
+    return 10 * minPerSecond;
+  }
+
   /**
    * Returns the resource (disk, CPU or memory) that a finding is about. Returns null if the finding
-   * is about something else. Also returns null for CPU steal, because no local process causes it.
+   * is about something else. Also returns null for CPU steal and for
+   * a stopped or limited etcd, because no other process causes that.
    */
   public static @Nullable Resource of(Finding finding) {
+    StallReason reason = finding.reason();
+    if (reason != null && !reason.kind().ofDisk()) {
+      return reason.kind() == WaitReason.CPU_WAIT
+          ? PROCESSOR
+          : reason.kind() == WaitReason.PAGE_FAULT ? MEMORY : null;
+    }
+    if (reason != null && reason.kind() == WaitReason.FROZEN_FILESYSTEM) {
+      return null;
+    }
     if (finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL) {
       return DISK;
     }

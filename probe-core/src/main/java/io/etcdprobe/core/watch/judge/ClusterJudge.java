@@ -71,10 +71,10 @@ public final class ClusterJudge {
         withoutEffects(
                 tracker.update(remaining(fired, facts), window.nowNanos(), window.now()), facts)
             .stream()
-            .map(finding -> ImpactJudge.describe(finding, facts))
             .map(finding -> LatestStall.add(finding, facts, tracker.suspectedNanos(finding)))
+            .map(finding -> ImpactJudge.describe(finding, facts))
             .toList();
-    return new Evaluation(facts, fired, findings, longestStall(facts));
+    return new Evaluation(facts, fired, StallReasons.merge(findings), longestStall(facts));
   }
 
   /**

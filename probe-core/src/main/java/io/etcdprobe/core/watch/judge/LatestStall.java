@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.finding.Cause;
@@ -37,12 +38,17 @@ final class LatestStall {
    *
    * @param waitedNanos how long the member was blocked during the period
    */
-  private record Period(long fromNanos, long toNanos, double waitedNanos) {}
+  private record Period(long fromNanos, long toNanos, double waitedNanos) {
+    /** Returns the fraction of the period that the member waited. If unknown, it is one half. */
+    double lost() {
+      return waitedNanos == 0 ? 0.5 : Math.min(1, waitedNanos / (toNanos - fromNanos));
+    }
+  }
 
   private LatestStall() {}
 
   /**
-   * Returns a copy of the finding with the start and end of its latest stall. Only findings about a
+   * Returns a copy of the finding with the times and the reason of its latest stall. Only findings about a
    * member's disk or CPU have stalls. Other findings are returned unchanged.
    *
    * @param suspectedNanos the monotonic time at which a rule last reported the problem
@@ -52,11 +58,16 @@ final class LatestStall {
     for (MemberWindow member : cluster.members()) {
       if (member.name().equals(finding.member())) {
         Period latest = latest(periods(finding, facts.of(member), cluster, suspectedNanos));
-        return latest == null
-            ? finding
-            : finding.withLatestStall(
+        if (latest == null) {
+          return finding;
+        }
+        Finding dated =
+            finding.withLatestStall(
                 new StallPeriod(
                     cluster.instantAt(latest.fromNanos), cluster.instantAt(latest.toNanos)));
+        StallReason reason =
+            StallReason.of(member.local().waits(), latest.fromNanos, latest.toNanos, latest.lost());
+        return reason == null ? dated : StallReasons.apply(dated, reason);
       }
     }
     return finding;

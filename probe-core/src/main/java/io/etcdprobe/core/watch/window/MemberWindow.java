@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.window;
 
+import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WalStall;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -83,16 +84,19 @@ public record MemberWindow(
    * @param connections the kernel's counters of the peer connections; empty for a remote member
    * @param probe the low-rate disk probe's report on the member's volume; null for a remote member
    * @param start the member's command-line flags; null for a remote member
+   * @param waits what the member's threads waited for; empty if its process is not visible
    */
   public record LocalReadings(
       List<ReadResult<HostReading>> host,
       List<ReadResult<PeerReading>> connections,
       @Nullable DiskProbeReport probe,
-      @Nullable FlagsReading start) {
+      @Nullable FlagsReading start,
+      List<Wait> waits) {
 
     public LocalReadings {
       host = List.copyOf(host);
       connections = List.copyOf(connections);
+      waits = List.copyOf(waits);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WalStall;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
@@ -55,6 +56,7 @@ public final class Samples {
   private final List<ReadResult<Long>> serializable = new ArrayList<>();
   private final List<WalStall> stalls = new ArrayList<>();
   private final List<ReadResult<HostReading>> host = new ArrayList<>();
+  private final List<Wait> waits = new ArrayList<>();
   private Map<String, Map<String, Double>> byLabel = Map.of();
   private Map<String, Buckets> roundTrips = Map.of();
   private final List<ReadResult<PeerReading>> peers = new ArrayList<>();
@@ -570,7 +572,7 @@ public final class Samples {
         List.of(),
         new MemberWindow.CanaryResults(puts, linearizable, serializable, writeWaitingNanos, 0),
         stalls,
-        new MemberWindow.LocalReadings(host, peers, probe, null),
+        new MemberWindow.LocalReadings(host, peers, probe, null, waits),
         metrics.stream().map(DatabaseSize::of).filter(Objects::nonNull).toList());
   }
 

@@ -1,8 +1,6 @@
-package io.etcdprobe.fsync.host.noise;
+package io.etcdprobe.fsync.host.facts;
 
 import io.etcdprobe.core.disk.HostNoise.DeviceActivity;
-import io.etcdprobe.fsync.host.facts.ProcFs;
-import io.etcdprobe.fsync.host.facts.SmallFile;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,22 +10,24 @@ import org.jspecify.annotations.Nullable;
  * fields, 15 with discards, or 17 with flushes (since kernel 5.5). Times are in milliseconds, and a
  * sector is 512 bytes.
  */
-record DeviceStat(
+public record DeviceStat(
     long reads,
     long writes,
     long writtenSectors,
     long writeMillis,
+    long inFlight,
     long busyMillis,
     @Nullable Long flushes,
     @Nullable Long flushMillis) {
 
-  static @Nullable DeviceStat read(Path file) {
+  /** Reads a stat file, or returns null if it is missing or malformed. */
+  public static @Nullable DeviceStat read(Path file) {
     String text = SmallFile.text(file);
     return text == null ? null : parse(text);
   }
 
   /** Parses the text of a stat file, or returns null if it is malformed. */
-  static @Nullable DeviceStat parse(String stat) {
+  public static @Nullable DeviceStat parse(String stat) {
     List<String> fields = ProcFs.fields(stat);
     if (fields.size() < 11) {
       return null;
@@ -39,6 +39,7 @@ record DeviceStat(
           Long.parseLong(fields.get(4)),
           Long.parseLong(fields.get(6)),
           Long.parseLong(fields.get(7)),
+          Long.parseLong(fields.get(8)),
           Long.parseLong(fields.get(9)),
           countsFlushes ? Long.valueOf(fields.get(15)) : null,
           countsFlushes ? Long.valueOf(fields.get(16)) : null);
@@ -51,7 +52,7 @@ record DeviceStat(
    * Returns the device activity since an earlier reading taken {@code nanos} ago. This process
    * wrote {@code ownBytes} in that time.
    */
-  DeviceActivity since(DeviceStat earlier, String name, long nanos, long ownBytes) {
+  public DeviceActivity since(DeviceStat earlier, String name, long nanos, long ownBytes) {
     long bytes = (writtenSectors - earlier.writtenSectors) * 512;
     return new DeviceActivity(
         name,

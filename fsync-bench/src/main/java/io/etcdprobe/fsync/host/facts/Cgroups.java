@@ -1,0 +1,187 @@
+package io.etcdprobe.fsync.host.facts;
+
+import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the limits of a process's cgroups and their ancestors, in cgroup v1 and v2
+ * (Documentation/admin-guide/cgroup-v1 and cgroup-v2.rst). Unreadable files give no limit.
+ *
+ * @param process the process's directory in /proc
+ * @param mount the mount point of the cgroups
+ */
+public record Cgroups(Path process, Path mount) {
+  /** In cgroup v1, "no memory limit" is the largest multiple of the page size. */
+  private static final long UNLIMITED_BYTES = Long.MAX_VALUE / 2;
+
+  /**
+   * A limit and its counter.
+   *
+   * @param perSecond for I/O, the writes or bytes that are allowed per second; otherwise 0
+   * @param count for I/O, the writes or bytes so far; otherwise how often the limit was hit
+   */
+  public record Limit(WaitDetail detail, long perSecond, long count) {}
+
+  /** Returns the directories of the cgroup for a controller and its ancestors, innermost first. */
+  public List<Path> lineage(String controller) {
+    Path top = mount;
+    String group = null;
+    for (String line : text(process, "cgroup").lines().toList()) {
+      String[] fields = line.split(":", 3);
+      if (fields.length == 3 && List.of(fields[1].split(",", -1)).contains(controller)) {
+        top = mount.resolve(controller);
+        group = fields[2];
+        break;
+      } else if (fields.length == 3 && fields[1].isEmpty()) {
+        group = fields[2];
+      }
+    }
+    List<Path> lineage = new ArrayList<>();
+    for (Path at = group == null ? null : directory(top, group);
+        at != null && at.startsWith(top);
+        at = at.getParent()) {
+      lineage.add(at);
+    }
+    return lineage;
+  }
+
+  private @Nullable Path directory(Path top, String group) {
+    try {
+      Path directory = Path.of(top + "/" + group).normalize();
+      if (directory.startsWith(top) && Files.isDirectory(directory)) {
+        return directory;
+      }
+    } catch (InvalidPathException notAPath) {
+      return null;
+    }
+    // In a container, /proc may show the host's path, while the mount starts at our own cgroup.
+    return process.endsWith("self") ? top : null;
+  }
+
+  /** Returns the CPU quotas. */
+  public List<Limit> cpuLimits() {
+    List<Limit> limits = new ArrayList<>();
+    for (Path group : lineage("cpu")) {
+      List<String> max = ProcFs.fields(text(group, "cpu.max"));
+      boolean v2 = max.size() == 2;
+      long quota = number(v2 ? max.getFirst() : text(group, "cpu.cfs_quota_us"));
+      long period = quota <= 0 ? 0 : number(v2 ? max.getLast() : text(group, "cpu.cfs_period_us"));
+      if (period > 0) {
+        WaitDetail detail =
+            new WaitDetail(
+                group.resolve(v2 ? "cpu.max" : "cpu.cfs_quota_us").toString(),
+                ValueText.percent((double) quota / period) + " of a CPU",
+                v2 ? "max" : "-1");
+        limits.add(new Limit(detail, 0, after(text(group, "cpu.stat"), "", "nr_throttled ")));
+      }
+    }
+    return limits;
+  }
+
+  /** Returns the memory limits. */
+  public List<Limit> memoryLimits() {
+    List<Limit> limits = new ArrayList<>();
+    for (Path group : lineage("memory")) {
+      for (String name : List.of("high", "max", "limit_in_bytes")) {
+        long bytes = number(text(group, "memory." + name));
+        boolean v1 = name.equals("limit_in_bytes");
+        if (bytes > 0 && bytes < UNLIMITED_BYTES) {
+          WaitDetail detail =
+              new WaitDetail(
+                  group.resolve("memory." + name).toString(),
+                  ValueText.bytes((double) bytes),
+                  v1 ? "-1" : "max");
+          long hits =
+              v1
+                  ? number(text(group, "memory.failcnt"))
+                  : after(text(group, "memory.events.local"), "", name + " ");
+          limits.add(new Limit(detail, 0, hits));
+        }
+      }
+    }
+    return limits;
+  }
+
+  /**
+   * Returns the limits on writes to a device.
+   *
+   * @param device the device's major and minor number, such as {@code 8:0}
+   */
+  public List<Limit> writeLimits(String device) {
+    return lineage("blkio").stream().flatMap(group -> writeLimits(group, device).stream()).toList();
+  }
+
+  /** Returns the limits that one cgroup sets on writes to a device. */
+  static List<Limit> writeLimits(Path group, String device) {
+    List<Limit> limits = new ArrayList<>();
+    String line = device + " ";
+    for (boolean bytes : new boolean[] {false, true}) {
+      String unit = bytes ? "bps" : "iops";
+      String v1 = "blkio.throttle.write_" + unit + "_device";
+      long max = after(text(group, "io.max"), line, "w" + unit + "=");
+      boolean v2 = max > 0;
+      long rate = v2 ? max : after(text(group, v1), line, "");
+      if (rate > 0) {
+        String counter = bytes ? "io_service_bytes" : "io_serviced";
+        long used =
+            v2
+                ? after(text(group, "io.stat"), line, bytes ? "wbytes=" : "wios=")
+                : after(text(group, "blkio.throttle." + counter + "_recursive"), line, "Write ");
+        WaitDetail detail =
+            new WaitDetail(
+                group.resolve(v2 ? "io.max" : v1).toString(),
+                bytes ? ValueText.bytes((double) rate) + "/s" : rate + " writes/s",
+                line + (v2 ? "w" + unit + "=max" : "0"));
+        limits.add(new Limit(detail, rate, used));
+      }
+    }
+    return limits;
+  }
+
+  /** Returns the file that freezes the process, or null if it is not frozen. */
+  public @Nullable WaitDetail freezer() {
+    for (Path group : lineage("freezer")) {
+      if (text(group, "cgroup.freeze").equals("1")) {
+        return new WaitDetail(group.resolve("cgroup.freeze").toString(), "", "0");
+      }
+      if (text(group, "freezer.self_freezing").equals("1")) {
+        return new WaitDetail(group.resolve("freezer.state").toString(), "", "THAWED");
+      }
+    }
+    return null;
+  }
+
+  private static String text(Path directory, String file) {
+    Path path = directory.resolve(file);
+    // Most of the files are missing, and this check is much cheaper than an exception.
+    return Files.exists(path) ? Objects.requireNonNullElse(SmallFile.text(path), "") : "";
+  }
+
+  /** Returns the number that follows a word in the first line that has the prefix, or -1. */
+  private static long after(String text, String prefix, String word) {
+    for (String line : text.lines().filter(each -> each.startsWith(prefix)).toList()) {
+      String rest = " " + line.substring(prefix.length()) + " ";
+      int at = rest.indexOf(" " + word);
+      int end = at < 0 ? -1 : rest.indexOf(' ', at + 1 + word.length());
+      if (end >= 0) {
+        return number(rest.substring(at + 1 + word.length(), end));
+      }
+    }
+    return -1;
+  }
+
+  private static long number(String text) {
+    try {
+      return text.isEmpty() || !Character.isDigit(text.charAt(0)) ? -1 : Long.parseLong(text);
+    } catch (NumberFormatException malformed) {
+      return -1;
+    }
+  }
+}

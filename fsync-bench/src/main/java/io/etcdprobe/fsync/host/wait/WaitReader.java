@@ -1,0 +1,304 @@
+package io.etcdprobe.fsync.host.wait;
+
+import io.etcdprobe.core.common.stall.Wait;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.fsync.host.facts.Cgroups;
+import io.etcdprobe.fsync.host.facts.Cgroups.Limit;
+import io.etcdprobe.fsync.host.facts.DeviceStat;
+import io.etcdprobe.fsync.host.facts.Disks;
+import io.etcdprobe.fsync.host.facts.Mount;
+import io.etcdprobe.fsync.host.facts.ProcFs;
+import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.fsync.host.wait.ThreadReader.Activity;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what a process waits for, one sample at a time (decision 0060). The threads show whether
+ * it waits, and in which call. The counters of its cgroups and disks show why. Not thread-safe.
+ */
+public final class WaitReader {
+  /** The kernel functions in which a write waits for a frozen file system (fs/super.c). */
+  private static final Set<String> FROZEN = Set.of("percpu_rwsem_wait", "__sb_start_write");
+
+  /** A thread waits for a CPU if it was runnable but not running for this part of a sample. */
+  private static final double DELAYED = 0.8;
+
+  /** A device is slow if its mean latency is over etcd's recommended p99 for an fdatasync. */
+  private static final long SLOW_DEVICE_MILLIS = 10;
+
+  /**
+   * A cgroup is at its I/O limit if it uses this part of it. It cannot use all of it with small
+   * synced writes, because a flush is throttled but not counted.
+   */
+  private static final double AT_IO_LIMIT = 0.25;
+
+  /** The cgroups are read this often, and their counters are compared over the longer time. */
+  private static final long COUNTERS_NANOS = 250_000_000;
+
+  private static final long WINDOW_NANOS = 2_000_000_000L;
+
+  /** The mount point of a file, and the numbers of the devices below it by name. */
+  private record Volume(@Nullable WaitDetail mountPoint, Map<String, String> devices) {}
+
+  private record Counters(
+      long nanos,
+      List<Limit> cpu,
+      List<Limit> memory,
+      Map<String, List<Limit>> io,
+      Map<String, DeviceStat> disks,
+      @Nullable WaitDetail freezer) {}
+
+  private record Found(WaitReason reason, @Nullable WaitDetail detail) {}
+
+  private final Path process;
+  private final Path sys;
+  private final Predicate<String> dataFile;
+  private final ThreadReader threads;
+  private final Cgroups cgroups;
+  private final Map<Path, Volume> volumes = new HashMap<>();
+  private final Deque<Counters> counters = new ArrayDeque<>();
+  private Map<Path, Found> diskWaits = Map.of();
+
+  /**
+   * Creates a reader for a running process.
+   *
+   * @param process the process's directory in /proc
+   * @param dataFile tells from a file's path whether a blocked write to it is a wait for the disk
+   */
+  public WaitReader(Path process, Predicate<String> dataFile) {
+    this(process, Path.of("/sys"), dataFile);
+  }
+
+  WaitReader(Path process, Path sys, Predicate<String> dataFile) {
+    this.process = process;
+    this.sys = sys;
+    this.dataFile = dataFile;
+    this.threads = new ThreadReader(process);
+    this.cgroups = new Cgroups(process, sys.resolve("fs/cgroup"));
+  }
+
+  /** Returns whether a thread seems to be blocked or stopped. This reads no counters. */
+  boolean blocked() {
+    return threads.read(0).stream().anyMatch(each -> each.state() == 'D' || each.state() == 'T');
+  }
+
+  /**
+   * Samples the process now.
+   *
+   * @param fromNanos the time of the previous sample, on the monotonic clock
+   * @param toNanos the current time
+   */
+  Wait read(long fromNanos, long toNanos) {
+    List<Activity> all = threads.read(toNanos - fromNanos);
+    Found found = null;
+    if (!all.isEmpty()) {
+      count(toNanos);
+      found = classify(all, fromNanos, toNanos);
+    }
+    return found == null
+        ? new Wait(fromNanos, toNanos, null, null)
+        : new Wait(fromNanos, toNanos, found.reason, found.detail);
+  }
+
+  private @Nullable Found classify(List<Activity> all, long fromNanos, long toNanos) {
+    // A stopped or frozen thread still shows its last call, which can be an fdatasync.
+    if (all.stream().anyMatch(thread -> thread.state() == 'T')) {
+      return new Found(WaitReason.STOPPED, WaitDetail.at(String.valueOf(process.getFileName())));
+    }
+    Counters first = counters.getFirst();
+    Counters last = counters.getLast();
+    if (last.freezer != null) {
+      return new Found(WaitReason.FROZEN_CGROUP, last.freezer);
+    }
+    Limit memory = grown(first.memory, last.memory, 0);
+    if (memory != null && all.stream().anyMatch(thread -> thread.faulted() || thread.inFault())) {
+      return new Found(WaitReason.MEMORY_LIMIT, memory.detail());
+    }
+    // Nothing else proceeds while the log is blocked, so the log is not slow by chance.
+    if (all.stream()
+        .anyMatch(each -> !each.ran() && (each.descriptor() == 1 || each.descriptor() == 2))) {
+      return new Found(WaitReason.LOG_OUTPUT, null);
+    }
+    Found disk = diskWait(all, toNanos);
+    if (disk != null) {
+      return disk;
+    }
+    if (all.stream().anyMatch(thread -> thread.inFault() && !thread.ran())) {
+      return new Found(WaitReason.PAGE_FAULT, null);
+    }
+    if (all.stream().anyMatch(thread -> thread.delayNanos() >= DELAYED * (toNanos - fromNanos))) {
+      Limit cpu = grown(first.cpu, last.cpu, 0);
+      return cpu == null
+          ? new Found(WaitReason.CPU_WAIT, null)
+          : new Found(WaitReason.CPU_LIMIT, cpu.detail());
+    }
+    return null;
+  }
+
+  /** Returns the most specific reason of the threads that wait for a data file, or null. */
+  private @Nullable Found diskWait(List<Activity> all, long nowNanos) {
+    Map<Path, Found> before = diskWaits;
+    diskWaits = new HashMap<>();
+    for (Activity thread : all) {
+      Found found = diskWait(thread, nowNanos);
+      if (found != null) {
+        // The counters can stand still during one long wait, so the wait keeps its reason.
+        boolean same = found.reason == WaitReason.DISK && !thread.ran();
+        diskWaits.put(
+            thread.directory(), same ? before.getOrDefault(thread.directory(), found) : found);
+      }
+    }
+    return diskWaits.values().stream().max(Comparator.comparing(Found::reason)).orElse(null);
+  }
+
+  /** Returns why a thread waits for a data file, or null if it does not. */
+  private @Nullable Found diskWait(Activity thread, long nowNanos) {
+    String file = thread.descriptor() < 0 ? "" : threads.file(thread.descriptor());
+    if (!file.startsWith("/") || !dataFile.test(file)) {
+      return null;
+    }
+    Volume volume = volumes.computeIfAbsent(Path.of(file).resolveSibling(""), this::volume);
+    if (FROZEN.contains(thread.channel())) {
+      return new Found(WaitReason.FROZEN_FILESYSTEM, volume.mountPoint);
+    }
+    for (String device : volume.devices.keySet()) {
+      if (slow(device, nowNanos)) {
+        return new Found(WaitReason.DEVICE, WaitDetail.at(device));
+      }
+    }
+    Counters last = counters.getLast();
+    for (String device : volume.devices.keySet()) {
+      Counters first = firstWith(device);
+      Limit limit =
+          grown(
+              first.io.getOrDefault(device, List.of()),
+              last.io.getOrDefault(device, List.of()),
+              AT_IO_LIMIT * (last.nanos - first.nanos) / 1e9);
+      if (limit != null) {
+        return new Found(WaitReason.IO_LIMIT, limit.detail());
+      }
+    }
+    return new Found(WaitReason.DISK, null);
+  }
+
+  /**
+   * Returns whether a disk is working on requests and is slow to complete them. A request that a
+   * cgroup holds back has not reached the disk. A flush does not always count as in flight, but it
+   * adds to the busy time.
+   */
+  private boolean slow(String device, long nowNanos) {
+    Counters first = firstWith(device);
+    DeviceStat then = first.disks.get(device);
+    DeviceStat now = stat(device);
+    long millis = (nowNanos - first.nanos) / 1_000_000;
+    if (then == null || now == null || millis < SLOW_DEVICE_MILLIS) {
+      return false;
+    }
+    boolean working = now.inFlight() > 0 || now.busyMillis() - then.busyMillis() > millis / 2;
+    long writes = now.writes() - then.writes();
+    boolean stuck =
+        now.inFlight() > 0
+            && counters.stream()
+                .filter(earlier -> nowNanos - earlier.nanos >= COUNTERS_NANOS)
+                .map(earlier -> earlier.disks.get(device))
+                .anyMatch(old -> old != null && old.inFlight() > 0 && old.writes() == now.writes());
+    return stuck
+        || (working
+            && writes > 0
+            && now.writeMillis() - then.writeMillis() >= SLOW_DEVICE_MILLIS * writes);
+  }
+
+  private Counters firstWith(String device) {
+    return counters.stream()
+        .filter(each -> each.io.containsKey(device))
+        .findFirst()
+        .orElse(counters.getLast());
+  }
+
+  /**
+   * Returns the limit whose counter grew the most relative to its rate, or null if none grew.
+   *
+   * @param seconds the counter must have grown by more than this time at the limit's rate
+   */
+  private static @Nullable Limit grown(List<Limit> before, List<Limit> after, double seconds) {
+    Limit most = null;
+    double highest = 0;
+    for (Limit limit : after) {
+      for (Limit earlier : before) {
+        double growth = limit.count() - earlier.count();
+        double relative = growth / Math.max(1, limit.perSecond());
+        if (earlier.detail().equals(limit.detail())
+            && growth > limit.perSecond() * seconds
+            && relative > highest) {
+          most = limit;
+          highest = relative;
+        }
+      }
+    }
+    return most;
+  }
+
+  private void count(long now) {
+    counters.removeIf(old -> now - old.nanos > WINDOW_NANOS);
+    if (!counters.isEmpty() && now - counters.getLast().nanos < COUNTERS_NANOS) {
+      return;
+    }
+    Map<String, List<Limit>> io = new HashMap<>();
+    Map<String, DeviceStat> disks = new HashMap<>();
+    for (Volume volume : volumes.values()) {
+      volume.devices.forEach((name, number) -> {
+        io.computeIfAbsent(name, _ -> cgroups.writeLimits(number));
+        disks.computeIfAbsent(name, this::stat);
+      });
+    }
+    counters.add(
+        new Counters(
+            now, cgroups.cpuLimits(), cgroups.memoryLimits(), io, disks, cgroups.freezer()));
+  }
+
+  /** Returns the counters of a disk. A stacked device has none, because it only passes I/O on. */
+  private @Nullable DeviceStat stat(String device) {
+    Path directory = sys.resolve("class/block").resolve(device);
+    String[] below = directory.resolve("slaves").toFile().list();
+    return below != null && below.length > 0 ? null : DeviceStat.read(directory.resolve("stat"));
+  }
+
+  private Volume volume(Path directory) {
+    List<Mount> theirs = ProcFs.mountsOf(process);
+    Mount mount = Mount.of(directory, theirs);
+    Disks disks = new Disks(process.resolveSibling(""), sys);
+    String device = mount == null ? null : disks.device(mount);
+    List<String> names = new ArrayList<>();
+    if (device != null) {
+      names.add(device);
+      names.addAll(disks.under(device));
+    }
+    Map<String, String> devices = new HashMap<>();
+    for (String name : names) {
+      Path block = sys.resolve("class/block").resolve(name);
+      // A partition's counters leave out the rest of its disk, and it cannot have a limit.
+      if (SmallFile.text(block.resolve("partition")) == null) {
+        devices.put(name, Objects.requireNonNullElse(SmallFile.text(block.resolve("dev")), "?"));
+      }
+    }
+    return new Volume(
+        ProcFs.mountsOf(process.resolveSibling("self")).stream()
+            .filter(ours -> mount != null && ours.deviceNumber().equals(mount.deviceNumber()))
+            .map(ours -> WaitDetail.at(ours.mountPoint().toString()))
+            .findFirst()
+            .orElse(null),
+        devices);
+  }
+}

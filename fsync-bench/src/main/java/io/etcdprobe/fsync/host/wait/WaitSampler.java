@@ -1,0 +1,135 @@
+package io.etcdprobe.fsync.host.wait;
+
+import io.etcdprobe.core.common.stall.Wait;
+import io.etcdprobe.core.common.stall.WaitReason;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Samples the threads of a process: rarely while all is well, and 20 times a second while the
+ * process is late. It has its own thread, so a read of /proc that blocks only leaves a gap in the
+ * samples. No method blocks, and any thread may call them.
+ */
+public final class WaitSampler implements AutoCloseable {
+  private static final long FAST_NANOS = Duration.ofMillis(50).toNanos();
+  private static final long IDLE_NANOS = Duration.ofMillis(250).toNanos();
+  private static final long RARE_NANOS = Duration.ofSeconds(10).toNanos();
+
+  /** Fast sampling continues this long after the process was last late. */
+  private static final long LINGER_NANOS = Duration.ofSeconds(2).toNanos();
+
+  /** Limits sampling to about 1/20 of a CPU if the process has many threads. */
+  private static final int COST_FACTOR = 20;
+
+  /** A sample says nothing about a longer period than this. */
+  private static final long GAP_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** Equal samples are merged up to this length, and published only then. */
+  private static final long MERGED_NANOS = Duration.ofMillis(200).toNanos();
+
+  private static final long KEPT_NANOS = Duration.ofSeconds(30).toNanos();
+
+  private final Thread thread = Thread.ofPlatform().daemon().name("waits").unstarted(this::run);
+  private final Deque<Wait> waits = new ArrayDeque<>();
+  private final Map<WaitReason, Long> totals = new EnumMap<>(WaitReason.class);
+  private @Nullable Wait open;
+  private volatile BooleanSupplier late = () -> false;
+  private volatile @Nullable WaitReader reader;
+  private volatile boolean closed;
+
+  /** Sets the condition for fast sampling. It is tested four times a second and must not block. */
+  public void hurryWhile(BooleanSupplier condition) {
+    late = condition;
+  }
+
+  /** Starts to sample a process instead of the previous one. */
+  public synchronized void follow(WaitReader process) {
+    reader = process;
+    if (thread.getState() == Thread.State.NEW && !closed) {
+      thread.start();
+    }
+  }
+
+  private void run() {
+    long sampledAt = System.nanoTime();
+    long fastUntil = sampledAt;
+    boolean fast = false;
+    try {
+      while (!closed) {
+        WaitReader process = Objects.requireNonNull(reader);
+        long now = System.nanoTime();
+        boolean hurry = late.getAsBoolean();
+        boolean continues = fast;
+        fast = hurry || fastUntil - now > 0;
+        if (fast && continues) {
+          Wait wait = process.read(sampledAt, now);
+          if (System.nanoTime() - sampledAt < GAP_NANOS) {
+            add(wait);
+          }
+          sampledAt = now;
+        } else if (fast || now - sampledAt >= RARE_NANOS) {
+          // This read is also the baseline of the next sample.
+          hurry |= process.blocked();
+          sampledAt = now;
+          fast |= hurry;
+        }
+        fastUntil = hurry ? now + LINGER_NANOS : fastUntil;
+        long cost = System.nanoTime() - now;
+        TimeUnit.NANOSECONDS.sleep(
+            fast ? Math.clamp(COST_FACTOR * cost, FAST_NANOS, IDLE_NANOS) : IDLE_NANOS);
+      }
+    } catch (InterruptedException ended) {
+      // The sampler is being closed.
+    }
+  }
+
+  synchronized void add(Wait wait) {
+    WaitReason reason = wait.reason();
+    if (reason != null) {
+      totals.merge(reason, wait.toNanos() - wait.fromNanos(), Long::sum);
+    }
+    Wait before = open;
+    boolean continues =
+        before != null
+            && before.toNanos() == wait.fromNanos()
+            && before.reason() == reason
+            && Objects.equals(before.detail(), wait.detail());
+    if (before != null && !continues) {
+      waits.add(before);
+    }
+    Wait merged =
+        before != null && continues
+            ? new Wait(before.fromNanos(), wait.toNanos(), reason, wait.detail())
+            : wait;
+    open = merged;
+    if (merged.toNanos() - merged.fromNanos() >= MERGED_NANOS) {
+      waits.add(merged);
+      open = null;
+    }
+    waits.removeIf(old -> wait.toNanos() - old.toNanos() > KEPT_NANOS);
+  }
+
+  /** Returns the last 30s of samples, oldest first. They can be old if all has been well since. */
+  public synchronized List<Wait> recent() {
+    return List.copyOf(waits);
+  }
+
+  /** Returns the nanoseconds that the process waited while it was sampled often, by reason. */
+  public synchronized Map<WaitReason, Long> totals() {
+    return new EnumMap<>(totals);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    thread.interrupt();
+  }
+}

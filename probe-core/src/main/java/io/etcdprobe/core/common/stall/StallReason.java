@@ -1,0 +1,77 @@
+package io.etcdprobe.core.common.stall;
+
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The measured reason for a stall.
+ *
+ * @param kind the reason that accounts for most of the waiting
+ * @param detail where that reason is; null if unknown
+ * @param sampledNanos the part of the stall in which the threads were sampled
+ * @param waitedNanos how that time divides among the reasons. The rest had no wait
+ */
+public record StallReason(
+    WaitReason kind,
+    @Nullable WaitDetail detail,
+    long sampledNanos,
+    Map<WaitReason, Long> waitedNanos) {
+  /** Three samples. Fewer can come from normal work. */
+  private static final long LEAST_NANOS = 150_000_000;
+
+  public StallReason {
+    Map<WaitReason, Long> ordered = new EnumMap<>(WaitReason.class);
+    ordered.putAll(waitedNanos);
+    waitedNanos = Collections.unmodifiableMap(ordered);
+  }
+
+  /**
+   * Returns the reason for a stall, or null if the samples do not explain it. A reason must account
+   * for most of the sampled waits, and those for at least half of the time that the process lost.
+   *
+   * @param waits the samples, oldest first
+   * @param lost the fraction of the period in which the process is known to have waited, 0 to 1
+   */
+  public static @Nullable StallReason of(
+      List<Wait> waits, long fromNanos, long toNanos, double lost) {
+    Map<WaitReason, Long> waited = new EnumMap<>(WaitReason.class);
+    Map<WaitReason, WaitDetail> details = new EnumMap<>(WaitReason.class);
+    long sampled = 0;
+    long all = 0;
+    long disk = 0;
+    for (Wait wait : waits) {
+      long nanos =
+          Math.min(wait.toNanos() - fromNanos, toNanos - fromNanos)
+              - Math.max(wait.fromNanos() - fromNanos, 0);
+      WaitReason reason = wait.reason();
+      sampled += Math.max(0, nanos);
+      if (nanos > 0 && reason != null) {
+        waited.merge(reason, nanos, Long::sum);
+        all += nanos;
+        disk += reason.ofDisk() ? nanos : 0;
+        if (wait.detail() != null) {
+          details.put(reason, wait.detail());
+        }
+      }
+    }
+    if (all < LEAST_NANOS || all < sampled * lost / 2) {
+      return null;
+    }
+    Map.Entry<WaitReason, Long> top =
+        Collections.max(waited.entrySet(), Map.Entry.comparingByValue());
+    if (2 * top.getValue() > all) {
+      return new StallReason(top.getKey(), details.get(top.getKey()), sampled, waited);
+    }
+    return 2 * disk > all ? new StallReason(WaitReason.DISK, null, sampled, waited) : null;
+  }
+
+  /** Returns this reason for the case that another process caused most of the device's I/O. */
+  public StallReason withBusyDevice() {
+    return kind == WaitReason.DEVICE || kind == WaitReason.DISK
+        ? new StallReason(WaitReason.BUSY_DEVICE, detail, sampledNanos, waitedNanos)
+        : this;
+  }
+}

@@ -1,0 +1,67 @@
+package io.etcdprobe.core.watch.rule;
+
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.finding.Cause;
+import java.util.List;
+
+/** Builds the steps that remove the measured reason for a stall. */
+public final class Remedies {
+  private Remedies() {}
+
+  /** Returns the steps for a member's stall, or none if the reason is too general. */
+  public static List<Step> of(String member, StallReason reason) {
+    WaitDetail detail = reason.detail();
+    return Cause.forMember(detail == null ? general(reason) : at(detail, reason), member);
+  }
+
+  private static List<Step> at(WaitDetail detail, StallReason reason) {
+    return switch (reason.kind()) {
+      case IO_LIMIT, CPU_LIMIT, MEMORY_LIMIT ->
+          List.of(
+              write("Lift the limit on %", detail),
+              Step.of("Then remove it from the unit, pod or container that sets it."));
+      case FROZEN_CGROUP -> List.of(write("If the cgroup on % is still frozen, thaw it", detail));
+      case FROZEN_FILESYSTEM ->
+          List.of(
+              Step.run(
+                      "If it is still frozen and no snapshot is being taken, thaw it on %",
+                      "sudo fsfreeze --unfreeze")
+                  .value(detail.place()),
+              Step.of("Back up etcd with its own snapshots, which need no freeze."));
+      case STOPPED ->
+          List.of(
+              Step.run("If etcd is still stopped, resume it on %", "sudo kill -CONT")
+                  .value(detail.place()));
+      default -> general(reason);
+    };
+  }
+
+  private static Step write(String text, WaitDetail detail) {
+    // The value is not from outside, and it can start with a minus sign.
+    return Step.run(text, "echo '" + detail.reset() + "' | sudo tee").value(detail.place());
+  }
+
+  private static List<Step> general(StallReason reason) {
+    return switch (reason.kind()) {
+      case DEVICE, BUSY_DEVICE ->
+          List.of(
+              Step.run(
+                  "Check the storage of % for throttling, exhausted burst credits and errors, or"
+                      + " move etcd to a faster disk. To see errors",
+                  "sudo dmesg --level err,warn | tail"));
+      case CPU_WAIT -> List.of(Step.of("Reserve CPUs for etcd on %, or raise its CPU weight."));
+      case PAGE_FAULT ->
+          List.of(Step.of("Free or add memory on %, so that etcd and its database stay in RAM."));
+      case LOG_OUTPUT ->
+          List.of(
+              Step.of(
+                  "Fix or restart the program that reads etcd's log on %, such as journald or the"
+                      + " container runtime's log driver."));
+      case FROZEN_FILESYSTEM ->
+          List.of(Step.of("Find the backup or snapshot job that freezes etcd's volume on %."));
+      case DISK, IO_LIMIT, CPU_LIMIT, MEMORY_LIMIT, STOPPED, FROZEN_CGROUP -> List.of();
+    };
+  }
+}
