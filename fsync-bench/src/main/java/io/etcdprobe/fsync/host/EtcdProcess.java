@@ -334,7 +334,7 @@ public final class EtcdProcess {
   public WaitReader waits() {
     return new WaitReader(
         procDirectory,
-        file -> file.contains("/member/snap/") || SEGMENT.matcher(fileName(file)).matches());
+        file -> file.contains("/member/") || SEGMENT.matcher(fileName(file)).matches());
   }
 
   /** Returns the root directory of the process, as a path below /proc. */

@@ -9,5 +9,6 @@ import org.jspecify.annotations.Nullable;
  * @param timing the heartbeat interval and election timeout, or null if unknown
  * @param unsafe whether the member runs with {@code --unsafe-no-fsync}
  * @param walDir whether the member runs with {@code --wal-dir}
+ * @param name the value of {@code --name}, or null if it is not set
  */
-public record FlagsReading(@Nullable ElectionTiming timing, boolean unsafe, boolean walDir) {}
+public record FlagsReading(@Nullable ElectionTiming timing, boolean unsafe, boolean walDir, @Nullable String name) {}

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.member.Alarm;
@@ -156,7 +157,9 @@ final class WatchedMember {
     String host = String.valueOf(endpoint.getHost());
     boolean loopback = host.equals("localhost") || host.startsWith("127.") || host.equals("[::1]");
     String address = loopback && !id.isEmpty() ? id : endpoint.getAuthority();
-    return name.isEmpty() ? address : name;
+    FlagsReading flags = start;
+    String configured = flags == null || flags.name() == null ? "" : OneLine.brief(flags.name());
+    return !name.isEmpty() ? name : configured.isEmpty() ? address : configured;
   }
 
   /**

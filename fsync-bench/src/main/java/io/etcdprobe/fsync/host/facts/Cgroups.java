@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.facts;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import java.nio.file.Files;
@@ -77,7 +78,7 @@ public record Cgroups(Path process, Path mount) {
         WaitDetail detail =
             new WaitDetail(
                 group.resolve(v2 ? "cpu.max" : "cpu.cfs_quota_us").toString(),
-                ValueText.percent((double) quota / period) + " of a CPU",
+                LatencyText.significant((double) quota / period) + (quota == period ? " CPU" : " CPUs"),
                 v2 ? "max" : "-1");
         limits.add(new Limit(detail, 0, after(text(group, "cpu.stat"), "", "nr_throttled ")));
       }

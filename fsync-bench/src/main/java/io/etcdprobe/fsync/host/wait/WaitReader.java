@@ -126,14 +126,14 @@ public final class WaitReader {
     if (memory != null && all.stream().anyMatch(thread -> thread.faulted() || thread.inFault())) {
       return new Found(WaitReason.MEMORY_LIMIT, memory.detail());
     }
-    // Nothing else proceeds while the log is blocked, so the log is not slow by chance.
+    Found disk = diskWait(all, toNanos);
+    // The disk comes first, because a bad disk also blocks a log that is stored on it.
+    if (disk != null) {
+      return disk;
+    }
     if (all.stream()
         .anyMatch(each -> !each.ran() && (each.descriptor() == 1 || each.descriptor() == 2))) {
       return new Found(WaitReason.LOG_OUTPUT, null);
-    }
-    Found disk = diskWait(all, toNanos);
-    if (disk != null) {
-      return disk;
     }
     if (all.stream().anyMatch(thread -> thread.inFault() && !thread.ran())) {
       return new Found(WaitReason.PAGE_FAULT, null);
@@ -169,7 +169,13 @@ public final class WaitReader {
     if (!file.startsWith("/") || !dataFile.test(file)) {
       return null;
     }
-    Volume volume = volumes.computeIfAbsent(Path.of(file).resolveSibling(""), this::volume);
+    Path directory = Path.of(file).resolveSibling("");
+    Volume volume = volumes.get(directory);
+    if (volume == null) {
+      volume = volume(directory);
+      volumes.put(directory, volume);
+      counters.add(readCounters(nowNanos));
+    }
     if (FROZEN.contains(thread.channel())) {
       return new Found(WaitReason.FROZEN_FILESYSTEM, volume.mountPoint);
     }
@@ -252,9 +258,12 @@ public final class WaitReader {
 
   private void count(long now) {
     counters.removeIf(old -> now - old.nanos > WINDOW_NANOS);
-    if (!counters.isEmpty() && now - counters.getLast().nanos < COUNTERS_NANOS) {
-      return;
+    if (counters.isEmpty() || now - counters.getLast().nanos >= COUNTERS_NANOS) {
+      counters.add(readCounters(now));
     }
+  }
+
+  private Counters readCounters(long now) {
     Map<String, List<Limit>> io = new HashMap<>();
     Map<String, DeviceStat> disks = new HashMap<>();
     for (Volume volume : volumes.values()) {
@@ -263,9 +272,7 @@ public final class WaitReader {
         disks.computeIfAbsent(name, this::stat);
       });
     }
-    counters.add(
-        new Counters(
-            now, cgroups.cpuLimits(), cgroups.memoryLimits(), io, disks, cgroups.freezer()));
+    return new Counters(now, cgroups.cpuLimits(), cgroups.memoryLimits(), io, disks, cgroups.freezer());
   }
 
   /** Returns the counters of a disk. A stacked device has none, because it only passes I/O on. */
@@ -296,6 +303,8 @@ public final class WaitReader {
     return new Volume(
         ProcFs.mountsOf(process.resolveSibling("self")).stream()
             .filter(ours -> mount != null && ours.deviceNumber().equals(mount.deviceNumber()))
+            // In a container, single files of the volume may be mounted elsewhere.
+            .filter(ours -> ours.root().getNameCount() == 0 || directory.startsWith(ours.mountPoint()))
             .map(ours -> WaitDetail.at(ours.mountPoint().toString()))
             .findFirst()
             .orElse(null),

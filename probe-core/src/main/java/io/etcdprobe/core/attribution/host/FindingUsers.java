@@ -1,5 +1,6 @@
 package io.etcdprobe.core.attribution.host;
 
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.stall.StallReason;
 import static io.etcdprobe.core.attribution.host.UsageHistory.SECOND;
 
@@ -181,9 +182,15 @@ public final class FindingUsers {
     }
     List<Step> remedy = List.of(remedy(finding.member(), culprit.contributors()));
     StallReason reason = finding.reason();
-    if (reason != null
-        && !"etcd".equals(culprit.contributors().getFirst().process())) {
+    if (reason != null && !"etcd".equals(culprit.contributors().getFirst().process())) {
       completed = completed.withReason(finding.cause(), reason.withBusyDevice());
+    }
+    if (reason != null && reason.kind() != WaitReason.DISK) {
+      // The process is the likely reason for a slow device or a wait, but not for a limit.
+      boolean limited = reason.kind() == WaitReason.IO_LIMIT;
+      List<Step> first =
+          finding.advice().stream().filter(step -> limited || step.protectsClients()).toList();
+      return completed.withAdvice(Step.concat(first, remedy));
     }
     List<Step> kept = finding.advice().stream().takeWhile(step -> !CulpritSearch.is(step)).toList();
     return completed.withAdvice(

@@ -65,6 +65,11 @@ public record Step(String text, List<String> command) {
     return new Step(text, Stream.concat(command.stream(), words).toList());
   }
 
+  /** Returns whether this step helps to move the clients or the leadership away from a member. */
+  public boolean protectsClients() {
+    return Stream.of("can-stop", "REJECT", "move-leader").anyMatch(command::contains);
+  }
+
   /** Returns whether the command starts with this program. */
   public boolean runs(String program) {
     return !command.isEmpty() && command.getFirst().equals(program);

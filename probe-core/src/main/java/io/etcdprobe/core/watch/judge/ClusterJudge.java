@@ -67,14 +67,15 @@ public final class ClusterJudge {
     forgetProvisionalNames(window);
     Facts facts = Facts.of(window);
     List<Fired> fired = fire(facts, tracker.recent(), between);
-    List<Finding> findings =
-        withoutEffects(
-                tracker.update(remaining(fired, facts), window.nowNanos(), window.now()), facts)
-            .stream()
+    List<Finding> explained =
+        tracker.update(remaining(fired, facts), window.nowNanos(), window.now()).stream()
             .map(finding -> LatestStall.add(finding, facts, tracker.suspectedNanos(finding)))
+            .toList();
+    List<Finding> findings =
+        withoutEffects(StallReasons.merge(explained), facts).stream()
             .map(finding -> ImpactJudge.describe(finding, facts))
             .toList();
-    return new Evaluation(facts, fired, StallReasons.merge(findings), longestStall(facts));
+    return new Evaluation(facts, fired, findings, longestStall(facts));
   }
 
   /**
@@ -98,7 +99,13 @@ public final class ClusterJudge {
         && cause.severity().compareTo(effect.severity()) >= 0
         && SuppressionTable.ROWS.stream()
             .anyMatch(
-                row -> row.applies(tracker.suspicion(cause), tracker.suspicion(effect), facts));
+                row -> row.applies(suspicion(cause), suspicion(effect), facts));
+  }
+
+  private Suspicion suspicion(Finding finding) {
+    return finding.reason() == null
+        ? tracker.suspicion(finding)
+        : Suspicion.of(finding.member(), finding.cause(), finding.severity()).asMeasured();
   }
 
   /**

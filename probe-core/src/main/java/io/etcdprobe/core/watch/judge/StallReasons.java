@@ -6,7 +6,6 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.watch.rule.Failover;
 import io.etcdprobe.core.watch.rule.Remedies;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +28,7 @@ final class StallReasons {
     // A limit can be lifted at once. A slow device cannot, so protecting the clients comes first.
     List<Step> protection =
         reason.kind() == WaitReason.DEVICE || reason.kind() == WaitReason.CPU_WAIT
-            ? finding.advice().stream().filter(Failover::protectsClients).toList()
+            ? finding.advice().stream().filter(Step::protectsClients).toList()
             : List.of();
     return finding
         .withReason(cause, reason)

@@ -58,11 +58,6 @@ public final class Failover {
                 block(member.endpoint()))));
   }
 
-  /** Returns whether a step moves the clients or the leadership away from a member. */
-  public static boolean protectsClients(Step step) {
-    return Stream.of("can-stop", "REJECT", "move-leader").anyMatch(step.command()::contains);
-  }
-
   /** Returns the command that rejects new client connections and resets the open ones. */
   static String block(String endpoint) {
     Matcher matcher = PORT.matcher(endpoint);

@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WalStall;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -214,6 +216,12 @@ public final class Samples {
   public Samples commit(double seconds) {
     add(commits, seconds);
     commitSum += seconds;
+    return this;
+  }
+
+  /** Adds samples of the member's threads for the last seconds. Null means that none waited. */
+  public Samples waited(int seconds, @Nullable WaitReason reason, @Nullable WaitDetail detail) {
+    waits.add(new Wait(now - seconds * SECOND, now, reason, detail));
     return this;
   }
 
