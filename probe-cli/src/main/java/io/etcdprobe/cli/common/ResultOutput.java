@@ -36,6 +36,7 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
   private final Function<R, Chapter> chapter;
   private @Nullable OutputFile file;
   private boolean html;
+  private boolean written;
 
   /** Creates the option for a result with the given JSON type and HTML content. */
   public ResultOutput(DocumentType<R> type, Function<R, Chapter> chapter) {
@@ -79,10 +80,20 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
         type.write(result, opened.stream());
       }
       opened.keep();
+      written = true;
     } catch (IOException failed) {
       throw new ProbeException(
           "--output: cannot write " + path + ": " + failed.getMessage(), failed);
     }
+  }
+
+  /** Returns the error for a result that could not be printed. Call it after {@link #write}. */
+  public ProbeException notPrinted() {
+    return new ProbeException(
+        "standard output is closed or full"
+            + (written
+                ? ". The report is saved in " + path
+                : ", so the report is lost. Use --output FILE to save it"));
   }
 
   /** Closes the file, and removes it if it has no result. */

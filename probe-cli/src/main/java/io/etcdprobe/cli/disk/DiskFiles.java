@@ -93,6 +93,11 @@ final class DiskFiles implements AutoCloseable {
     return lost;
   }
 
+  /** Returns the error for a report that could not be printed. */
+  ProbeException notPrinted() {
+    return output.notPrinted();
+  }
+
   /** Closes the files that are still open and deletes any that contain no result. */
   @Override
   public void close() throws IOException {

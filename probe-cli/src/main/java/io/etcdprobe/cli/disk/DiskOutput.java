@@ -114,8 +114,7 @@ final class DiskOutput implements AutoCloseable {
     }
     files.end(report).forEach(lost -> err.println("etcd-probe: " + lost));
     if (out.checkError()) {
-      throw new ProbeException(
-          "standard output is closed or full, so the report is lost. Use --output FILE to save it");
+      throw files.notPrinted();
     }
   }
 

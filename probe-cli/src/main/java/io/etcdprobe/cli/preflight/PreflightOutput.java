@@ -1,6 +1,7 @@
 package io.etcdprobe.cli.preflight;
 
 import io.etcdprobe.cli.common.Format;
+import io.etcdprobe.cli.common.ResultOutput;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.preflight.PairReport;
@@ -105,13 +106,13 @@ final class PreflightOutput implements Mesh.Observer, AutoCloseable {
    *
    * @throws ProbeException if standard output cannot be written
    */
-  void print(PreflightReport report) throws IOException, ProbeException {
+  void print(PreflightReport report, ResultOutput<PreflightReport> file)
+      throws IOException, ProbeException {
     clear();
     format.print(report, style, out);
     out.flush();
     if (out.checkError()) {
-      throw new ProbeException(
-          "standard output is closed or full, so the report is lost. Use --output FILE to save it");
+      throw file.notPrinted();
     }
   }
 

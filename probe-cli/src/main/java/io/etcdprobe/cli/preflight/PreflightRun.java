@@ -182,7 +182,7 @@ final class PreflightRun extends ProbeCommand {
       PreflightReport report =
           preflight.report(Version.number(), start, names, pairs, options.pairs(), needs);
       file.write(report);
-      output.print(report);
+      output.print(report, file);
       return ExitStatus.of(report.status());
     }
   }

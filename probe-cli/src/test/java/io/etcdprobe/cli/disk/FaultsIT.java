@@ -80,6 +80,28 @@ class FaultsIT {
 
   @Concurrent
   @Test
+  void namesTheSavedReportWhenStandardOutputIsFull() throws Exception {
+    assumeTrue(Files.exists(Path.of("/dev/full")), "needs /dev/full");
+    List<String> shell = List.of("sh", "-c", "exec \"$@\" > /dev/full", "sh");
+    Path saved = scratch.resolve("saved.json");
+    Result result =
+        ProbeProcess.start(
+                scratch,
+                shell,
+                "disk",
+                "--count=23",
+                "--warmup=0s",
+                "--no-burst",
+                "--output=" + saved,
+                directory.toString())
+            .await();
+
+    oneLineAnywhere(result, "The report is saved in " + saved);
+    assertThat(saved).isNotEmptyFile();
+  }
+
+  @Concurrent
+  @Test
   void printsVerdictEvenIfOutputFileCannotBeWritten() throws Exception {
     Path report = scratch.resolve("report.json");
     List<String> full = Strace.injectingAt(report, "write:error=ENOSPC");
