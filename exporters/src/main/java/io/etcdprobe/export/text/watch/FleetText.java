@@ -3,6 +3,7 @@ package io.etcdprobe.export.text.watch;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
@@ -141,7 +142,7 @@ public record FleetText(FleetReport report) implements View {
       // A row has little space. If it is known which process slows the member, show that process
       // instead of the measured values.
       String users = CulpritText.contributors(lead);
-      return Headline.title(lead)
+      return title(cluster)
           + (users.isEmpty() ? " - " + CulpritText.detail(lead) : ", while " + users);
     }
     if (!cluster.error().isEmpty()) {
@@ -155,7 +156,16 @@ public record FleetText(FleetReport report) implements View {
     if (latest == null) {
       return cluster.error().isEmpty() ? "not checked yet" : "can't be checked";
     }
-    return Headline.of(latest).title();
+    // A member's problem leads the findings, but an outage of the cluster matters more in a fleet.
+    String title = Headline.of(latest).title();
+    return latest.findings().stream()
+        .filter(found -> found.member().equals(Finding.CLUSTER))
+        .filter(found -> found.severity() == Severity.CRITICAL)
+        .map(Headline::title)
+        .findFirst()
+        .filter(outage -> !outage.equals(title))
+        .map(outage -> outage + ". " + title)
+        .orElse(title);
   }
 
   private static Optional<Finding> lead(ClusterState cluster) {

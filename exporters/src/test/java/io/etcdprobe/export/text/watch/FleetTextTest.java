@@ -2,6 +2,10 @@ package io.etcdprobe.export.text.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.export.FleetReports;
@@ -9,6 +13,7 @@ import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.text.Style;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class FleetTextTest {
@@ -59,5 +64,26 @@ class FleetTextTest {
   void fitsANarrowPage() {
     assertThat(new FleetText(FleetReports.of(300)).summary(new Style(false, true, 40)).lines())
         .allMatch(line -> line.length() <= 40);
+  }
+
+  @Test
+  void putsAnOutageBeforeTheProblemOfAMember() {
+    WatchReport stalls = Objects.requireNonNull(FleetReports.of(2).clusters().getFirst().report());
+    Finding outage =
+        new Finding(
+            Finding.CLUSTER,
+            Cause.NO_LEADER,
+            Severity.CRITICAL,
+            FleetReports.NOW,
+            "1 of 3 members is available",
+            List.of(),
+            List.of());
+    WatchReport both = stalls.withFindings(List.of(stalls.findings().getFirst(), outage));
+    FleetReport report =
+        FleetReport.of(FleetReports.NOW, List.of(new ClusterState("c1", Map.of(), both, "")));
+
+    assertThat(new FleetText(report).summary(PLAIN))
+        .startsWith("CRITICAL  Cluster c1, No leader. m1: disk stalls\n")
+        .contains("No leader. m1: disk stalls - ");
   }
 }
