@@ -198,18 +198,22 @@ public final class EtcdFinder {
     if (etcd == null || owner == null) {
       return null;
     }
-    StartSettings flags =
-        settings(
-            Layout.ALL.stream()
-                .filter(layout -> layout.name().equals(etcd.distribution()))
-                .findFirst()
-                .orElse(Layout.OTHER));
+    StartSettings flags = flags(etcd);
     return new NodeReading.Stopped(
         OneLine.of(Objects.requireNonNullElse(flags.value("name"), owner.id())),
         owner.id(),
         owner.clusterId(),
         flags.peerUrls(),
         etcd.logCommand());
+  }
+
+  /** Reads the flags of a stopped member from the files of its distribution. */
+  public StartSettings flags(LocalEtcd stopped) {
+    return settings(
+        Layout.ALL.stream()
+            .filter(layout -> layout.name().equals(stopped.distribution()))
+            .findFirst()
+            .orElse(Layout.OTHER));
   }
 
   /** Returns whether a process has neither the data nor the port of the installed member. */

@@ -2,10 +2,12 @@ package io.etcdprobe.watch.discovery;
 
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.start.StoredMembers;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +71,11 @@ public record LocalEtcd(
       return StoredMembers.owner(usableWalDirectory);
     }
     return dataDirectory == null ? null : StoredMembers.owner(dataDirectory.resolve("member/wal"));
+  }
+
+  /** Returns the members in the database, or none if it is missing, unreadable or damaged. */
+  public List<MemberInfo> storedMembers() {
+    return dataDirectory == null ? List.of() : StoredMembers.members(dataDirectory);
   }
 
   /** Returns whether this is an earlier member after a restart, with the same URL or data. */

@@ -253,19 +253,26 @@ public final class CheckCommand extends ProbeCommand {
 
   /**
    * Checks the cluster when the member on this node is stopped. It connects to the members that are
-   * listed in the stopped member's database.
+   * listed in the stopped member's database, or in its flags if the database is damaged.
    */
   private CheckReport checkWithout(LocalEtcd stopped, Settings settings)
       throws UsageException, InterruptedException {
-    if (localOnly() || !StoppedMember.connectToOthers(stopped, settings)) {
-      return MachineCheck.stopped(stopped, "no other member was checked", tool(), Instant.now());
-    }
     try {
+      if (localOnly() || !connectToOthers(stopped, settings)) {
+        return MachineCheck.stopped(stopped, "no other member was checked", tool(), Instant.now());
+      }
       return run(settings, " (stopped on this node)", false);
     } catch (ProbeException unreachable) {
       return MachineCheck.stopped(
           stopped, "the others gave no result: " + unreachable.getMessage(), tool(), Instant.now());
     }
+  }
+
+  private boolean connectToOthers(LocalEtcd stopped, Settings settings)
+      throws UsageException, ProbeException, InterruptedException {
+    return stopped.storedMembers().isEmpty()
+        ? StoppedMember.connectThroughPeers(stopped, settings, cluster.access())
+        : StoppedMember.connectToOthers(stopped, settings);
   }
 
   private CheckReport checkMachine() throws UsageException, ProbeException, InterruptedException {

@@ -36,6 +36,9 @@ final class MachineCheck {
   private static final Duration DURATION = Duration.ofSeconds(5);
   private static final Duration WARM_UP = Duration.ofMillis(300);
 
+  /** A volume with less free space is full. A failed write often leaves a few blocks. */
+  private static final long FULL_BYTES = 1 << 20;
+
   private MachineCheck() {}
 
   /**
@@ -79,14 +82,23 @@ final class MachineCheck {
    * @param others text that explains why the other members have no result
    */
   static CheckReport stopped(LocalEtcd etcd, String others, Tool tool, Instant now) {
+    boolean alone = etcd.storedMembers().size() == 1;
     List<CheckReport.Item> items = new ArrayList<>();
     items.add(
         new CheckReport.Item(
-            Topic.QUORUM, Status.CRITICAL, "this node's member is down, and " + others));
+            Topic.QUORUM,
+            Status.CRITICAL,
+            alone
+                ? "the cluster's only member is down"
+                : "this node's member is down, and " + others));
     Path directory = etcd.usableWalDirectory();
     if (directory != null) {
       items.add(volume(directory));
     }
+    Step why = Step.run("Find out why etcd exited", etcd.logCommand());
+    Step elsewhere =
+        Step.run(
+            "To check the other members, run this on one of their nodes", "sudo etcd-probe check");
     return new CheckReport(
         tool,
         now,
@@ -94,12 +106,10 @@ final class MachineCheck {
         "etcd is not running on this node",
         etcd.summary(),
         items,
-        "The cluster is missing one member. If that leaves no quorum, all writes fail.",
-        List.of(
-            Step.run("Find out why etcd exited", etcd.logCommand()),
-            Step.run(
-                "To check the other members, run this on one of their nodes",
-                "sudo etcd-probe check")),
+        alone
+            ? "All reads and writes fail, because the cluster has no other member."
+            : "The cluster is missing one member. If that leaves no quorum, all writes fail.",
+        alone ? List.of(why) : List.of(why, elsewhere),
         null,
         null);
   }
@@ -131,7 +141,9 @@ final class MachineCheck {
           volume.readOnly() ? "mounted read-only" : ValueText.bytes((double) usable) + " free";
       return new CheckReport.Item(
           Topic.FILESYSTEM,
-          usable < TargetInspector.MIN_VOLUME_BYTES ? Status.WARNING : Status.OK,
+          volume.readOnly() || usable < FULL_BYTES
+              ? Status.CRITICAL
+              : usable < TargetInspector.MIN_VOLUME_BYTES ? Status.WARNING : Status.OK,
           text);
     } catch (IOException unreadable) {
       return new CheckReport.Item(

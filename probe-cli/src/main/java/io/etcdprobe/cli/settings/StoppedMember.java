@@ -1,13 +1,17 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.start.StoredMembers;
+import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
+import io.etcdprobe.watch.live.loop.MemberSources;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the cluster of this node's member in its files, while the member is not running. */
@@ -30,15 +34,38 @@ public final class StoppedMember {
    */
   public static boolean connectToOthers(LocalEtcd stopped, Settings settings)
       throws UsageException {
-    Path data = stopped.dataDirectory();
+    return connect(stopped.storedMembers(), settings);
+  }
+
+  /**
+   * Replaces the endpoints with the members that a peer in {@code --initial-cluster} lists. Use it
+   * when the stopped member's database is damaged. Returns false if no peer lists other members.
+   */
+  public static boolean connectThroughPeers(
+      LocalEtcd stopped, Settings settings, AccessOptions access)
+      throws UsageException, ProbeException, InterruptedException {
+    Set<String> peers = EtcdFinder.SYSTEM.flags(stopped).initialPeers().keySet();
+    if (peers.isEmpty()) {
+      return false;
+    }
+    try (MemberSources sources = access.sources(settings)) {
+      for (String peer : peers) {
+        List<MemberInfo> listed = sources.peerMembers(peer).answer();
+        if (listed != null && connect(listed, settings)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean connect(List<MemberInfo> listed, Settings settings) throws UsageException {
     // Keep the scheme, so that credentials that were meant for TLS are never sent unencrypted.
     String scheme = AccessOptions.uris(settings).getFirst().getScheme();
     List<URI> members =
-        data == null
-            ? List.of()
-            : StoredMembers.clientUrls(data).stream()
-                .filter(url -> url.getScheme().equals(scheme))
-                .toList();
+        StoredMembers.clientUrls(listed).stream()
+            .filter(url -> url.getScheme().equals(scheme))
+            .toList();
     if (members.size() < 2) {
       return false;
     }

@@ -157,6 +157,54 @@ class CheckIT {
     }
   }
 
+  @Concurrent
+  @Test
+  void findsTheOtherMembersInTheFlagsWhenTheDatabaseIsDamaged() throws Exception {
+    Require.root();
+    Path etcd = Files.createDirectories(scratch.resolve("lib/etcd"));
+    try (EtcdCluster cluster = new EtcdCluster(etcd, 3)) {
+      EtcdMember local = cluster.member(0);
+      local.kill();
+      Files.move(etcd.resolve("m1"), etcd.resolve("default"));
+      Files.write(etcd.resolve("default/member/snap/db"), new byte[100]);
+      Files.writeString(
+          Files.createDirectory(scratch.resolve("default")).resolve("etcd"),
+          "ETCD_NAME=m1\nETCD_INITIAL_CLUSTER=" + local.flag("--initial-cluster") + "\n");
+
+      Result result =
+          afterMounts(
+              "--mount",
+              "mount --bind \"$0\"/lib /var/lib && mount --bind \"$0\"/default /etc/default",
+              scratch,
+              "check",
+              "--verbose");
+
+      assertThat(result.text()).contains("m1: member down", "(stopped on this node)", "2 of 3");
+    }
+  }
+
+  @Concurrent
+  @Test
+  void reportsTheFullVolumeOfAStoppedSingleMember() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(scratch, 1)) {
+      Waits.await("the database lists the member")
+          .until(() -> StoredMembers.clientUrls(scratch.resolve("m1")).size() == 1);
+      cluster.member(0).kill();
+
+      Result result =
+          afterMounts(
+              "--net",
+              "mount -t tmpfs -o size=1m full /var/lib && mkdir -p /var/lib/etcd/default/member"
+                  + " && cp -r \"$0\"/m1/member/snap /var/lib/etcd/default/member",
+              scratch,
+              "check");
+
+      assertThat(result.text())
+          .contains("only member is down", "CRITICAL File system", "All reads and writes fail")
+          .doesNotContain("other members");
+    }
+  }
+
   /** The README tells users both halves of this. */
   @Concurrent
   @Test
@@ -197,6 +245,12 @@ class CheckIT {
   }
 
   private Result inNamespaces(String namespace, Path varLib, String... arguments) throws Exception {
+    return afterMounts(namespace, "mount --bind \"$0\" /var/lib", varLib, arguments);
+  }
+
+  /** Runs a command after a script, in which {@code $0} is the given directory. */
+  private Result afterMounts(String namespace, String script, Path directory, String... arguments)
+      throws Exception {
     Require.root();
     List<String> machine =
         List.of(
@@ -208,8 +262,8 @@ class CheckIT {
             "--mount-proc",
             "sh",
             "-c",
-            "mount --bind \"$0\" /var/lib && exec \"$@\"",
-            varLib.toString());
+            script + " && exec \"$@\"",
+            directory.toString());
     return ProbeProcess.start(scratch, machine, arguments).await();
   }
 }

@@ -66,7 +66,12 @@ public final class StoredMembers {
    * unreadable or damaged.
    */
   public static List<URI> clientUrls(Path dataDirectory) {
-    return members(dataDirectory).stream()
+    return clientUrls(members(dataDirectory));
+  }
+
+  /** Returns the first usable client URL of each member. */
+  public static List<URI> clientUrls(List<MemberInfo> members) {
+    return members.stream()
         .flatMap(member ->
             member.clientUrls().stream().filter(url -> ClientUrl.unusable(url) == null).limit(1))
         .map(URI::create)

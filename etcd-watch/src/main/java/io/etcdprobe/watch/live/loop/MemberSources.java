@@ -145,7 +145,7 @@ public final class MemberSources implements AutoCloseable {
   }
 
   /** Requests the member list at a peer URL, on a new connection. */
-  ReadResult<List<MemberInfo>> peerMembers(String url) throws InterruptedException {
+  public ReadResult<List<MemberInfo>> peerMembers(String url) throws InterruptedException {
     long start = System.nanoTime();
     try (MemberHttp peer = http(URI.create(url))) {
       List<MemberInfo> members = peer.members();
