@@ -47,9 +47,14 @@ public final class WrappedLines {
           ".{0,100}\\{\"level\":\".*|\\[?\\d{4}[-/]\\d\\d[-/]\\d\\d[ T].*"
               + "|[A-Z][a-z]{2} [ \\d]\\d \\d\\d:\\d\\d:.*");
 
-  /** Matches the start of a line from the Go runtime, k0s or {@code kubectl logs --prefix}. */
+  /**
+   * Matches the start of a line from Go's runtime or flag parser, k0s or {@code kubectl logs
+   * --prefix}.
+   */
   private static final Pattern OTHER_BEGIN =
-      Pattern.compile("\\s*(panic: |fatal error: |time=\"|\\[pod/)");
+      Pattern.compile(
+          "\\s*(panic: |fatal error: |flag provided but |invalid (boolean )?value"
+              + " \"|time=\"|\\[pod/)");
 
   /** The start of zap's JSON inside a {@link LogfmtLine}. */
   private static final String LOGFMT = " msg=\"{\\\"level\\\"";

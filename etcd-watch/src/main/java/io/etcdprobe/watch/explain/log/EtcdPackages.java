@@ -32,7 +32,8 @@ final class EtcdPackages {
           "netutil");
 
   /** Package names that etcd uses but that other programs may also use. */
-  private static final Set<String> COMMON = Set.of("backend", "storage", "apply", "txn", "flags");
+  private static final Set<String> COMMON =
+      Set.of("auth", "backend", "storage", "apply", "txn", "flags");
 
   private EtcdPackages() {}
 

@@ -149,7 +149,9 @@ final class StartFailures {
         streams.program() == Program.ETCD
             || prefix.contains("/etcd] ")
             || RUNTIME.matcher(message).lookingAt()
-            || (usage && message.contains("flag "));
+            // Without a prefix that names another container, the line continues the member's log.
+            || ((usage || (stream.isMember() && !prefix.startsWith("[pod/")))
+                && message.contains("flag "));
     return ofEtcd && add(new Failure(at, message));
   }
 

@@ -72,4 +72,13 @@ class StartFailuresTest {
 
     assertThat(answer(log)).isEqualTo("EXPLAINED m1: configuration");
   }
+
+  @Test
+  void readsARefusedFlagAfterTheLinesOfAnEarlierProcess() {
+    String plain = HEALTHY.replace("[pod/etcd-0/etcd] ", "");
+    String refused = "flag provided but not defined: -nope\n";
+
+    assertThat(answer(plain + refused)).isEqualTo("EXPLAINED m1: configuration");
+    assertThat(answer(HEALTHY + "[pod/etcd-0/backup] " + refused)).isEqualTo("QUIET");
+  }
 }
