@@ -2,6 +2,8 @@ package io.etcdprobe.watch.explain.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,5 +82,17 @@ class OneMembersLogTest {
           .as("with %d lines of m2", kept)
           .doesNotContain("m1:", "m2:");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"paused-as-leader, ''", "removed-after-restarts, m3"})
+  void suspectsNoHealthyPeerOrNetwork(String log, String suspects) throws IOException {
+    List<Incident> incidents =
+        Answer.explained(Files.readString(LOGS.resolve(log + ".log"))).incidents();
+
+    assertThat(incidents).hasSize(1);
+    assertThat(incidents.getFirst().suspects())
+        .extracting(Suspect::member)
+        .isEqualTo(suspects.isEmpty() ? List.of() : List.of(suspects));
   }
 }

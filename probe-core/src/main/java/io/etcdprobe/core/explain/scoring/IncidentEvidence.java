@@ -348,4 +348,17 @@ final class IncidentEvidence extends ProcessEvidence {
   boolean neededByLeader(String member) {
     return inBareQuorum(member) && !of(leader(), EventType.QUORUM_INACTIVE).isEmpty();
   }
+
+  /**
+   * Returns whether a leader reported a lost peer only at the moment when it heard of its
+   * successor. A running leader that is cut off steps down first, so such a report is no evidence
+   * of a network fault. The probes of a paused process time out when it resumes.
+   */
+  boolean onlyOnWaking(Event lost) {
+    String member = lost.member();
+    return led(member)
+        && of(member, EventType.QUORUM_INACTIVE).isEmpty()
+        && logged(of(member, EventType.LEADER_FOUND)).stream()
+            .anyMatch(found -> !found.peer().equals(member) && around(found, WAKING_NANOS, lost));
+  }
 }

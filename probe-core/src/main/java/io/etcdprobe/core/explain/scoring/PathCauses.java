@@ -54,13 +54,14 @@ record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
     List<Event> lostBy =
         IncidentEvents.where(
             incident.whileItRan(member, incident.about(member, LOST)),
-            event -> !incident.ended(event.member()));
+            event -> !incident.ended(event.member()) && !incident.onlyOnWaking(event));
     List<Event> loses =
         IncidentEvents.where(
             incident.whileItRan(member, incident.of(member, LOST)),
             event ->
                 !event.peer().isEmpty()
                     && !incident.ended(event.peer())
+                    && !incident.onlyOnWaking(event)
                     // Skip peers that were already absent before the incident. The member's own
                     // network still worked when it lost them.
                     && !incident.absentFollowers().contains(event.peer())

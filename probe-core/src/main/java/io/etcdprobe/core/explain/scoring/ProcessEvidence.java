@@ -168,10 +168,15 @@ class ProcessEvidence extends IncidentEvents {
 
   /**
    * Returns the events in which the member's host refused connections because no process was
-   * listening.
+   * listening. A later TLS handshake with the member shows that it was running after all.
    */
   List<Event> refused(String member) {
-    return where(inTime(about(member, EventType.REFUSED)), this::lasted);
+    return where(
+        inTime(about(member, EventType.REFUSED)),
+        refused ->
+            lasted(refused)
+                && same(refused, EventType.CERTIFICATE_REFUSED)
+                    .noneMatch(handshake -> handshake.toNanos() > refused.toNanos()));
   }
 
   /**
@@ -195,6 +200,7 @@ class ProcessEvidence extends IncidentEvents {
             closed ->
                 closed.fromNanos() < ended() + late
                     && !wasLost(closed)
+                    && !wasRemoved(closed)
                     && lasted(closed)
                     && (!closed.quote().startsWith("unexpected")
                         || stayedAway(closed)
@@ -231,6 +237,12 @@ class ProcessEvidence extends IncidentEvents {
   private boolean wasLost(Event closed) {
     return same(closed, EventType.STREAM_LOST, EventType.PEER_INACTIVE)
         .anyMatch(lost -> lost.toNanos() < closed.fromNanos() - WAKING_NANOS);
+  }
+
+  /** Returns whether the peer closed the connection because the reporting member was removed. */
+  private boolean wasRemoved(Event closed) {
+    return of(closed.member(), EventType.REMOVED).stream()
+        .anyMatch(removed -> removed.peer().isEmpty() && around(closed, WAKING_NANOS, removed));
   }
 
   /** Returns whether the peer was still missing when the incident began. */
