@@ -75,13 +75,14 @@ public enum Topic implements Keyed {
           DATA_VERSION,
           DATABASE_LOCKED ->
           DATABASE;
-      case CERTIFICATE_EXPIRY, CERTIFICATE, ONE_SIDED_TLS -> CERTIFICATES;
+      case CERTIFICATE_EXPIRY, CERTIFICATE, CERTIFICATE_FILE, ONE_SIDED_TLS -> CERTIFICATES;
       case SETTINGS_DIFFER,
           NOT_DURABLE,
           OPEN_FILES,
           VERSION_DEFECT,
           CLOCK,
           CONFIGURATION,
+          PORT_IN_USE,
           JOIN_FAILED ->
           SETTINGS;
     };

@@ -331,6 +331,17 @@ public enum Cause implements Keyed {
           "openssl x509 -noout -text -in FILE"),
       Step.of("Compare the clocks too.")),
   /** The member cannot start with its current configuration on this host. */
+  CERTIFICATE_FILE(
+      "certificate or key file missing or unreadable",
+      Step.run(
+          "Check on % that the file exists, is mounted into the container, and is readable by"
+              + " etcd's user",
+          "namei -l FILE")),
+  PORT_IN_USE(
+      "port already in use",
+      Step.run(
+          "Find the process on %, and stop it or change etcd's port",
+          "sudo ss -ltnp 'sport = :PORT'")),
   CONFIGURATION(
       "invalid configuration",
       Step.run(

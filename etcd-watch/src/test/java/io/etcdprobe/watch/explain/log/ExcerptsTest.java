@@ -114,7 +114,7 @@ class ExcerptsTest {
           EXPLAINED m1: configuration     | etcd[812]: flag provided but not defined: -enable-v2
           EXPLAINED m1: disk-full      | > etcd[812]: open wal error: no space left on device
           EXPLAINED m1: disk-error     | etcdserver: create wal error: structure needs cleaning
-          EXPLAINED m1: configuration     | etcd[812]: listen tcp 10.0.0.1:2380: bind: address already in use
+          EXPLAINED m1: port-in-use       | etcd[812]: listen tcp 10.0.0.1:2380: bind: address already in use
           OPEN nobody                  | etcd2[812]: 8211f1d0f64f3269 is starting a new election at term 41
           EXPLAINED cluster: clock     | rejected connection from "10.0.0.7:51012" (error "tls: failed to verify client certificate: x509: certificate has expired or is not yet valid: current time 2020-01-01T00:00:07Z is before 2026-11-30T08:00:00Z", ServerName "")
           UNKNOWN                      | failed to start the backup of the wiki

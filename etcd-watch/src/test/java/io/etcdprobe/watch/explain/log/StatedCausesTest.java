@@ -74,7 +74,7 @@ class StatedCausesTest {
           m1: name-lookup        | warn  | netutil/netutil.go:121       | "failed to resolve URL Host","host":"m1.etcd:2380","error":"lookup m1.etcd on 10.0.0.10:53: no such host"
           m1: database-locked     | info | etcdserver/backend.go:85     | "db file is flocked by another process, or taking too long","took":"10.1s"
           cluster: change-refused | error | etcdserver/server.go:2074   | "Validation on configuration change failed","error":"membership: too many learner members in cluster"
-          m1: certificate        | fatal | etcdmain/etcd.go:204         | "discovery failed","error":"open /etc/etcd/server.crt: no such file or directory"
+          m1: certificate-file   | fatal | etcdmain/etcd.go:204         | "discovery failed","error":"open /etc/etcd/server.crt: no such file or directory"
           m1: configuration      | fatal | etcdmain/etcd.go:204         | "discovery failed","error":"member count is unequal"
           m1: data-damaged       | fatal | etcdmain/etcd.go:204         | "discovery failed","error":"wal: max entry size limit exceeded, recBytes: 812, fileSize(61000000) - offset(60999500) = entryLimit(500)"
           m1: data-version       | fatal | etcdmain/etcd.go:183         | "discovery failed","error":"illegal v2store content"

@@ -76,6 +76,8 @@ final class CauseScorer {
               Cause.DISK_FULL,
               Cause.MEMBER_REMOVED,
               Cause.CONFIGURATION,
+              Cause.CERTIFICATE_FILE,
+              Cause.PORT_IN_USE,
               Cause.NAME_LOOKUP,
               Cause.DATABASE_LOCKED,
               Cause.NOT_STARTED,
