@@ -171,4 +171,27 @@ class LookbackIT {
             scratch.toString());
     return ProbeProcess.start(scratch, node, command).await();
   }
+
+  @Test
+  void doesNotBlameTheMemberWhosePeersHung() throws Exception {
+    Require.root();
+    try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
+      EtcdMember healthy = cluster.member(0);
+      String endpoints = "--endpoints=" + healthy.url();
+      cluster.lead(0);
+
+      cluster.member(1).halt();
+      cluster.member(2).halt();
+      Waits.await("m1 has started several elections")
+          .until(() ->
+              Files.readString(healthy.log(), StandardCharsets.ISO_8859_1)
+                  .matches("(?s).*stepped down(.*?is starting a new election){4}.*"));
+      cluster.member(1).resume();
+      cluster.member(2).resume();
+
+      assertThat(onceFine(List.of(), "check", endpoints).text())
+          .startsWith("WARNING m1 lost contact with its peers (cause unknown)")
+          .contains("Also run on the other members");
+    }
+  }
 }

@@ -2,6 +2,7 @@ package io.etcdprobe.core.check;
 
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.finding.Cause;
 import java.time.Instant;
 
 /**
@@ -19,6 +20,15 @@ public record LoggedProblem(
 
   /** Returns whether the cause is known and more than a best guess. */
   public boolean sure() {
-    return worst.culprit().filter(culprit -> culprit.confidence() != Confidence.LOW).isPresent();
+    return !oneSided()
+        && worst.culprit().filter(culprit -> culprit.confidence() != Confidence.LOW).isPresent();
+  }
+
+  /**
+   * Returns whether the log shows only that members lost contact. One member's log reads the same
+   * whether its network failed or its peers hung.
+   */
+  public boolean oneSided() {
+    return worst.culprit().filter(each -> each.cause() == Cause.NETWORK_PARTITION).isPresent();
   }
 }

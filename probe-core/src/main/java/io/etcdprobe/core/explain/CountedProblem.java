@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * A problem that a member has counted since it started. The counters do not say when it happened.
  *
  * @param kind what was counted
- * @param peer the other member of a lost connection; otherwise null
- * @param count how often it happened
+ * @param peer the other member of a lost connection or of a joint restart; otherwise null
+ * @param count how often it happened, or how many members restarted together
  * @param warning whether it is probably recent or recurring, given the member's uptime
  * @param totals the member's counters
  */
@@ -22,6 +22,10 @@ public record CountedProblem(
     DISK_STALLS,
     /** WAL fsyncs that took longer than a heartbeat interval. */
     SLOW_FSYNCS,
+    /** Members that restarted at the same time, too many for a quorum, while requests failed. */
+    RESTARTED_TOGETHER,
+    /** Late responses to all peers, which themselves responded in time. */
+    SLOW_TO_PEERS,
     /** Leader changes that no transfer or restart accounts for. */
     ELECTIONS,
     /** Lost connections to a peer that was running all the time. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,9 @@ public final class CounterJudge {
 
   /** Members that start within this time of each other were started together. */
   private static final Duration TOGETHER = Duration.ofSeconds(5);
+
+  /** A rolling restart takes longer than this per member. Start times have whole seconds. */
+  private static final Duration AT_ONCE = Duration.ofSeconds(1);
 
   private CounterJudge() {}
 
@@ -57,6 +61,11 @@ public final class CounterJudge {
                   Kind.DISCONNECTS, peer.member(), lost, recent(lost, member, period), member));
         }
       }
+      if (slowToPeers(member, totals, members)) {
+        // One delay stays in the average for several samples, so their number says nothing.
+        problems.add(
+            new CountedProblem(Kind.SLOW_TO_PEERS, null, 1, recent(1, member, period), member));
+      }
       Duration uptime = member.uptime();
       if (uptime != null
           && uptime.compareTo(period.recent()) < 0
@@ -85,11 +94,69 @@ public final class CounterJudge {
             problems.add(new CountedProblem(Kind.ELECTIONS, null, lost, warning, oldest));
           }
         });
+    totals.stream()
+        .flatMap(survivor -> restartedTogether(survivor, totals, members, period).stream())
+        .findFirst()
+        .ifPresent(problems::add);
     problems.sort(
         Comparator.comparing((CountedProblem problem) -> !problem.warning())
             .thenComparing(CountedProblem::kind)
             .thenComparingLong(problem -> -problem.count()));
     return problems;
+  }
+
+  /**
+   * Returns whether all peers measured slow round trips to a member, and it measured none. A slow
+   * link shows on both sides. A starting member is slow too, so one peer must not be older.
+   */
+  private static boolean slowToPeers(ProcessTotals member, List<ProcessTotals> all, int members) {
+    String id = member.id();
+    List<ProcessTotals> peers =
+        all.stream().filter(peer -> id != null && peer.slowPeers().contains(id)).toList();
+    return member.slowPeers().isEmpty()
+        && peers.size() >= Math.max(2, members - 1)
+        && peers.stream()
+            .anyMatch(peer -> startedAfter(peer, member) || startedWithin(TOGETHER, peer, member));
+  }
+
+  /**
+   * Finds a quorum that a running member lost because its peers restarted at the same time. Their
+   * start gives this problem a date.
+   */
+  private static Optional<CountedProblem> restartedTogether(
+      ProcessTotals survivor, List<ProcessTotals> all, int members, LookbackPeriod period) {
+    List<ProcessTotals> restarted =
+        all.stream()
+            .filter(peer -> startedAfter(peer, survivor))
+            .filter(peer -> peer.id() != null && survivor.disconnects().containsKey(peer.id()))
+            .toList();
+    for (ProcessTotals peer : restarted) {
+      List<ProcessTotals> others =
+          restarted.stream()
+              .filter(other -> !other.equals(peer) && startedWithin(AT_ONCE, peer, other))
+              .toList();
+      Duration age = peer.uptime();
+      if (count(survivor.failedRequests()) > 0
+          && !others.isEmpty()
+          && (others.size() + 1) * 2 >= members
+          && age != null
+          && age.compareTo(period.length()) < 0) {
+        return Optional.of(
+            new CountedProblem(
+                Kind.RESTARTED_TOGETHER,
+                others.getFirst().member(),
+                others.size() + 1L,
+                age.compareTo(period.recent()) < 0,
+                peer));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean startedWithin(Duration time, ProcessTotals one, ProcessTotals other) {
+    return one.since() != null
+        && other.since() != null
+        && Duration.between(one.since(), other.since()).abs().compareTo(time) <= 0;
   }
 
   /** Returns whether the user chose a period and the counters go further back. */
@@ -100,11 +167,16 @@ public final class CounterJudge {
 
   /**
    * Returns how many planned leader changes a member may have seen. A leader hands over when it is
-   * asked to and when it is stopped, so each member that started later accounts for one.
+   * asked to and when it is stopped, so each member that started later accounts for one. So does
+   * each member without counters, including one that has left the cluster.
    */
   private static long plannedChanges(ProcessTotals member, List<ProcessTotals> all, int members) {
+    long gone =
+        member.disconnects().keySet().stream()
+            .filter(id -> all.stream().noneMatch(other -> id.equals(other.id())))
+            .count();
     return all.stream().filter(other -> startedAfter(other, member)).count()
-        + Math.max(0, members - all.size())
+        + Math.max(gone, members - all.size())
         + all.stream().mapToLong(each -> count(each.leaderMoves())).sum();
   }
 

@@ -27,6 +27,7 @@ class CounterJudgeTest {
     private long moves;
     private long failed;
     private Map<String, Long> disconnects = Map.of();
+    private List<String> slowPeers = List.of();
 
     Member(String name, Duration uptime) {
       this.name = name;
@@ -48,7 +49,8 @@ class CounterJudgeTest {
           0L,
           0L,
           0L,
-          disconnects);
+          disconnects,
+          slowPeers);
     }
   }
 
@@ -151,5 +153,48 @@ class CounterJudgeTest {
     Member old = new Member("m1", Duration.ofDays(90));
     old.failed = 1000;
     assertThat(warnings(old)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1, true", "4, 1, false", "0, 0, false"})
+  void warnsIfAMajorityRestartedAtOnceAndRequestsFailed(long apart, long failed, boolean warning) {
+    m1.failed = failed;
+    m1.disconnects = Map.of("id-m2", 1L, "id-m3", 1L);
+    Member second = new Member("m2", Duration.ofSeconds(90));
+    Member third = new Member("m3", Duration.ofSeconds(90 + apart));
+
+    assertThat(warnings(m1, second, third))
+        .isEqualTo(warning ? List.of(Kind.RESTARTED_TOGETHER) : List.of());
+  }
+
+  @Test
+  void acceptsMembersThatJoinTheFirstOneTogether() {
+    m1.failed = 1;
+    Duration later = Duration.ofMinutes(29);
+
+    assertThat(warnings(m1, new Member("m2", later), new Member("m3", later))).isEmpty();
+  }
+
+  @Test
+  void allowsALeaderChangeForAMemberThatLeft() {
+    m1.leaderChanges = 2;
+    m1.disconnects = Map.of("id-removed", 1L);
+
+    assertThat(warnings(m1, m2)).isEmpty();
+  }
+
+  @Test
+  void namesAMemberThatWasSlowForAllPeersUnlessItsLinkWasSlow() {
+    Member m3 = new Member("m3", Duration.ofMinutes(30));
+    m1.slowPeers = List.of("id-m2");
+    assertThat(warnings(m1, m2, m3)).isEmpty();
+    m3.slowPeers = List.of("id-m2");
+    assertThat(judge(LookbackPeriod.DEFAULT, m1, m2, m3))
+        .filteredOn(CountedProblem::warning)
+        .extracting(problem -> problem.totals().member())
+        .containsExactly("m2");
+    assertThat(warnings(m1, new Member("m2", Duration.ofMinutes(5)), m3)).isEmpty();
+    m2.slowPeers = List.of("id-m1", "id-m3");
+    assertThat(warnings(m1, m2, m3)).isEmpty();
   }
 }

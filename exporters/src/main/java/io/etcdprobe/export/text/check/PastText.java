@@ -46,6 +46,10 @@ public record PastText(CheckReport present) {
   private static final Set<Cause> MISSING =
       EnumSet.of(Cause.MEMBER_DOWN, Cause.NOT_STARTED, Cause.NO_LEADER);
 
+  /** What a leader's crash leaves in the counters. Its planned restart can leave the same. */
+  private static final Set<CountedProblem.Kind> MAY_BE_CRASH =
+      Set.of(CountedProblem.Kind.FAILED_REQUESTS, CountedProblem.Kind.LATE_START);
+
   private static final Step CONFIRM =
       Step.of("To confirm a fix, pass the time since then, as in --since 10m.");
 
@@ -152,6 +156,11 @@ public record PastText(CheckReport present) {
       return new Item(
           Topic.EARLIER, null, "counters have no dates, so this may be older or not: " + notes);
     }
+    if (past.counted().stream().map(CountedProblem::kind).toList().containsAll(MAY_BE_CRASH)
+        && past.logFrom() == null) {
+      return new Item(
+          Topic.EARLIER, null, "counters cannot tell a crash from a planned restart: " + notes);
+    }
     List<String> seen = new ArrayList<>();
     Optional.ofNullable(past.logFrom()).ifPresent(from -> seen.add(age(from) + " of the log"));
     Optional.ofNullable(past.countersFrom())
@@ -180,10 +189,7 @@ public record PastText(CheckReport present) {
       parts.add(titled ? withEvidence(logged.getFirst()) : evidence(logged.getFirst()));
     } else {
       CountedProblem main = counted.getFirst();
-      parts.add(
-          titled
-              ? CounterText.of(main)
-              : main.totals().member() + " counted, without dates: " + main.totals().text());
+      parts.add(titled ? CounterText.of(main) : CounterText.evidence(main));
     }
     logged.stream().skip(fromLog ? 1 : 0).map(this::title).forEach(parts::add);
     counted.stream()
@@ -207,13 +213,21 @@ public record PastText(CheckReport present) {
     return main.map(
             first -> sums.stream().filter(sum -> sameKind(sum, first)).findFirst().orElse(first))
         .or(() -> IncidentSummary.course(sums, 1).stream().findFirst())
-        .map(event ->
-            event.member() + " " + (event.is(EventType.STARTED) ? crashed(event) : event.text()))
+        .map(event -> event.member() + " " + text(event))
         .orElse("see etcd-probe explain");
   }
 
-  private static String crashed(Event start) {
-    return "restarted " + CounterText.times(start.count()) + " without logging a stop or an error";
+  private static String text(Event event) {
+    if (event.is(EventType.STARTED)) {
+      return "restarted "
+          + CounterText.times(event.count())
+          + " without logging a stop or an error";
+    }
+    return deposed(event) ? "stopped being the leader" : event.text();
+  }
+
+  private static boolean deposed(Event event) {
+    return event.is(EventType.LEADER_LOST) && event.peer().equals(event.member());
   }
 
   private static boolean sameKind(Event one, Event other) {
@@ -226,19 +240,7 @@ public record PastText(CheckReport present) {
 
   /** Returns a phrase such as {@code m1: disk stalls, 4 times in 2m, most recently 35s ago}. */
   private String title(LoggedProblem problem) {
-    Incident worst = problem.worst();
-    String what =
-        worst
-            .culprit()
-            .map(each ->
-                (each.member().equals(Finding.CLUSTER) ? "Cluster" : each.member())
-                    + ": "
-                    + each.why()
-                    + (problem.sure() ? "" : " (best guess)"))
-            .orElse(
-                worst.kind() == Incident.Kind.LEADERSHIP
-                    ? "Leadership lost or at risk (cause unknown)"
-                    : evidence(problem) + " (cause unknown)");
+    String what = what(problem);
     return problem.count() == 1
         ? what + ", " + ago(problem.last())
         : "%s, %s in the last %s, most recently %s"
@@ -247,6 +249,37 @@ public record PastText(CheckReport present) {
                 CounterText.times(problem.count()),
                 age(problem.first()),
                 ago(problem.last()));
+  }
+
+  /** Names the member and the cause, or else what the log shows. */
+  private static String what(LoggedProblem problem) {
+    Culprit culprit = problem.worst().culprit().orElse(null);
+    if (culprit == null || problem.oneSided()) {
+      return symptom(problem) + " (cause unknown)";
+    }
+    return (culprit.member().equals(Finding.CLUSTER) ? "Cluster" : culprit.member())
+        + ": "
+        + culprit.why()
+        + (problem.sure() ? "" : " (best guess)");
+  }
+
+  private static String symptom(LoggedProblem problem) {
+    Incident worst = problem.worst();
+    Culprit culprit = worst.culprit().orElse(null);
+    if (culprit != null) {
+      String writer = culprit.evidence().getFirst().member();
+      return writer
+          + " lost contact with "
+          + (writer.equals(culprit.member()) ? "its peers" : culprit.member());
+    }
+    return worst.course().stream()
+        .filter(PastText::deposed)
+        .findFirst()
+        .map(event -> event.member() + " lost the leadership")
+        .orElseGet(() ->
+            worst.kind() == Incident.Kind.LEADERSHIP
+                ? "Leadership lost or at risk"
+                : evidence(problem));
   }
 
   private static String impact(LoggedProblem problem) {
@@ -265,9 +298,9 @@ public record PastText(CheckReport present) {
   private static List<Step> next(LoggedProblem problem, @Nullable MemberLog log) {
     Step timeline = Step.run("See the evidence and the timeline", "sudo etcd-probe explain -v");
     Culprit culprit = problem.worst().culprit().orElse(null);
-    if (!blames(problem, log) || culprit == null) {
+    if (!blames(problem, log) || culprit == null || problem.oneSided()) {
       String where =
-          culprit == null || culprit.member().equals(Finding.CLUSTER)
+          culprit == null || culprit.member().equals(Finding.CLUSTER) || blames(problem, log)
               ? "the other members"
               : culprit.member();
       return List.of(

@@ -22,12 +22,29 @@ public final class CounterText {
         + switch (problem.kind()) {
           case DISK_STALLS -> ": disk stalled " + times(count) + during;
           case SLOW_FSYNCS -> ": disk was slow for " + Plural.of(count, "fsync") + during;
+          case RESTARTED_TOGETHER ->
+              (count == 2 ? " and " + problem.peer() : " and " + (count - 1) + " other members")
+                  + " restarted at the same time "
+                  + age
+                  + " ago, too many for a quorum";
+          case SLOW_TO_PEERS -> " was slow to respond to all its peers at least once" + during;
           case ELECTIONS -> " saw " + Plural.of(count, "unplanned leader change") + during;
           case DISCONNECTS ->
               " lost its connection to " + problem.peer() + " " + times(count) + during;
           case FAILED_REQUESTS -> " failed " + Plural.of(count, "client request") + during;
           case LATE_START -> " started only " + age + " ago (its log says whether it crashed)";
         };
+  }
+
+  /** Describes the counters that show a problem. */
+  public static String evidence(CountedProblem problem) {
+    String member = problem.totals().member();
+    return switch (problem.kind()) {
+      case RESTARTED_TOGETHER -> "a member that kept running lost them and failed client requests";
+      case SLOW_TO_PEERS ->
+          "every peer measured round trips of over 200ms to " + member + ", which measured none";
+      default -> member + " counted, without dates: " + problem.totals().text();
+    };
   }
 
   /** Returns {@code once} or a phrase such as {@code 4 times}. */

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param lateHeartbeats the number of heartbeats sent late as leader; null if unknown
  * @param slowApplies the number of requests that took longer than 100ms; null if unknown
  * @param disconnects how often the member lost its connection to each peer, by the peer's ID
+ * @param slowPeers the IDs of the peers to which the smoothed round trip has been over 0.2s
  */
 @JsonPropertyOrder("text")
 public record ProcessTotals(
@@ -57,10 +58,17 @@ public record ProcessTotals(
     @Nullable Long failedProposals,
     @Nullable Long lateHeartbeats,
     @Nullable Long slowApplies,
-    Map<String, Long> disconnects) {
+    Map<String, Long> disconnects,
+    List<String> slowPeers) {
 
   /** etcd itself warns about an fsync that takes longer (warnSyncDuration in wal.go). */
   private static final double STALL_SECONDS = 1;
+
+  /**
+   * etcd records a moving average of the round trips, in which a probe has a weight of 1/8
+   * (xiang90/probing, status.go). So one response that is 1.7s late is enough to exceed this limit.
+   */
+  private static final double SLOW_PEER_SECONDS = 0.2;
 
   /** The gRPC status codes of a request that Raft did not complete (v3rpc/util.go, togRPCError). */
   private static final List<String> NOT_COMPLETED =
@@ -116,8 +124,12 @@ public record ProcessTotals(
         whole(page.value(EtcdMetric.SLOW_APPLY)),
         new TreeMap<>(
             page.byLabel(EtcdMetric.DISCONNECTED_PEERS).entrySet().stream()
-                .collect(
-                    Collectors.toMap(Map.Entry::getKey, peer -> Math.round(peer.getValue())))));
+                .collect(Collectors.toMap(Map.Entry::getKey, peer -> Math.round(peer.getValue())))),
+        page.histogramsByLabel().getOrDefault(EtcdMetric.PEER_RTT, Map.of()).entrySet().stream()
+            .filter(peer -> peer.getValue().surelyOver(SLOW_PEER_SECONDS) > 0)
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList());
   }
 
   /**

@@ -1,0 +1,84 @@
+package io.etcdprobe.export.text.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.check.CheckReport;
+import io.etcdprobe.core.check.PastJudge;
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.explain.LookbackPeriod;
+import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tests what a remote check says about earlier trouble, for which it has only the counters. */
+class PastTextTest {
+
+  private static final Instant NOW = Instant.parse("2026-12-01T12:00:00Z");
+
+  private static ProcessTotals member(
+      String name, long uptimeSeconds, long failed, Map<String, Long> disconnects) {
+    return new ProcessTotals(
+        name,
+        name,
+        NOW.minusSeconds(uptimeSeconds),
+        NOW,
+        0L,
+        null,
+        null,
+        1L,
+        null,
+        failed,
+        failed,
+        0L,
+        0L,
+        disconnects,
+        List.of());
+  }
+
+  private static CheckReport check(ProcessTotals... totals) {
+    CheckReport present =
+        new CheckReport(
+            Tool.version("test"),
+            NOW,
+            Status.OK,
+            "All 3 members are healthy",
+            "",
+            List.of(),
+            "",
+            List.of(),
+            null,
+            null);
+    return new PastText(present)
+        .with(new PastJudge(NOW, LookbackPeriod.DEFAULT).judge(List.of(totals), 3, null), null);
+  }
+
+  @Test
+  void givesNoVerdictOnARestartDuringWhichRequestsFailed() {
+    CheckReport report =
+        check(
+            member("m1", 60, 0, Map.of()),
+            member("m2", 600, 1, Map.of("m1", 1L)),
+            member("m3", 600, 0, Map.of("m1", 1L)));
+
+    assertThat(report.status()).isEqualTo(Status.OK);
+    assertThat(report.items().getFirst().status()).isNull();
+    assertThat(report.items().getFirst().text())
+        .startsWith("counters cannot tell a crash from a planned restart");
+  }
+
+  @Test
+  void warnsAboutAMajorityThatRestartedAtOnce() {
+    CheckReport report =
+        check(
+            member("m1", 600, 4, Map.of("m2", 1L, "m3", 1L)),
+            member("m2", 60, 0, Map.of()),
+            member("m3", 60, 0, Map.of()));
+
+    assertThat(report.status()).isEqualTo(Status.WARNING);
+    assertThat(report.headline()).startsWith("m2 and m3 restarted at the same time 1m ago");
+    assertThat(report.items().getFirst().text()).contains("failed client requests");
+  }
+}
