@@ -5,6 +5,7 @@ import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
@@ -28,6 +29,7 @@ import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +117,7 @@ public final class SidecarReports {
         watch.with(new PeersReport("", List.of(peer(evil, 0)))),
         probe,
         host,
+        Map.of(),
         self(Double.NaN),
         false);
   }
@@ -138,6 +141,7 @@ public final class SidecarReports {
                 List.of(new Evidence("mean_seconds", 0.03, names[0])),
                 List.of(Step.of("look at " + names[0])),
                 new StallPeriod(WatchReports.NOW.minusSeconds(4), WatchReports.NOW),
+                null,
                 Culprit.of(
                     List.of(
                         new Contributor(
@@ -190,6 +194,7 @@ public final class SidecarReports {
         watch.with(peers(member, watch)),
         probe,
         host,
+        Map.of(WaitReason.IO_LIMIT, 4_500_000_000L, WaitReason.STOPPED, 0L),
         self(WatchReports.NOW.getEpochSecond() - 3 * 86_400 - 4000),
         true);
   }

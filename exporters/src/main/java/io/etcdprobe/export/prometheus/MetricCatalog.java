@@ -202,6 +202,12 @@ public enum MetricCatalog {
   MEMBER_DATABASE(
       "etcd_probe_member_database_bytes", GAUGE, "Size of the member's database.", "member"),
   MEMBER_QUOTA("etcd_probe_member_quota_bytes", GAUGE, "Quota of the member's database.", "member"),
+  MEMBER_WAIT(
+      "etcd_probe_member_wait_seconds_total",
+      COUNTER,
+      "Time that the local member's threads waited, by reason. It counts only while they are"
+          + " sampled often, mainly during stalls. Absent if etcd's process is not visible.",
+      "reason"),
   CERTIFICATE_EXPIRY(
       "etcd_probe_certificate_expiry_timestamp_seconds",
       GAUGE,

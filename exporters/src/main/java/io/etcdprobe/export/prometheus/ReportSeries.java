@@ -27,6 +27,10 @@ record ReportSeries(MetricFamilies families, SidecarReport report) {
     }
     peers.forEach(this::peer);
     new WatchSeries(families, report.watch()).put();
+    report
+        .waitedNanos()
+        .forEach(
+            (reason, nanos) -> families.putSeconds(MetricCatalog.MEMBER_WAIT, nanos, reason.key()));
     families.putFlag(MetricCatalog.REDUCED_POLLING, report.quiet());
     families.putSeconds(
         MetricCatalog.HEARTBEAT_INTERVAL, report.timing().timing().heartbeatNanos());

@@ -45,6 +45,18 @@ class SidecarMetricsTest {
   }
 
   @Test
+  void exportsWaitsByReasonOnlyIfEtcdsProcessIsVisible() throws IOException {
+    SidecarReport visible = SidecarReports.healthy();
+    metrics.update(visible);
+    assertThat(Scrape.of(metrics).text())
+        .containsPattern("member_wait_seconds_total\\{reason=\"io-limit\",?} 4.5")
+        .containsPattern("member_wait_seconds_total\\{reason=\"stopped\",?} 0");
+
+    metrics.update(RecordBuilder.from(visible).with("waitedNanos", Map.of()).build());
+    assertThat(Scrape.of(metrics).text()).doesNotContain("member_wait");
+  }
+
+  @Test
   void exportsAllCatalogMetricsAndNoOthersWhenAllValuesAreKnown() throws IOException {
     metrics.observe(SidecarReports.sample(20_000, 400_000, StallOrigin.DISK));
     SidecarReport partly = SidecarReports.partly();

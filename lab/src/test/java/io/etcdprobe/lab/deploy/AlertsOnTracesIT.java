@@ -168,7 +168,16 @@ class AlertsOnTracesIT {
       WatchReport watch = reportAt(second, reports, repeats);
       metrics.update(
           new SidecarReport(
-              "", "", "m" + sidecar, MemberTiming.ASSUMED, watch, NO_PROBE, null, SELF, false));
+              "",
+              "",
+              "m" + sidecar,
+              MemberTiming.ASSUMED,
+              watch,
+              NO_PROBE,
+              null,
+              Map.of(),
+              SELF,
+              false));
       Map<String, Double> page = new HashMap<>(Map.of("up{" + target + "}", 1.0));
       for (MetricFamilySamples family :
           Collections.list(metrics.registry().metricFamilySamples())) {

@@ -8,6 +8,7 @@ import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
@@ -176,6 +177,7 @@ final class SidecarPage implements AutoCloseable {
                         1448)))),
         probe,
         host(scrape),
+        Map.of(WaitReason.IO_LIMIT, 100 * scrape * MILLI),
         self(scrape),
         false);
   }

@@ -241,6 +241,7 @@ public final class Sidecar implements AutoCloseable {
             watched,
             probe,
             reading.answer(),
+            host.waitTotals(),
             self.read(components.events().dropped()),
             cluster.watch().quiet());
     metrics.update(report);

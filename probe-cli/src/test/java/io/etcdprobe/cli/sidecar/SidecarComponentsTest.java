@@ -71,6 +71,7 @@ class SidecarComponentsTest {
         watch.judge(),
         probe,
         null,
+        Map.of(),
         new SelfReader(pauses).read(0),
         false);
   }

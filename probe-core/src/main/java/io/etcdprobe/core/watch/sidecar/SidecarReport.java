@@ -1,7 +1,9 @@
 package io.etcdprobe.core.watch.sidecar;
 
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.WatchReport;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param probe the disk probe's report on the volume
  * @param host the machine's CPU, disk and volume statistics; null if they were not read yet or
  *     cannot be read
+ * @param waitedNanos how long the local member has waited while its threads were sampled often, by
+ *     reason; empty if its process has never been visible
  * @param self the resource usage of this process
  * @param quiet whether polling is reduced because nothing unusual happened recently
  */
@@ -26,5 +30,6 @@ public record SidecarReport(
     WatchReport watch,
     DiskProbeReport probe,
     @Nullable HostReading host,
+    Map<WaitReason, Long> waitedNanos,
     SelfReading self,
     boolean quiet) {}
