@@ -4,6 +4,9 @@ import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability;
 import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
@@ -16,6 +19,7 @@ import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.ProtectionEvent;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
@@ -158,6 +162,11 @@ public final class WatchReports {
                   new Evidence("large", 1e300, evil)),
               List.of(new Step(evil, List.of(evil))),
               null,
+              new StallReason(
+                  WaitReason.values()[findings.size()],
+                  new WaitDetail(evil, evil, evil),
+                  0,
+                  Map.of(WaitReason.DISK, Long.MAX_VALUE)),
               Culprit.of(
                   List.of(
                       new Contributor(
@@ -327,6 +336,22 @@ public final class WatchReports {
         List.of(
             Step.run(
                 "On m2, find what else uses the disk (needs sysstat)", "sudo pidstat -d 1 5")));
+  }
+
+  /** Returns a report in which m2 stalls because of the I/O limit in a cgroup directory. */
+  public static WatchReport limited(String cgroup) {
+    StallReason reason =
+        new StallReason(
+            WaitReason.IO_LIMIT,
+            new WaitDetail(cgroup + "/io.max", "10 writes/s", "8:0 wiops=max"),
+            5000 * MILLI,
+            Map.of(
+                WaitReason.IO_LIMIT, 4500 * MILLI,
+                WaitReason.DISK, 240 * MILLI,
+                WaitReason.CPU_WAIT, 10 * MILLI));
+    Finding finding =
+        stalls().withReason(Cause.DISK_STALL, reason).withAdvice(Remedies.of("m2", reason));
+    return report("m2", List.of(member("m1"), stalling(), member("m3")), List.of(finding));
   }
 
   /** Returns a critical finding that m3 is down. */

@@ -3,6 +3,7 @@ package io.etcdprobe.export.text;
 import io.etcdprobe.core.attribution.host.Resource;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
@@ -24,13 +25,16 @@ public final class CulpritText {
 
   private CulpritText() {}
 
-  /** Returns the finding's description, followed by what is known about its culprit. */
+  /** Returns the finding's description, followed by what is known about its limit or culprit. */
   public static String detail(Finding finding) {
+    StallReason reason = finding.reason();
+    String owner = reason == null ? "" : new WaitText(reason).limitOwner();
+    String text = finding.text() + (owner.isEmpty() ? "" : ". " + owner);
     Culprit culprit = finding.culprit();
     if (culprit == null) {
-      return finding.text();
+      return text;
     }
-    List<String> sentences = new ArrayList<>(List.of(finding.text()));
+    List<String> sentences = new ArrayList<>(List.of(text));
     if (culprit.discardedBytes() > 0) {
       sentences.add(
           "The disk discarded "

@@ -43,6 +43,16 @@ class StatusPageTest {
   }
 
   @Test
+  void showsHowAStallDividesAmongItsReasons() throws Exception {
+    String page =
+        render(
+            SidecarReports.with(SidecarReports.healthy(), WatchReports.limited("/etcd.service")));
+
+    assertThat(parsed(page).getDocumentElement().getTextContent())
+        .contains("90% I/O limit", "<1% waiting for a CPU", "10 writes/s in /etcd.service/io.max");
+  }
+
+  @Test
   void rendersCommandsInAdviceAsCode() throws Exception {
     assertThat(render(SidecarReports.with(SidecarReports.healthy(), WatchReports.troubled())))
         .contains("<code class=\"command\">sudo pidstat -d 1 5</code>");

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.finding.FindingsSummary;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.ProbeState;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.core.watch.sidecar.SidecarStatus;
@@ -56,6 +58,19 @@ class SidecarJsonTest {
     assertThat(status.at("/probe/last_stalls/0/ns").asLong()).isEqualTo(1_020_000_000);
     assertThat(status.at("/host/device/name").asText()).isEqualTo("nvme0n1");
     assertThat(status.at("/self/threads").asInt()).isEqualTo(21);
+  }
+
+  @Test
+  void writesTheReasonForAStallSoThatAFleetCanReadItBack() throws IOException {
+    WatchReport watch = WatchReports.limited("/sys/fs/cgroup/slow");
+    JsonNode status = status(SidecarReports.with(SidecarReports.healthy(), watch));
+
+    assertThat(Schemas.of("sidecar-v1").validate(status)).isEmpty();
+    assertThat(status.at("/findings/0/reason/kind").asText()).isEqualTo("io-limit");
+    assertThat(status.at("/findings/0/reason/waited_ns/io-limit").asLong())
+        .isEqualTo(4_500_000_000L);
+    assertThat(Json.mapper().treeToValue(status, WatchReport.class).findings())
+        .isEqualTo(watch.findings());
   }
 
   @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
@@ -54,6 +56,20 @@ public class VerdictParserTest {
 
   private static SidecarVerdict parse(String page) throws Exception {
     return VerdictParser.parse(new ByteArrayInputStream(page.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Test
+  void parsesTheReasonForAStall() throws Exception {
+    String reason =
+        """
+        "reason":{"kind":"io-limit","detail":null,"sampled_ns":5,"waited_ns":{"io-limit":4}},
+        "culprit":null\
+        """;
+
+    assertThat(parse(page().replace("\"culprit\":null", reason)).watch().findings())
+        .extracting(Finding::reason)
+        .containsExactly(
+            new StallReason(WaitReason.IO_LIMIT, null, 5, Map.of(WaitReason.IO_LIMIT, 4L)));
   }
 
   @Test

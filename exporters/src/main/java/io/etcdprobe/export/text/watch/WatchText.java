@@ -1,6 +1,7 @@
 package io.etcdprobe.export.text.watch;
 
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MemberReport;
@@ -15,6 +16,7 @@ import io.etcdprobe.export.text.ProtectionText;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
+import io.etcdprobe.export.text.WaitText;
 import io.etcdprobe.export.text.screen.Frame;
 import io.etcdprobe.export.text.screen.View;
 import java.time.Duration;
@@ -238,6 +240,12 @@ public final class WatchText {
     page.blank();
     rule(style.severity(finding.severity(), word) + " ", word.length() + 1, title);
     labeled("Detail", CulpritText.detail(finding));
+    StallReason reason = finding.reason();
+    if (reason != null && style.verbose()) {
+      WaitText waits = new WaitText(reason);
+      page.footer("Waits", waits.division());
+      page.footer("Where", waits.where());
+    }
     page.footer("Impact", FindingImpactText.of(finding));
     page.footer("Next", finding.advice());
   }

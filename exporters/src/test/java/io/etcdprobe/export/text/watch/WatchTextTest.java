@@ -102,6 +102,7 @@ class WatchTextTest {
                         Step.run(
                             "Find what else writes to the disk of m2", "sudo etcd-probe check")),
                     null,
+                    null,
                     null),
                 new Finding(
                     "m3",
@@ -117,6 +118,7 @@ class WatchTextTest {
                         7_000_000_000L),
                     List.of(),
                     List.of(Step.run("Check why etcd exited on m3", "journalctl -u etcd -n 50")),
+                    null,
                     null,
                     null)));
   }

@@ -1,9 +1,8 @@
-package io.etcdprobe.core.watch.rule;
+package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.finding.Cause;
 import java.util.List;
 
 /** Builds the steps that remove the measured reason for a stall. */

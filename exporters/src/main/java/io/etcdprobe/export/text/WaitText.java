@@ -1,0 +1,85 @@
+package io.etcdprobe.export.text;
+
+import io.etcdprobe.core.attribution.host.Place;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.text.OneLine;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Describes the measured reason for a stall. The texts have no final period. */
+public record WaitText(StallReason reason) {
+  /**
+   * A part of the sampled time.
+   *
+   * @param ratio the fraction of the sampled time, 0 to 1
+   */
+  public record Share(String label, double ratio) {
+    /** Returns a phrase such as {@code 92% I/O limit}. */
+    public String text() {
+      return (ratio < 0.005 ? "<1" : Long.toString(Math.round(100 * ratio))) + "% " + label;
+    }
+  }
+
+  /** Returns the share of each reason, largest first, followed by the time without a wait. */
+  public List<Share> shares() {
+    double sampled = Math.max(1, reason.sampledNanos());
+    List<Share> shares = new ArrayList<>();
+    reason
+        .waitedNanos()
+        .forEach((kind, nanos) -> shares.add(new Share(kind.text(), nanos / sampled)));
+    shares.sort(Comparator.comparingDouble(Share::ratio).reversed());
+    double rest = 1 - shares.stream().mapToDouble(Share::ratio).sum();
+    if (rest >= 0.005) {
+      shares.add(new Share("no wait seen", rest));
+    }
+    return shares;
+  }
+
+  /** Returns a phrase such as {@code 4.9s sampled}. */
+  public String sampled() {
+    return LatencyText.of(reason.sampledNanos()) + " sampled";
+  }
+
+  /** Returns a line such as {@code 92% I/O limit, 8% no wait seen (4.9s sampled)}. */
+  public String division() {
+    return shares().stream().map(Share::text).collect(Collectors.joining(", "))
+        + " ("
+        + sampled()
+        + ")";
+  }
+
+  /** Returns the exact place of the reason, such as a cgroup file, or an empty string. */
+  public String where() {
+    WaitDetail detail = reason.detail();
+    if (detail == null) {
+      return "";
+    }
+    return switch (reason.kind()) {
+      case DEVICE, BUSY_DEVICE -> "device " + detail.place();
+      case FROZEN_FILESYSTEM -> "mount point " + detail.place();
+      case STOPPED -> "PID " + detail.place();
+      default -> (detail.limit().isEmpty() ? "" : detail.limit() + " in ") + detail.place();
+    };
+  }
+
+  /** Returns a sentence that names what has the limit, or an empty string if there is no limit. */
+  public String limitOwner() {
+    WaitDetail detail = reason.detail();
+    if (detail == null || detail.limit().isEmpty()) {
+      return "";
+    }
+    String group = detail.place().replaceFirst("/[^/]*$", "");
+    Place place = Place.of(group).brief();
+    String owner =
+        place.container() != null
+            ? "container " + place.container()
+            : place.pod() != null
+                ? "pod " + place.pod()
+                : place.unit() != null ? OneLine.brief(place.unit()) : "the cgroup " + group;
+    return "The limit is set on " + owner;
+  }
+}
