@@ -17,6 +17,7 @@ import io.etcdprobe.core.disk.RunTimeline;
 import io.etcdprobe.core.disk.SequentialIops;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.disk.WaitJudge;
 import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.WriteCounter;
 import io.etcdprobe.core.disk.WritePattern;
@@ -99,9 +100,7 @@ public final class Reports {
             profile(8700, MILLI / 2, 300, 30 * MILLI),
             List.of(),
             List.of(busy));
-    return RecordBuilder.from(run)
-        .with("verdict", DiskJudge.withBusyCpus(run.verdict(), false))
-        .build();
+    return WaitJudge.explain(run, List.of(), 0);
   }
 
   /** Returns a report on a fast disk that was measured for only five seconds. */

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * property.
  *
  * <p>The phrases {@code 0 to 1}, {@code 1 or more} and {@code negative} in that Javadoc set the
- * allowed range of a number. Without such a phrase, a number must be 0 or more.
+ * allowed range of a number. Without such a phrase, a number must be 0 or more. A map with enum
+ * keys must have all of them, unless its Javadoc says that some are {@code left out}.
  */
 final class SchemaBuilder {
 
@@ -143,7 +144,11 @@ final class SchemaBuilder {
     if (type.isMapLikeType() && type.getKeyType().isEnumType()) {
       AnnotatedType value =
           ((AnnotatedParameterizedType) annotated).getAnnotatedActualTypeArguments()[1];
-      return byEnum(type, value.isAnnotationPresent(Nullable.class));
+      Map<String, Object> schema = byEnum(type, value.isAnnotationPresent(Nullable.class));
+      if (meaning.contains("left out")) {
+        schema.remove("required");
+      }
+      return schema;
     }
     boolean nullable =
         annotated.isAnnotationPresent(Nullable.class)

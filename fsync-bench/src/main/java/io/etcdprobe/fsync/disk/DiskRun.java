@@ -1,9 +1,11 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.disk.WaitJudge;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.facts.TargetInspector;
@@ -183,14 +185,22 @@ public final class DiskRun implements AutoCloseable {
    *     full or the directory was removed; {@link #close} removes the files
    */
   public DiskReport measure(DiskObserver observer) throws ProbeException {
-    try {
+    try (OwnWaits waits = new OwnWaits(workspace.name(), this::isLate)) {
       GuardedCall<Workload> call =
           new GuardedCall<>(() -> Workload.open(options, workspace, target, segmentBytes));
       opening = call;
-      return measure(open(call), call.startNanos(), observer);
+      return measure(open(call), call.startNanos(), waits, observer);
     } catch (InterruptedException interrupted) {
       throw interrupted(interrupted);
     }
+  }
+
+  /** Returns whether the current write is over the limit for a p99, or opening the files hangs. */
+  private boolean isLate() {
+    DiskBounds bounds = options.bounds();
+    return measurement == null
+        ? underWayNanos() >= bounds.stall().hard()
+        : underWayNanos() >= Math.min(bounds.walFsyncP99().soft(), bounds.stall().soft());
   }
 
   /** Waits until the workload's files are open. Returns null if the disk hangs. */
@@ -211,7 +221,8 @@ public final class DiskRun implements AutoCloseable {
     }
   }
 
-  private DiskReport measure(@Nullable Workload opened, long openingSince, DiskObserver observer)
+  private DiskReport measure(
+      @Nullable Workload opened, long openingSince, OwnWaits waits, DiskObserver observer)
       throws ProbeException, InterruptedException {
     Workload workload = opened == null ? Workload.failed(PosixException.closed("it")) : opened;
     try (NoiseMonitor noise = NoiseMonitor.start(target, options.timing().heartbeatNanos());
@@ -248,7 +259,8 @@ public final class DiskRun implements AutoCloseable {
         removeFiles();
         report.add(shortage);
       }
-      return report(running, ended, workload, report, atEnd);
+      return WaitJudge.explain(
+          report(running, ended, workload, report, atEnd), waits.samples(), running.startNanos());
     }
   }
 

@@ -19,10 +19,12 @@ import io.etcdprobe.core.disk.Verdict;
 import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.forecast.StallHistory;
 import io.etcdprobe.core.disk.forecast.StallHistory.Spell;
+import io.etcdprobe.fsync.host.facts.Cgroups;
 import io.etcdprobe.fsync.host.facts.TargetInspector;
 import io.etcdprobe.fsync.host.noise.NoiseMonitor;
 import io.etcdprobe.fsync.pattern.wal.Preallocation;
 import io.etcdprobe.fsync.posix.PosixException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -85,10 +87,6 @@ final class ReportBuilder {
     warnings.add(warning);
   }
 
-  private boolean warns(String code) {
-    return warnings.stream().anyMatch(each -> each.code().equals(code));
-  }
-
   private boolean judgesWrites() {
     return options.burst() || options.ratePerSecond() == 0;
   }
@@ -137,9 +135,8 @@ final class ReportBuilder {
     return new DiskReport(
         Tool.version(toolVersion),
         ended.start(),
-        warns(TargetWarning.CPU_CONTENTION)
-            ? DiskJudge.withBusyCpus(verdict, warns(TargetWarning.IO_LIMIT))
-            : verdict,
+        verdict,
+        null,
         DiskJudge.forecast(evidence, options.timing(), options.members()),
         target,
         warnings,
@@ -201,7 +198,7 @@ final class ReportBuilder {
                   + Math.round(100 * throttled)
                   + "% of the time",
               false,
-              Step.of("Raise the CPU limit of its container or cgroup (cpu.max).")));
+              Step.of("Raise the CPU limit of its container or cgroup (" + cpuLimit() + ").")));
     } else if (runDelayNanos > CPU_SHARE * busy) {
       warnings.add(
           new TargetWarning(
@@ -210,6 +207,18 @@ final class ReportBuilder {
               false,
               Step.run("Find what keeps the CPUs busy", "top")));
     }
+  }
+
+  /**
+   * Returns the value and the file of the CPU limit that was hit most often. {@link OwnWaits}
+   * rarely sees this limit, because it pauses the sampler together with the writes.
+   */
+  private static String cpuLimit() {
+    return new Cgroups(Path.of("/proc/self"), Path.of("/sys/fs/cgroup"))
+        .cpuLimits().stream()
+            .max(Comparator.comparingLong(Cgroups.Limit::count))
+            .map(limit -> limit.detail().limit() + " in " + limit.detail().place())
+            .orElse("cpu.max");
   }
 
   /** Adds a warning if other processes wrote a lot of data but cannot be identified. */

@@ -93,7 +93,7 @@ class HangingVolumeIT {
   }
 
   /** Returns an observer that freezes the volume after the first second. */
-  private static DiskObserver freezing(LoopVolume volume) {
+  static DiskObserver freezing(LoopVolume volume) {
     return new DiskObserver() {
       private boolean frozen;
 

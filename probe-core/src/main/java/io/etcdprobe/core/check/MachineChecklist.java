@@ -15,6 +15,7 @@ import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.disk.WaitJudge;
 import io.etcdprobe.core.watch.Thresholds;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +102,16 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
                     ? "The disk is too slow for etcd"
                     : "The disk is slower than etcd recommends";
           };
-      return new Row(new Item(Topic.DISK, status, problem.get().text()), headline, ofDisk);
+      String because = WaitJudge.because(disk);
+      return new Row(
+          new Item(Topic.DISK, status, problem.get().text()),
+          because.isEmpty()
+              ? headline
+              : (problem.get().bound() == Bound.STALL
+                      ? "Disk writes stall "
+                      : "Disk writes are slow ")
+                  + because,
+          ofDisk);
     }
     Optional<Reason> undecided =
         reasons.stream()

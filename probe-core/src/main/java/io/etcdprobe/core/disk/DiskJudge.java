@@ -230,24 +230,4 @@ public final class DiskJudge {
     return (status == Status.CRITICAL ? "disk is too slow for etcd: " : "disk is slow: ")
         + first.text();
   }
-
-  /**
-   * Returns the verdict for a run whose writes spent much of their time waiting for a CPU. The
-   * verdict names busy CPUs only as a possible cause, because the writes might be just as slow with
-   * idle CPUs.
-   *
-   * @param ioLimit whether etcd-probe's cgroup has an I/O limit, which is another possible cause
-   */
-  public static Verdict withBusyCpus(Verdict verdict, boolean ioLimit) {
-    Reason first = verdict.reasons().getFirst();
-    return first.slow()
-        ? new Verdict(
-            verdict.status(),
-            verdict.confidence(),
-            (ioLimit ? "an I/O limit or " : "")
-                + "busy CPUs may have slowed the writes: "
-                + first.text(),
-            verdict.reasons())
-        : verdict;
-  }
 }

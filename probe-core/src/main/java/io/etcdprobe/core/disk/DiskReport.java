@@ -9,6 +9,7 @@ import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.disk.forecast.Forecast;
 import java.time.Instant;
 import java.util.Collections;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param tool the program that produced the result
  * @param start when the measurement started, in UTC
  * @param verdict whether the disk is good enough for etcd
+ * @param reason what the writes waited for, if they stalled or were slow; null unless the samples
+ *     of etcd-probe's threads show it
  * @param forecast the expected effect of stalls over one day; null if nothing was measured
  * @param target the storage that was measured
  * @param warnings problems with the measured storage, and other notes about it
@@ -44,6 +47,7 @@ public record DiskReport(
     Tool tool,
     Instant start,
     Verdict verdict,
+    @Nullable StallReason reason,
     @Nullable Forecast forecast,
     TargetFacts target,
     List<TargetWarning> warnings,
@@ -83,6 +87,25 @@ public record DiskReport(
         .filter(writer -> slow && writer.bytes() >= workload.counts().writtenBytes())
         .filter(writer -> stallCount == 0 || writer.stalls() > 0)
         .toList();
+  }
+
+  /** Returns a copy with another summary of the verdict, and with a measured reason. */
+  DiskReport explained(String summary, @Nullable StallReason found) {
+    return new DiskReport(
+        tool,
+        start,
+        new Verdict(verdict.status(), verdict.confidence(), summary, verdict.reasons()),
+        found,
+        forecast,
+        target,
+        warnings,
+        host,
+        workload,
+        latency,
+        stalls,
+        stallCount,
+        backToBack,
+        timeline);
   }
 
   /** Returns the longest stalls, in time order. */

@@ -1,8 +1,8 @@
 package io.etcdprobe.core.finding;
 
-import io.etcdprobe.core.common.stall.WaitDetail;
-import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitReason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -45,23 +45,11 @@ public record Headline(String title, Optional<Finding> finding) {
     if (reason == null) {
       return label(finding);
     }
-    WaitDetail detail = reason.detail();
-    String limit = detail == null ? "" : " of " + detail.limit();
-    String because = finding.cause().text() + " because ";
-    return switch (reason.kind()) {
-      case DISK -> finding.cause().text();
-      case DEVICE -> because + "the device is slow to write or flush";
-      case BUSY_DEVICE -> because + "another process keeps it busy";
-      case IO_LIMIT -> because + "etcd hit its I/O limit" + limit;
-      case FROZEN_FILESYSTEM -> because + "the file system was frozen";
-      case CPU_LIMIT -> "etcd hit its CPU limit" + limit;
-      case CPU_WAIT -> "etcd had to wait for a CPU";
-      case MEMORY_LIMIT -> "etcd hit its memory limit" + limit;
-      case PAGE_FAULT -> "etcd had to wait for pages from disk";
-      case STOPPED -> "etcd was stopped by a signal (SIGSTOP)";
-      case FROZEN_CGROUP -> "etcd's cgroup was frozen";
-      case LOG_OUTPUT -> "etcd's log output was blocked";
-    };
+    if (reason.kind() == WaitReason.DISK) {
+      return finding.cause().text();
+    }
+    return (reason.kind().ofDisk() ? finding.cause().text() + " because " : "")
+        + reason.text("etcd");
   }
 
   /**

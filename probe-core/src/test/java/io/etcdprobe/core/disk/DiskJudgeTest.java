@@ -264,19 +264,6 @@ class DiskJudgeTest {
   }
 
   @Test
-  void blamesBusyCpusOnlyWhenTheWritesWereSlow() {
-    Verdict slow = DiskJudge.withBusyCpus(judge(new Evidence().fsync(9000, 30 * MILLI)), false);
-    Verdict tooShort = judge(new Evidence().fsync(100, MILLI));
-
-    assertThat(slow.status()).isEqualTo(Status.WARNING);
-    assertThat(slow.summary())
-        .isEqualTo("busy CPUs may have slowed the writes: fsync p99 is 30ms (limit 10ms)");
-    assertThat(DiskJudge.withBusyCpus(tooShort, false)).isEqualTo(tooShort);
-    assertThat(DiskJudge.withBusyCpus(slow, true).summary())
-        .startsWith("an I/O limit or busy CPUs may have slowed the writes: ");
-  }
-
-  @Test
   void reportsLowConfidenceWhenTheWriteRateIsRightAtItsLimit() {
     SequentialIops around =
         new SequentialIops(

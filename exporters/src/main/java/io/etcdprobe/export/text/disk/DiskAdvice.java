@@ -5,6 +5,8 @@ import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -15,6 +17,7 @@ import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.core.disk.forecast.Forecast;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.export.text.CommandText;
 import io.etcdprobe.export.text.Quantity;
 import java.util.Comparator;
@@ -126,25 +129,29 @@ public final class DiskAdvice {
     if (!stalled && !main.slow()) {
       return Optional.empty();
     }
+    StallReason reason = report.reason();
+    WaitReason kind = reason == null ? WaitReason.DISK : reason.kind();
+    return switch (kind) {
+      case DISK -> suspectedCause(stalled);
+      case DEVICE, BUSY_DEVICE -> neighbor().or(() -> advice(TargetWarning.RAID));
+      // A CPU reservation for etcd would not help the next run.
+      case CPU_WAIT -> advice(TargetWarning.CPU_CONTENTION).or(() -> suspectedCause(stalled));
+      default -> Optional.ofNullable(reason).map(found -> Remedies.of("this machine", found));
+    };
+  }
+
+  /** Returns the advice for a run whose samples gave no specific reason. */
+  private Optional<List<Step>> suspectedCause(boolean stalled) {
     if (stalled && longestStall().filter(stall -> stall.origin() == StallOrigin.HOST).isPresent()) {
       return Optional.of(
           List.of(Step.run("Check the host for CPU steal, overload and swapping", "vmstat 1 10")));
     }
     return advice(TargetWarning.CPU_LIMIT)
         .filter(limit -> main.status() == Status.UNKNOWN)
-        .or(() -> busyCpus().filter(busy -> !stalled))
-        .or(this::neighbor)
         .or(() -> advice(TargetWarning.IO_LIMIT))
+        .or(() -> advice(TargetWarning.CPU_CONTENTION).filter(busy -> !stalled))
+        .or(this::neighbor)
         .or(() -> advice(TargetWarning.RAID));
-  }
-
-  /**
-   * Returns the advice for a run with busy CPUs. If the run also had an I/O limit, returns the
-   * advice about that limit instead. The limit would slow the next run even with idle CPUs.
-   */
-  private Optional<List<Step>> busyCpus() {
-    return advice(TargetWarning.CPU_CONTENTION)
-        .map(cpus -> advice(TargetWarning.IO_LIMIT).orElse(cpus));
   }
 
   private Optional<List<Step>> advice(String code) {

@@ -5,6 +5,7 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -20,6 +21,7 @@ import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
+import io.etcdprobe.export.text.WaitText;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -70,6 +72,7 @@ public final class DiskText {
     page.blank();
     reasons();
     notes();
+    waits();
     if (page.style().verbose()) {
       details();
     }
@@ -123,11 +126,28 @@ public final class DiskText {
     boolean verbose = page.style().verbose();
     for (TargetWarning note :
         notes.subList(verbose ? 0 : Math.max(0, notes.size() - SHOWN_NOTES), notes.size())) {
-      page.labelled(
-          page.style().faint("note"),
-          "note".length(),
-          verbose ? StepText.line(note.text(), note.advice()) : note.text(),
-          STATUS_COLUMNS);
+      faint("note", verbose ? StepText.line(note.text(), note.advice()) : note.text());
+    }
+  }
+
+  /** Prints where the measured reason is. With {@code -v}, also prints how the waiting divides. */
+  private void waits() {
+    StallReason reason = report.reason();
+    if (reason == null) {
+      return;
+    }
+    WaitText waits = new WaitText(reason);
+    if (page.style().verbose()) {
+      faint("waits", waits.division());
+      faint("where", waits.where());
+    } else {
+      faint("note", waits.limitOwner().replaceFirst("^The", "the"));
+    }
+  }
+
+  private void faint(String label, String text) {
+    if (!text.isEmpty()) {
+      page.labelled(page.style().faint(label), label.length(), text, STATUS_COLUMNS);
     }
   }
 

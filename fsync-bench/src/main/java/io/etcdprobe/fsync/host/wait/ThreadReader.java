@@ -153,6 +153,7 @@ final class ThreadReader {
   }
 
   private static String text(Path file) {
-    return Objects.requireNonNullElse(SmallFile.text(file), "");
+    // Reading a whole file in /proc allocates 8 KB, which would cause frequent garbage collections.
+    return Objects.requireNonNullElse(SmallFile.head(file, 512), "").strip();
   }
 }

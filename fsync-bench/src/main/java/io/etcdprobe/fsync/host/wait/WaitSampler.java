@@ -6,11 +6,13 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +45,24 @@ public final class WaitSampler implements AutoCloseable {
   private @Nullable Wait open;
   private volatile BooleanSupplier late = () -> false;
   private volatile @Nullable WaitReader reader;
+  private volatile @Nullable Consumer<Wait> listener;
   private volatile boolean closed;
+
+  /**
+   * Starts a sampler that reads a process only when it is late, and for a short time afterward.
+   *
+   * @param late see {@link #hurryWhile}
+   * @param listener gets each sample that was taken while the condition held, on the sampler's
+   *     thread
+   */
+  public static WaitSampler whileLate(
+      WaitReader process, BooleanSupplier late, Consumer<Wait> listener) {
+    WaitSampler sampler = new WaitSampler();
+    sampler.listener = listener;
+    sampler.hurryWhile(late);
+    sampler.follow(process);
+    return sampler;
+  }
 
   /** Sets the condition for fast sampling. It is tested four times a second and must not block. */
   public void hurryWhile(BooleanSupplier condition) {
@@ -53,6 +72,9 @@ public final class WaitSampler implements AutoCloseable {
   /** Starts to sample a process instead of the previous one. */
   public synchronized void follow(WaitReader process) {
     reader = process;
+    // Only the search for a culprit can tell that a device is busy with another process.
+    EnumSet.complementOf(EnumSet.of(WaitReason.BUSY_DEVICE))
+        .forEach(reason -> totals.putIfAbsent(reason, 0L));
     if (thread.getState() == Thread.State.NEW && !closed) {
       thread.start();
     }
@@ -62,6 +84,7 @@ public final class WaitSampler implements AutoCloseable {
     long sampledAt = System.nanoTime();
     long fastUntil = sampledAt;
     boolean fast = false;
+    Consumer<Wait> whileLate = listener;
     try {
       while (!closed) {
         WaitReader process = Objects.requireNonNull(reader);
@@ -73,9 +96,12 @@ public final class WaitSampler implements AutoCloseable {
           Wait wait = process.read(sampledAt, now);
           if (System.nanoTime() - sampledAt < GAP_NANOS) {
             add(wait);
+            if (whileLate != null && hurry) {
+              whileLate.accept(wait);
+            }
           }
           sampledAt = now;
-        } else if (fast || now - sampledAt >= RARE_NANOS) {
+        } else if (fast || (whileLate == null && now - sampledAt >= RARE_NANOS)) {
           // This read is also the baseline of the next sample.
           hurry |= process.blocked();
           sampledAt = now;
@@ -122,7 +148,10 @@ public final class WaitSampler implements AutoCloseable {
     return List.copyOf(waits);
   }
 
-  /** Returns the nanoseconds that the process waited while it was sampled often, by reason. */
+  /**
+   * Returns the nanoseconds that the process waited while it was sampled often, by reason. The map
+   * is empty until a process is followed. From then on, it has every reason that a sample can have.
+   */
   public synchronized Map<WaitReason, Long> totals() {
     return new EnumMap<>(totals);
   }

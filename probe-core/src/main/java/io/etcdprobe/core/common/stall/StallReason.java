@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param kind the reason that accounts for most of the waiting
  * @param detail where that reason is; null if unknown
  * @param sampledNanos the part of the stall in which the threads were sampled
- * @param waitedNanos how that time divides among the reasons. The rest had no wait
+ * @param waitedNanos how that time divides among the reasons. The rest had no wait, and reasons
+ *     without any time are left out
  */
 public record StallReason(
     WaitReason kind,
@@ -66,6 +67,29 @@ public record StallReason(
       return new StallReason(top.getKey(), details.get(top.getKey()), sampled, waited);
     }
     return 2 * disk > all ? new StallReason(WaitReason.DISK, null, sampled, waited) : null;
+  }
+
+  /**
+   * Returns the reason as a clause that can follow "because".
+   *
+   * @param process the name of the process that waited
+   */
+  public String text(String process) {
+    String limit = detail == null ? "" : " of " + detail.limit();
+    return switch (kind) {
+      case DISK -> process + " had to wait for the disk";
+      case DEVICE -> "the device is slow to write or flush";
+      case BUSY_DEVICE -> "another process keeps it busy";
+      case IO_LIMIT -> process + " hit its I/O limit" + limit;
+      case FROZEN_FILESYSTEM -> "the file system was frozen";
+      case CPU_LIMIT -> process + " hit its CPU limit" + limit;
+      case CPU_WAIT -> process + " had to wait for a CPU";
+      case MEMORY_LIMIT -> process + " hit its memory limit" + limit;
+      case PAGE_FAULT -> process + " had to wait for pages from disk";
+      case STOPPED -> process + " was stopped by a signal (SIGSTOP)";
+      case FROZEN_CGROUP -> process + "'s cgroup was frozen";
+      case LOG_OUTPUT -> process + "'s log output was blocked";
+    };
   }
 
   /** Returns this reason for the case that another process caused most of the device's I/O. */

@@ -1,0 +1,126 @@
+package io.etcdprobe.export.text.disk;
+
+import static io.etcdprobe.export.Reports.MILLI;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.check.MachineChecklist;
+import io.etcdprobe.core.common.stall.Wait;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.disk.HostNoise.OtherWriter;
+import io.etcdprobe.core.disk.WaitJudge;
+import io.etcdprobe.export.Golden;
+import io.etcdprobe.export.Reports;
+import io.etcdprobe.export.text.StepText;
+import io.etcdprobe.export.text.Style;
+import io.etcdprobe.testing.RecordBuilder;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests how the samples of etcd-probe's own threads change the result of {@code disk}. */
+class DiskReasonTest {
+  private static final WaitDetail LIMIT =
+      new WaitDetail("/sys/fs/cgroup/system.slice/io.max", "10 writes/s", "8:0 wiops=max");
+
+  @Test
+  void namesAnIoLimitWithItsValueAndPlace() {
+    DiskReport report = explained(Reports.stallsOnce(), WaitReason.IO_LIMIT, LIMIT);
+
+    Golden.assertFitsScreen(text(report, false));
+    Golden.assertMatches("disk-io-limit.txt", text(report, false));
+    assertThat(text(report, true))
+        .contains("waits     100% I/O limit (2s sampled)")
+        .contains("where     10 writes/s in /sys/fs/cgroup/system.slice/io.max");
+  }
+
+  @Test
+  void checkOfAMachineNamesTheReasonToo() {
+    DiskReport report = explained(Reports.stallsOnce(), WaitReason.FROZEN_FILESYSTEM, null);
+
+    assertThat(
+            new MachineChecklist(report, true)
+                .report("", new MachineChecklist.Advice("", List.of()), "disk")
+                .headline())
+        .isEqualTo("Disk writes stall because the file system was frozen");
+  }
+
+  @Test
+  void suspectsBusyCpusOnlyIfTheWritesWereSlowAndNoReasonWasMeasured() {
+    DiskReport slow = Reports.slowedByCpus();
+    DiskReport tooShort =
+        RecordBuilder.from(Reports.tooShort()).with("warnings", slow.warnings()).build();
+
+    assertThat(slow.verdict().summary())
+        .isEqualTo("busy CPUs may have slowed the writes: fsync p99 is 30ms (limit 10ms)");
+    assertThat(WaitJudge.explain(tooShort, List.of(), 0)).isEqualTo(tooShort);
+  }
+
+  @Test
+  void measuredLimitComesBeforeBusyCpus() {
+    DiskReport report = explained(Reports.slowedByCpus(), WaitReason.IO_LIMIT, LIMIT);
+
+    assertThat(report.verdict().summary())
+        .isEqualTo(
+            "fsync p99 is 30ms (limit 10ms), because etcd-probe hit its I/O limit of 10 writes/s");
+    assertThat(StepText.line(DiskAdvice.next(report))).contains("wiops=max").doesNotContain("CPU");
+  }
+
+  @Test
+  void blamesAnotherProcessOnlyIfItWroteHeavily() {
+    assertThat(withNeighbor(2_000_000_000L).verdict().summary())
+        .endsWith("because backup keeps the disk busy");
+    assertThat(StepText.line(DiskAdvice.next(withNeighbor(2_000_000_000L))))
+        .startsWith("Stop backup (pid 26)");
+    assertThat(withNeighbor(50_000_000).verdict().summary())
+        .endsWith("because the device is slow to write or flush");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CPU_WAIT", "PAGE_FAULT", "LOG_OUTPUT"})
+  void ignoresWaitsOfOtherThreadsDuringAStallOfTheDisk(WaitReason kind) {
+    assertThat(explained(Reports.stallsOnce(), kind, null).reason()).isNull();
+  }
+
+  @Test
+  void ignoresSamplesFromOutsideTheStall() {
+    List<Wait> earlier = List.of(new Wait(0, 5000 * MILLI, WaitReason.IO_LIMIT, LIMIT));
+
+    assertThat(WaitJudge.explain(Reports.stallsOnce(), earlier, 0).reason()).isNull();
+  }
+
+  @Test
+  void givesNoReasonIfTheWritesWereNotSlow() {
+    for (DiskReport run : List.of(Reports.healthy(), Reports.tooShort(), Reports.busy())) {
+      assertThat(explained(run, WaitReason.IO_LIMIT, LIMIT)).isEqualTo(run);
+    }
+  }
+
+  private static DiskReport withNeighbor(long bytes) {
+    OtherWriter backup = new OtherWriter(26, "backup", bytes, 1);
+    return explained(
+        Reports.withOtherWriters(Reports.stallsOnce(), backup),
+        WaitReason.DEVICE,
+        WaitDetail.at("sda"));
+  }
+
+  /** Adds samples for seconds 30 to 32 of the run, which is when its stall happens. */
+  private static DiskReport explained(
+      DiskReport run, WaitReason kind, @Nullable WaitDetail detail) {
+    List<Wait> samples =
+        LongStream.range(600, 640)
+            .mapToObj(i -> new Wait(i * 50 * MILLI, (i + 1) * 50 * MILLI, kind, detail))
+            .toList();
+    return WaitJudge.explain(run, samples, 0);
+  }
+
+  private static String text(DiskReport report, boolean verbose) {
+    StringBuilder out = new StringBuilder();
+    DiskText.render(report, new Style(false, true, 80, verbose), out);
+    return out.toString();
+  }
+}
