@@ -245,7 +245,11 @@ class WaitReaderTest {
       try (var _ = Files.newOutputStream(pipe)) {
         Files.delete(root.resolve("proc/42/task/45/schedstat"));
         assertThat(sampler.recent()).allMatch(wait -> wait.reason() == WaitReason.STOPPED);
-        assertThat(sampler.totals()).containsOnlyKeys(WaitReason.STOPPED);
+        assertThat(sampler.totals())
+            .containsEntry(WaitReason.IO_LIMIT, 0L)
+            .doesNotContainKey(WaitReason.BUSY_DEVICE)
+            .allSatisfy(
+                (reason, nanos) -> assertThat(nanos > 0).isEqualTo(reason == WaitReason.STOPPED));
       }
     }
   }
