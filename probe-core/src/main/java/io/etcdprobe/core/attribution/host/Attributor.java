@@ -204,7 +204,12 @@ final class Attributor {
       return false;
     }
     Double usual = usualTotal(false);
-    return usual == null || totals.busier(since - LATE_NANOS, since - SECOND, usual).isEmpty();
+    if (usual == null) {
+      // A job that writes in bursts seems to start again with each large burst.
+      double before = amount(user.account(), since - LATE_NANOS, since) * SECOND / LATE_NANOS;
+      return before < PRECEDENT * user.perSecond();
+    }
+    return totals.busier(since - LATE_NANOS, since - SECOND, usual).isEmpty();
   }
 
   /**

@@ -157,6 +157,25 @@ class AttributionTest {
   }
 
   @Test
+  void keepsBlamingABurstyWriterThatStartedBeforeTheFirstScan() {
+    UsageHistory history = new UsageHistory();
+    history.total(0, Amounts.NONE, 0);
+    history.add(0, List.of());
+    Amounts total = Amounts.NONE;
+    for (int second = 1; second <= 30; second++) {
+      Amounts used = new Amounts(second % 3 == 0 ? 40_000_000 : 16_000_000, 0, 0, 0);
+      total = total.plus(used);
+      history.total(second * SECOND, total, 0);
+      history.add(
+          second * SECOND,
+          List.of(new Usage(ScriptedMachine.account("backup"), 1, (second - 1) * SECOND, used)));
+    }
+
+    assertThat(names(history.attribute(Resource.DISK, Stalls.of(0, 30 * SECOND), Set.of())))
+        .containsExactly("backup");
+  }
+
+  @Test
   void blamesAJobThatRanForMinutesBeforeTheStall() {
     Attribution found =
         new ScriptedMachine()
