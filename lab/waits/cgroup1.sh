@@ -30,6 +30,8 @@ start_member() {
   children+=($!)
 }
 
+start_neighbor() { spawn "$@"; }
+
 throttle() { echo "$(<"/sys/block/${device##*/}/dev") $2" >"${cgroup[blkio]}/blkio.throttle.write_$1_device"; }
 limit_iops() { throttle iops "$1"; }
 limit_bandwidth() { throttle bps "$1"; }

@@ -13,6 +13,9 @@ start_member() {
   member=$(systemctl show --value -p MainPID "$name")
 }
 
+# The sidecar's unit sees only the cgroups of other users' processes, so the neighbor gets one with its name.
+start_neighbor() { spawn systemd-run --quiet --collect --scope --unit "${1##*/}" "$@"; }
+
 set_property() { systemctl set-property --runtime "$name" "$@"; }
 limit_iops() { set_property "IOWriteIOPSMax=$device $1"; }
 limit_bandwidth() { set_property "IOWriteBandwidthMax=$device $1"; }
