@@ -129,7 +129,7 @@ groups:
 
       # One member's disk, CPU or network can cause symptoms on the others, whose sidecars may not see the reason.
       - record: member_cause:etcd_probe_problem:explains
-        expr: member_cause:etcd_probe_problem:active{cause=~"cpu-starved|defragmentation|disk-slow|disk-stall|maintenance|network-mtu|network-partition|raft-stuck"}
+        expr: member_cause:etcd_probe_problem:active{cause=~"cpu-starved|defragmentation|disk-slow|disk-stall|maintenance|network-mtu|network-partition|raft-stuck|unresponsive"}
       - record: member_cause:etcd_probe_problem:unexplained
         expr: |-
           member_cause:etcd_probe_problem:active{cause!~"follower-lagging|leader-flapping|network-loss|network-slow|no-leader|overload|slow-requests|writes-stalled"}

@@ -30,7 +30,7 @@ class ScoreboardTest {
         Double.isNaN(detectSeconds) ? OptionalDouble.empty() : OptionalDouble.of(detectSeconds);
     Scoring.Score score =
         new Scoring.Score(
-            List.of(new Scoring.Detection(expected, seconds, seconds.isPresent())),
+            List.of(new Scoring.Detection(expected, seconds, seconds.isPresent(), false)),
             List.of(),
             java.util.Collections.nCopies(
                 falsely, new Scoring.Blame("m1", "quota", Severity.WARNING, 1)),

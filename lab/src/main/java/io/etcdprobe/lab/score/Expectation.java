@@ -44,7 +44,20 @@ public record Expectation(
    */
   boolean matches(WatchdogReport.Finding finding) {
     return (member == null || member.equals(finding.member()))
-        && causes.stream().anyMatch(cause -> cause.key().equals(finding.cause()));
+        && (names(finding) || lessSpecific(finding));
+  }
+
+  /** Returns whether a finding names one of the accepted causes. */
+  boolean names(WatchdogReport.Finding finding) {
+    return causes.stream().anyMatch(cause -> cause.key().equals(finding.cause()));
+  }
+
+  /**
+   * Returns whether a finding reports only the symptom of an expected CPU fault. A disk fault has
+   * no such allowance, because etcd's metrics show it from anywhere.
+   */
+  private boolean lessSpecific(WatchdogReport.Finding finding) {
+    return causes.contains(Cause.CPU_STARVED) && finding.cause().equals(Cause.UNRESPONSIVE.key());
   }
 
   /**

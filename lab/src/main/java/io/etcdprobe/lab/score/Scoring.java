@@ -56,8 +56,10 @@ public final class Scoring {
    *     empty if the fault was missed.
    * @param exact true if the command named the exact cause at least once. It is false if the
    *     command named only alternative causes.
+   * @param lessSpecific true if the fault was found only as an unresponsive member, without a cause
    */
-  public record Detection(Expectation expected, OptionalDouble seconds, boolean exact) {}
+  public record Detection(
+      Expectation expected, OptionalDouble seconds, boolean exact, boolean lessSpecific) {}
 
   /**
    * An incorrect finding. If it is reported again within 10s of its previous report, it still
@@ -132,6 +134,7 @@ public final class Scoring {
   private Detection detect(Expectation expected, List<WatchdogLine> lines) {
     OptionalDouble seconds = OptionalDouble.empty();
     boolean exact = false;
+    boolean named = false;
     for (WatchdogLine line : lines) {
       if (!expected.isActiveAt(line.atNanos(), graceNanos)) {
         continue;
@@ -142,10 +145,11 @@ public final class Scoring {
             seconds = OptionalDouble.of((line.atNanos() - expected.fromNanos()) / NANOS_PER_SECOND);
           }
           exact |= expected.exact(finding);
+          named |= expected.names(finding);
         }
       }
     }
-    return new Detection(expected, seconds, exact);
+    return new Detection(expected, seconds, exact, seconds.isPresent() && !named);
   }
 
   private static boolean counts(WatchdogReport.Finding finding) {

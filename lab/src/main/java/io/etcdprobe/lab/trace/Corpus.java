@@ -57,8 +57,8 @@ public final class Corpus {
             checks that it is current. It includes every recorded run. [README.md](README.md#how-it-is-scored) explains
             the columns.
 
-            | scenario | runs | found | exact | wrong | false | median detection | quiet time |
-            |---|---:|---:|---:|---:|---:|---:|---:|
+            | scenario | runs | found | exact | less specific | wrong | false | median detection | quiet time |
+            |---|---:|---:|---:|---:|---:|---:|---:|---:|
             """);
     text.append(row("**all**", outcomes));
     byScenario.forEach((scenario, runs) -> text.append(row(scenario, runs)));
@@ -68,6 +68,13 @@ public final class Corpus {
         text.append(
             "- [%1$s](traces/%1$s.txt): %2$s\n"
                 .formatted(outcome.name(), String.join(", ", outcome.mistakes())));
+      }
+    }
+    text.append(
+        "\n## Less specific\n\nThese faults were reported as `unresponsive`, without a cause.\n\n");
+    for (Outcome outcome : outcomes) {
+      if (outcome.score().detections().stream().anyMatch(Scoring.Detection::lessSpecific)) {
+        text.append("- [%1$s](traces/%1$s.txt)\n".formatted(outcome.name()));
       }
     }
     return text.toString();
@@ -84,12 +91,13 @@ public final class Corpus {
             .toArray();
     return String.format(
         Locale.ROOT,
-        "| %s | %d | %d/%d | %d | %d | %d | %s | %.0fs |\n",
+        "| %s | %d | %d/%d | %d | %d | %d | %d | %s | %.0fs |\n",
         label,
         scores.size(),
         seconds.length,
         wanted.size(),
         wanted.stream().filter(Scoring.Detection::exact).count(),
+        wanted.stream().filter(Scoring.Detection::lessSpecific).count(),
         scores.stream().mapToInt(score -> score.wrong().size()).sum(),
         scores.stream().mapToInt(score -> score.falsely().size()).sum(),
         seconds.length == 0

@@ -23,7 +23,7 @@ class TraceCaseTest {
 
   @Test
   void assumesHealthyClusterWhenTraceHasNoDescriptionOfFaults() throws IOException {
-    assertThat(copy().replay().mistakes()).containsExactly("FALSE m2 cpu-starved");
+    assertThat(copy().replay().mistakes()).containsExactly("FALSE m2 unresponsive");
   }
 
   @Test
@@ -38,9 +38,24 @@ class TraceCaseTest {
     assertThat(trace.textFile())
         .content()
         .startsWith(truth + "----\n")
-        .contains("m2 cpu-starved warning")
+        .contains("m2 unresponsive warning")
         .endsWith("MISSED m1 disk-slow\n")
         .doesNotContain("stale");
+  }
+
+  @Test
+  void acceptsAnUnresponsiveMemberOnlyAsALessSpecificFindingOfACpuFault() throws IOException {
+    TraceCase trace = copy();
+    Files.writeString(trace.textFile(), "must 25 31 m2 warning cpu-starved\n");
+    Outcome cpu = trace.replay();
+    Files.writeString(trace.textFile(), "must 25 31 m2 warning disk-stall\n");
+
+    assertThat(cpu.mistakes()).isEmpty();
+    assertThat(cpu.score().detections())
+        .singleElement()
+        .matches(found -> found.lessSpecific() && !found.exact());
+    assertThat(trace.replay().mistakes())
+        .containsExactly("MISSED m2 disk-stall", "WRONG m2 unresponsive");
   }
 
   @Test

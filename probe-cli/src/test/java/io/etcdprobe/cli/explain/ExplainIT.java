@@ -74,8 +74,10 @@ class ExplainIT {
       assertThat(explanation.at("/status").asText()).isEqualTo("explained");
       JsonNode blame = explanation.at("/blames/0");
       assertThat(blame.at("/member").asText()).isEqualTo(leader);
-      assertThat(blame.at("/cause").asText()).isEqualTo("cpu-starved");
     }
+    assertThat(fromLogs.at("/blames/0/cause").asText()).isEqualTo("cpu-starved");
+    // The watch knows the cause only if it takes the leader for this node's member.
+    assertThat(fromRecord.at("/blames/0/cause").asText()).isIn("unresponsive", "cpu-starved");
   }
 
   /** Counts how often the member's log reports that it became a follower. */

@@ -92,7 +92,10 @@ class WatchIT {
       cluster.member(0).kill();
       watch.until("m1 is down", () -> found(watch, "m1", "member-down"));
       cluster.member(1).halt();
-      watch.until("m2 is paused", () -> found(watch, "m2", "cpu-starved"));
+      // The cause is known only if the watch takes m2 for this node's member.
+      watch.until(
+          "m2 is paused",
+          () -> found(watch, "m2", "unresponsive") || found(watch, "m2", "cpu-starved"));
       watch.until("no leader is left", () -> found(watch, "cluster", "no-leader"));
       cluster.member(1).resume();
       watch.until("the leader is back", () -> !found(watch, "cluster", "no-leader"));

@@ -41,6 +41,7 @@ public enum Topic implements Keyed {
           RAFT_STUCK,
           FOLLOWER_LAGGING,
           SLOW_REQUESTS,
+          UNRESPONSIVE,
           STOPPED,
           DOWN_TOGETHER,
           RECREATED,

@@ -43,7 +43,7 @@ public enum Cause implements Keyed {
           "Compact and defragment the database, or raise --quota-backend-bytes, then disarm the"
               + " alarm. To get the commands, run on %",
           "sudo etcd-probe check")),
-  /** The process gets no CPU time or is paused. */
+  /** The kernel or etcd's log shows that the process gets no CPU time or is paused. */
   CPU_STARVED(
       "CPU starved",
       Felt.THROUGH_ALL,
@@ -52,6 +52,11 @@ public enum Cause implements Keyed {
               + " for steal (st) and swapping",
           "ps -L -o stat,wchan -C etcd,k3s-server | sort | uniq -c; vmstat 1 5"),
       Step.of("If not, check its cgroup limits and whether its log output is blocked.")),
+  /** The member responds late or not at all, and no measurement shows why. */
+  UNRESPONSIVE(
+      "slow or not responding",
+      Felt.THROUGH_ALL,
+      Step.run("To see what etcd is waiting for, run on %", "sudo etcd-probe check")),
   /** The network latency between the member and its peers is high. */
   NETWORK_SLOW(
       "network slow",

@@ -32,21 +32,14 @@ public record Headline(String title, Optional<Finding> finding) {
    * the whole cluster names no member, such as {@code No leader}.
    */
   public static String title(Finding finding) {
+    if (finding.cause() == Cause.UNRESPONSIVE) {
+      boolean silent =
+          finding.evidence().stream().anyMatch(each -> each.key().endsWith("silent_seconds"));
+      return finding.member() + (silent ? " is not responding" : " responds slowly");
+    }
     return finding.member().equals(Finding.CLUSTER)
         ? capitalized(finding.cause().text())
-        : finding.member() + ": " + label(finding);
-  }
-
-  /**
-   * Returns the label for a finding. If a member stopped responding, a CPU starvation finding about
-   * it gets the label "not responding". Missing responses alone do not prove CPU starvation.
-   */
-  private static String label(Finding finding) {
-    boolean silent =
-        finding.cause() == Cause.CPU_STARVED
-            && finding.evidence().stream()
-                .anyMatch(evidence -> evidence.key().equals("silent_seconds"));
-    return silent ? "not responding" : finding.cause().text();
+        : finding.member() + ": " + finding.cause().text();
   }
 
   /**

@@ -54,6 +54,8 @@ public record ProtectionEvent(
     DISK,
     /** The leader has a confirmed CPU problem. */
     CPU,
+    /** The leader responds late or not at all, and the cause is not known. */
+    UNRESPONSIVE,
     /**
      * The member became the leader again soon after it had a problem. {@code --protect} still keeps
      * the leadership away from this member.

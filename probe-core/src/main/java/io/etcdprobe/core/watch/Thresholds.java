@@ -28,9 +28,6 @@ public final class Thresholds {
   /** How far back to look for medians and means, by default. */
   public static final long WINDOW_NANOS = 12 * SECOND;
 
-  /** How far back to look when counting a member's very late responses. */
-  public static final long VERY_LATE_WINDOW_NANOS = 8 * SECOND;
-
   /**
    * How far back to look for process pauses and lost packets. Only the probe's own requests reveal
    * these problems.
@@ -129,14 +126,11 @@ public final class Thresholds {
   /** The minimum number of {@code /debug/vars} responses for a median. */
   public static final int ENOUGH_RESPONSES = 8;
 
-  /** A process is considered to be waiting for a CPU if its median response is this late. */
-  public static final long LATE_NANOS = 20 * MILLI;
-
   /**
    * If a member's response is this late, its process may have been waiting for a CPU. The fdatasync
    * latencies that it measured at that time are then unreliable.
    */
-  public static final long DOUBTFUL_NANOS = 25 * MILLI;
+  public static final long LATE_NANOS = 20 * MILLI;
 
   /** A single response that is this late must have been blocked by something. */
   public static final long VERY_LATE_NANOS = 50 * MILLI;

@@ -17,6 +17,7 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
@@ -210,7 +211,10 @@ public record ClusterChecklist(WatchReport watch) {
     List<Finding> problems =
         all.stream().filter(found -> found.severity() != Severity.INFO).toList();
     if (!problems.isEmpty()) {
-      return new Item(topic, Finding.worst(problems), texts(problems));
+      // These findings do not say how many members are left.
+      boolean late = problems.stream().allMatch(found -> found.cause() == Cause.UNRESPONSIVE);
+      return new Item(
+          topic, Finding.worst(problems), texts(problems) + (late ? "; " + quorum().text() : ""));
     }
     List<Finding> suspected = about(topic, watch.unconfirmed());
     if (!suspected.isEmpty()) {
@@ -345,12 +349,21 @@ public record ClusterChecklist(WatchReport watch) {
     if (responding().allMatch(member -> member.errors().containsKey("raft-status"))) {
       return new Item(Topic.CPU, null, "not visible from here (no access to /debug/vars)");
     }
+    List<Finding> late =
+        watch.findings().stream().filter(found -> found.cause() == Cause.UNRESPONSIVE).toList();
+    List<Finding> unexplained =
+        late.stream().filter(found -> found.severity() != Severity.INFO).toList();
+    if (!unexplained.isEmpty()) {
+      return new Item(Topic.CPU, null, "not ruled out for " + members(unexplained));
+    }
     MachineReading machine = watch.machine();
     Double steal = machine == null ? null : machine.stealRatio();
     return new Item(
         Topic.CPU,
         OK,
-        (about(Topic.CPU, watch.findings()).isEmpty() ? "no pauses" : "no long pauses")
+        (late.isEmpty() && about(Topic.CPU, watch.findings()).isEmpty()
+                ? "no pauses"
+                : "no long pauses")
             + (steal == null
                 ? "; steal not visible from here"
                 : ", " + ValueText.percent(steal) + " steal on this node"));

@@ -159,9 +159,6 @@ public final class WhyText {
     facts.put(
         "responds late (" + ValueText.nanos(member.lateness().medianNanos()) + ")",
         member.lateness().always());
-    facts.put(
-        "very late responses (" + member.lateness().veryLate() + ")",
-        member.lateness().veryLate() > 0);
     facts.put("never syncs", member.unsafe());
     facts.put(
         "slow fdatasync (" + ValueText.seconds(member.longestFsyncSeconds()) + ")",

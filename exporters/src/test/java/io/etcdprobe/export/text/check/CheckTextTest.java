@@ -195,22 +195,24 @@ class CheckTextTest {
         .contains(new Item(Topic.DISK, Status.OK, "fsync p99 32ms (over the recommended 10ms)"));
   }
 
-  @Test
-  void headlineSaysNotRespondingEvenIfTheSuspectedCauseIsCpuStarvation() {
-    Finding silent =
+  @ParameterizedTest
+  @CsvSource({"silent_seconds, m1 is not responding", "pause_seconds, m1 responds slowly"})
+  void namesNoCauseForAnUnresponsiveMember(String evidence, String headline) {
+    Finding late =
         new Finding(
             "m1",
-            Cause.CPU_STARVED,
+            Cause.UNRESPONSIVE,
             Severity.CRITICAL,
             WatchReports.NOW,
             "no response for 4s",
-            List.of(new Evidence("silent_seconds", 4, "/debug/vars")),
+            List.of(new Evidence(evidence, 4, "/debug/vars")),
             List.of());
 
-    assertThat(
-            cluster(WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(silent)))
-                .headline())
-        .isEqualTo("m1: not responding");
+    CheckReport report =
+        cluster(WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(late)));
+
+    assertThat(report.headline()).isEqualTo(headline);
+    assertThat(report.items()).contains(new Item(Topic.CPU, null, "not ruled out for m1"));
   }
 
   @Test

@@ -35,6 +35,9 @@ public enum Resource {
     if (finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL) {
       return DISK;
     }
+    if (finding.cause() == Cause.UNRESPONSIVE) {
+      return PROCESSOR;
+    }
     if (finding.cause() != Cause.CPU_STARVED || has(finding, "cpu_steal_ratio")) {
       return null;
     }

@@ -85,7 +85,7 @@ final class CauseScorer {
 
   /** Reasons for a running member to be slow. */
   private static final Set<Cause> STALLS =
-      EnumSet.of(Cause.DISK_STALL, Cause.SHARED_STALL, Cause.CPU_STARVED);
+      EnumSet.of(Cause.DISK_STALL, Cause.SHARED_STALL, Cause.CPU_STARVED, Cause.UNRESPONSIVE);
 
   /**
    * The two disk causes. Both can be true at once, because a slow disk often stalls too. So
@@ -96,7 +96,11 @@ final class CauseScorer {
   /** Causes that are inferred from missing responses, which an error can cause as well. */
   private static final Set<Cause> INFERRED =
       EnumSet.of(
-          Cause.CPU_STARVED, Cause.NETWORK_PARTITION, Cause.NETWORK_LOSS, Cause.NETWORK_SLOW);
+          Cause.CPU_STARVED,
+          Cause.UNRESPONSIVE,
+          Cause.NETWORK_PARTITION,
+          Cause.NETWORK_LOSS,
+          Cause.NETWORK_SLOW);
 
   private record Explanation(String member, Cause cause) {}
 

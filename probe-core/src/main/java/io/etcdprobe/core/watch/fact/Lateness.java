@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 
 /**
  * Measures how late a member responds to {@code /debug/vars}. That request needs neither the disk
- * nor a quorum. So if only one member responds late, it is waiting for a CPU. The member's fastest
- * recent response time is subtracted, so that network distance does not count.
+ * nor a quorum. The member's fastest recent response time is subtracted, so that network distance
+ * does not count.
  */
 public final class Lateness {
 
@@ -23,7 +23,6 @@ public final class Lateness {
   private final boolean comparable;
 
   private final long medianNanos;
-  private final long veryLate;
 
   Lateness(MemberWindow member, ClusterWindow cluster) {
     own = Responses.of(member, cluster);
@@ -36,19 +35,17 @@ public final class Lateness {
 
     long median = own.median(own.forMedian());
     boolean always =
-        own.late(own.forMedian())
+        own.late(own.forMedian(), cluster.timing(member).heartbeatNanos() / 2)
             && others.stream()
                 .allMatch(
                     other -> other.median(other.forMedian()) <= median / Thresholds.OUTLIER_FACTOR);
     medianNanos = always ? median : 0;
-    // A finding needs at least two very late responses. If the probe itself was delayed long enough
-    // to explain both, ignore the late responses.
-    boolean busyHost = ProbeLateness.of(cluster).recentlyExplains(2 * Thresholds.VERY_LATE_NANOS);
-    veryLate =
-        busyHost || others.stream().anyMatch(other -> other.veryLate() > 0) ? 0 : own.veryLate();
   }
 
-  /** Returns whether this member is consistently late while the others are not. */
+  /**
+   * Returns whether this member is consistently late while the others are not. The limit is half a
+   * heartbeat interval, as for a slow link.
+   */
   public boolean always() {
     return medianNanos > 0;
   }
@@ -58,14 +55,6 @@ public final class Lateness {
    */
   public long medianNanos() {
     return medianNanos;
-  }
-
-  /**
-   * Returns the number of recent responses that were at least 50ms late, or 0 if the probe or
-   * another member was also late.
-   */
-  public long veryLate() {
-    return veryLate;
   }
 
   /**
@@ -82,7 +71,7 @@ public final class Lateness {
     }
     long late =
         Math.max(
-            Math.max(Thresholds.DOUBTFUL_NANOS, own.fastest),
+            Math.max(Thresholds.LATE_NANOS, own.fastest),
             Math.round(seconds * 1e9 / Thresholds.NEGLIGIBLE_FACTOR));
     return alone(each -> each.lateWithin(step, late)) || alone(each -> each.lateAround(step));
   }
@@ -122,7 +111,7 @@ public final class Lateness {
               .max()
               .orElse(-1);
       long fastest = Lookback.fastest(member.raft()).orElse(0);
-      long least = fastest + Math.min(Thresholds.LATE_NANOS, Thresholds.DOUBTFUL_NANOS);
+      long least = fastest + Thresholds.LATE_NANOS;
       List<ReadResult<RaftReading>> slow = new ArrayList<>();
       for (ReadResult<RaftReading> request : member.raft()) {
         if (request.nanos() >= least) {
@@ -147,16 +136,9 @@ public final class Lateness {
       return responses.isEmpty() ? 0 : Lookback.median(responses) - fastest;
     }
 
-    boolean late(List<ReadResult<RaftReading>> responses) {
+    boolean late(List<ReadResult<RaftReading>> responses, long lateNanos) {
       return responses.size() >= Thresholds.ENOUGH_RESPONSES
-          && Lookback.median(responses) >= limit(Thresholds.LATE_NANOS);
-    }
-
-    long veryLate() {
-      long limit = limit(Thresholds.VERY_LATE_NANOS);
-      return recent(Thresholds.VERY_LATE_WINDOW_NANOS).stream()
-          .filter(response -> response.nanos() >= limit)
-          .count();
+          && Lookback.median(responses) >= limit(lateNanos);
     }
 
     boolean lateWithin(Lookback.Step step, long lateNanos) {
@@ -178,7 +160,7 @@ public final class Lateness {
       long to = step.toNanos() + half;
       // The median can be late only if half of the responses are. This check is much cheaper.
       return 2 * between(slow, from, to).size() >= Thresholds.ENOUGH_RESPONSES
-          && late(between(all, from, to));
+          && late(between(all, from, to), Thresholds.LATE_NANOS);
     }
 
     /**

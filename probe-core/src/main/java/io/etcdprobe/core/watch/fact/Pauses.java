@@ -83,13 +83,13 @@ final class Pauses {
   private void addPause(int index, Request late) {
     boolean last =
         !found.isEmpty() && late.endNanos() - found.getLast().toNanos() < Thresholds.TOGETHER_NANOS;
-    if (last || !late.direct() || late.lateNanos() < cluster.timing(member).heartbeatNanos()) {
+    if (last || late.lateNanos() < cluster.timing(member).heartbeatNanos()) {
       return;
     }
     switch (late.end()) {
       case ANSWERED -> {}
       case SILENT -> {
-        if (answeredAfter(index)) {
+        if (!isWitness(late) || answeredAfter(index)) {
           return;
         }
       }
@@ -103,11 +103,29 @@ final class Pauses {
       return;
     }
     after(index, waiting);
+    if (waiting.stream().noneMatch(this::provesPause)) {
+      return;
+    }
     long from = Math.max(from(late, waiting), answered);
     Pause pause = pause(late.endNanos(), late.endNanos() - from, late.endNanos() - answered);
     if (pause.aboutNanos() >= scale.counts() * 1e9 && isPause(pause, from, waiting, late.end())) {
       found.add(pause);
     }
+  }
+
+  /**
+   * Returns whether the request is of the cheapest type that the member serves. The metrics count
+   * only without {@code /debug/vars}, because a busy member is slow to send them without any pause.
+   */
+  private boolean isWitness(Request request) {
+    return request.connection() == (member.live() ? Connection.RAFT : Connection.METRICS);
+  }
+
+  private boolean provesPause(Request request) {
+    return isWitness(request)
+        && request.lateNanos() >= cluster.timing(member).heartbeatNanos()
+        && !ProbeLateness.of(cluster)
+            .explains(request.startNanos(), request.endNanos(), request.lateNanos());
   }
 
   /**

@@ -54,6 +54,8 @@ final class ResponseTimes {
   /** Returns all requests to a member, sorted by end time. */
   static List<Request> of(MemberWindow member) {
     List<Request> requests = direct(member);
+    // Status needs no quorum, but it waits for a running database commit.
+    add(member.status(), Connection.GRPC, false, requests);
     add(member.canary().serializable(), Connection.GRPC, false, requests);
     add(member.canary().linearizable(), Connection.GRPC, false, requests);
     add(member.canary().puts(), Connection.GRPC, false, requests);
@@ -70,7 +72,6 @@ final class ResponseTimes {
       add(member.raft(), Connection.RAFT, true, requests);
     }
     add(member.metrics(), Connection.METRICS, true, requests);
-    add(member.status(), Connection.GRPC, true, requests);
     return requests;
   }
 
@@ -123,9 +124,7 @@ final class ResponseTimes {
    * the disk nor a quorum. This is a cheap first check before the full analysis.
    */
   static boolean anyLate(MemberWindow member, long nanos) {
-    return (member.live() && anyLate(member.raft(), nanos))
-        || anyLate(member.metrics(), nanos)
-        || anyLate(member.status(), nanos);
+    return (member.live() && anyLate(member.raft(), nanos)) || anyLate(member.metrics(), nanos);
   }
 
   private static <T> boolean anyLate(List<ReadResult<T>> results, long nanos) {

@@ -65,6 +65,42 @@ public final class WalHang {
   }
 
   /**
+   * Returns how long a follower has been hanging together with its leader, in nanoseconds, or 0.
+   * Such a follower has no waiting entries, because the leader sends nothing. But its election
+   * timer runs in the Raft loop. So if it still follows the hanging leader after the longest
+   * election timeout, and has synced nothing, its own loop is blocked too.
+   */
+  public static long withLeader(MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    long now = cluster.nowNanos();
+    MemberWindow leader = cluster.leader().orElse(null);
+    RaftReading raft = member.live() ? Lookback.fresh(member.raft(), now) : null;
+    MetricsReading last = Lookback.fresh(member.metrics(), now);
+    if (leader == null
+        || leader.is(member)
+        || member.learner()
+        || last == null
+        || raft == null
+        || !raft.leaderId().equals(leader.id())) {
+      return 0;
+    }
+    long hanging = nanos(facts.of(leader), cluster);
+    if (hanging == 0 || facts.of(member).loadingSnapshot()) {
+      return 0;
+    }
+    long began = leader.metrics().getLast().startNanos() - hanging;
+    long following = Math.min(hanging, member.raft().getLast().startNanos() - began);
+    long timeout =
+        Math.max(
+            cluster.timing(member).leadershipLostNanos(),
+            2 * cluster.knownTiming(member).surelyAtRiskNanos());
+    long idle = member.metrics().getLast().startNanos() - noProgressSince(member.metrics(), last);
+    boolean paused =
+        facts.of(member).pauses().stream().anyMatch(pause -> pause.toNanos() - began > 0);
+    return following >= timeout && idle >= MIN_NANOS && !paused ? Math.min(following, idle) : 0;
+  }
+
+  /**
    * Returns the time when the metrics first showed the current numbers of completed fdatasync calls
    * and applied entries. The member has made no progress since then.
    */

@@ -122,6 +122,7 @@ final class ImpactJudge {
               DISK_SLOW,
               DISK_STALL,
               CPU_STARVED,
+              UNRESPONSIVE,
               NETWORK_SLOW,
               NETWORK_LOSS,
               SLOW_REQUESTS,

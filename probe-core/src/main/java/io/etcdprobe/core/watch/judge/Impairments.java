@@ -36,6 +36,7 @@ final class Impairments {
           Cause.DISK_STALL,
           Cause.DISK_FULL,
           Cause.CPU_STARVED,
+          Cause.UNRESPONSIVE,
           Cause.NETWORK_SLOW,
           Cause.NETWORK_LOSS,
           Cause.NETWORK_MTU,

@@ -43,7 +43,7 @@ final class LatestStall {
 
   /**
    * Returns a copy of the finding with the start and end of its latest stall. Only findings about a
-   * member's disk or CPU have stalls. Other findings are returned unchanged.
+   * member's disk, CPU or responses have stalls. Other findings are returned unchanged.
    *
    * @param suspectedNanos the monotonic time at which a rule last reported the problem
    */
@@ -68,14 +68,14 @@ final class LatestStall {
     if (finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL) {
       addSlowSyncs(finding, member.member(), cluster, periods);
       addHangs(member, cluster, periods);
-    } else if (finding.cause() == Cause.CPU_STARVED) {
+    } else if (finding.cause() == Cause.CPU_STARVED || finding.cause() == Cause.UNRESPONSIVE) {
       if (finding.evidence().stream().anyMatch(each -> each.key().equals("pause_seconds"))) {
         member
             .pauses()
             .forEach(pause ->
                 periods.add(new Period(pause.fromNanos(), pause.toNanos(), pause.aboutNanos())));
       } else {
-        // This CPU finding has no measured pause. It is based on the last few seconds, so use the
+        // This finding has no measured pause. It is based on the last few seconds, so use the
         // whole period in which the problem was seen.
         periods.add(
             new Period(cluster.nanosAt(finding.since()) - Lookback.SECOND, suspectedNanos, 0));

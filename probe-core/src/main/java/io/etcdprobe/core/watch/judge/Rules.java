@@ -19,11 +19,11 @@ import io.etcdprobe.core.watch.rule.network.PeerLinkRule;
 import io.etcdprobe.core.watch.rule.network.RoundTripRule;
 import io.etcdprobe.core.watch.rule.process.ClientLoadRule;
 import io.etcdprobe.core.watch.rule.process.ClockRule;
-import io.etcdprobe.core.watch.rule.process.CpuRule;
 import io.etcdprobe.core.watch.rule.process.HostRule;
 import io.etcdprobe.core.watch.rule.process.LoadRule;
 import io.etcdprobe.core.watch.rule.process.OpenFilesRule;
 import io.etcdprobe.core.watch.rule.process.PauseRule;
+import io.etcdprobe.core.watch.rule.process.ResponseRule;
 import io.etcdprobe.core.watch.rule.process.SlowWatcherRule;
 import io.etcdprobe.core.watch.rule.process.VersionRule;
 import io.etcdprobe.core.watch.rule.raft.ApplyBacklogRule;
@@ -48,7 +48,7 @@ public final class Rules {
           new ServingRule(),
           new DefragmentationRule(),
           new MaintenanceRule(),
-          new CpuRule(),
+          new ResponseRule(),
           new HostRule(),
           new PauseRule(),
           new DurabilityRule(),

@@ -53,22 +53,22 @@ public record Suppression(
      * the disk is fast.
      */
     CAUSE_DISTORTS_FSYNC_TIMES,
-    /** The cause was measured directly, and the member waited for its disk. */
-    BLOCKED_ON_DISK,
+    /** The cause was measured directly. */
+    CAUSE_IS_MEASURED,
+    /** The cause has the severity WARNING or CRITICAL, or the effect has only INFO. */
+    NO_WARNING_IS_LOST,
     /** The effect was inferred, not measured directly. */
     EFFECT_IS_INFERRED;
 
-    private boolean holds(Suspicion cause, Suspicion effect, Facts facts) {
+    private boolean holds(Suspicion cause, Suspicion effect) {
       return switch (this) {
         case CAUSE_IS_WARNING -> cause.severity() != Severity.INFO;
         case CAUSE_IS_AS_SEVERE -> cause.severity().compareTo(effect.severity()) >= 0;
         case CAUSE_IS_MORE_SEVERE -> cause.severity().compareTo(effect.severity()) > 0;
         case CAUSE_DISTORTS_FSYNC_TIMES -> !cause.unrelatedToDisk();
-        case BLOCKED_ON_DISK ->
-            cause.measured()
-                && facts.members().stream()
-                    .anyMatch(each ->
-                        facts.waitedForDisk(each) && each.member().name().equals(cause.member()));
+        case CAUSE_IS_MEASURED -> cause.measured();
+        case NO_WARNING_IS_LOST ->
+            cause.severity() != Severity.INFO || effect.severity() == Severity.INFO;
         case EFFECT_IS_INFERRED -> !effect.measured();
       };
     }
@@ -111,7 +111,7 @@ public record Suppression(
         && effects.contains(effect.cause())
         && inScope(cause.member(), effect.member(), facts)
         && severeEnough(cause, effect)
-        && conditions.stream().allMatch(condition -> condition.holds(cause, effect, facts));
+        && conditions.stream().allMatch(condition -> condition.holds(cause, effect));
   }
 
   private boolean inScope(String cause, String effect, Facts facts) {

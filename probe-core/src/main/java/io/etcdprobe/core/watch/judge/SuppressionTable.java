@@ -24,13 +24,15 @@ import static io.etcdprobe.core.finding.Cause.RAFT_STUCK;
 import static io.etcdprobe.core.finding.Cause.REVISION_WENT_BACK;
 import static io.etcdprobe.core.finding.Cause.SHARED_STALL;
 import static io.etcdprobe.core.finding.Cause.SLOW_REQUESTS;
+import static io.etcdprobe.core.finding.Cause.UNRESPONSIVE;
 import static io.etcdprobe.core.finding.Cause.WRITES_STALLED;
-import static io.etcdprobe.core.watch.judge.Suppression.Condition.BLOCKED_ON_DISK;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_DISTORTS_FSYNC_TIMES;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_IS_AS_SEVERE;
+import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_IS_MEASURED;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_IS_MORE_SEVERE;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_IS_WARNING;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.EFFECT_IS_INFERRED;
+import static io.etcdprobe.core.watch.judge.Suppression.Condition.NO_WARNING_IS_LOST;
 import static io.etcdprobe.core.watch.judge.Suppression.Scope.CLUSTER;
 import static io.etcdprobe.core.watch.judge.Suppression.Scope.LEADER;
 import static io.etcdprobe.core.watch.judge.Suppression.row;
@@ -49,6 +51,9 @@ import java.util.stream.Stream;
 public final class SuppressionTable {
 
   private static final Set<Cause> DISK = Set.of(DISK_SLOW, DISK_STALL);
+
+  /** The problems in which etcd itself is delayed. */
+  private static final Set<Cause> WAITING = with(DISK, CPU_STARVED, UNRESPONSIVE);
 
   /** Faults that block the traffic on a network path. */
   private static final Set<Cause> BLOCKED = Set.of(NETWORK_PARTITION, NETWORK_MTU);
@@ -78,11 +83,11 @@ public final class SuppressionTable {
   public static final List<Suppression> ROWS =
       List.of(
           // A direct measurement takes priority over an inferred cause.
-          row(Set.of(DISK_STALL), Set.of(CPU_STARVED))
-              .when(BLOCKED_ON_DISK, EFFECT_IS_INFERRED)
+          row(with(DISK, CPU_STARVED), Set.of(UNRESPONSIVE))
+              .when(CAUSE_IS_MEASURED, NO_WARNING_IS_LOST)
               .escalating()
-              .because("etcd can respond late or go completely silent while its disk hangs"),
-          row(BLOCKED, Set.of(CPU_STARVED))
+              .because("a measurement shows what etcd is waiting for"),
+          row(BLOCKED, Set.of(UNRESPONSIVE))
               .when(EFFECT_IS_INFERRED)
               .lingering()
               .escalating()
@@ -102,19 +107,19 @@ public final class SuppressionTable {
               .lingering()
               .escalating()
               .because("requests and entries wait behind a blocked link"),
-          row(with(DISK, CPU_STARVED, MEMBER_DOWN), union(BACKLOG, ANY_SLOW))
+          row(with(WAITING, MEMBER_DOWN), union(BACKLOG, ANY_SLOW))
               .when(CAUSE_IS_WARNING)
               .lingering()
               .because("requests and entries wait for a member that is slow or down"),
-          row(with(DISK, CPU_STARVED), union(BACKLOG, SOME_SLOW))
+          row(WAITING, union(BACKLOG, SOME_SLOW))
               .because("even one short stall delays some requests"),
           row(
                   Set.of(OTHER_CLUSTER),
                   Set.of(MEMBER_DOWN, NOT_REACHABLE, NOT_SERVING, NETWORK_PARTITION))
               .because("a member that runs in another cluster is missing from this one"),
-          row(Set.of(MEMBER_DOWN), Set.of(CPU_STARVED, NOT_SERVING))
+          row(Set.of(MEMBER_DOWN), Set.of(CPU_STARVED, UNRESPONSIVE, NOT_SERVING))
               .because("a member that is down does not respond"),
-          row(Set.of(MEMBER_DOWN, CPU_STARVED), DISK)
+          row(Set.of(MEMBER_DOWN, CPU_STARVED, UNRESPONSIVE), DISK)
               .when(CAUSE_DISTORTS_FSYNC_TIMES, EFFECT_IS_INFERRED)
               .because("fsync times include the time in which the process did not run"),
           row(Set.of(DISK_SLOW), Set.of(DISK_STALL))
@@ -125,7 +130,7 @@ public final class SuppressionTable {
               .because("stalls raise the average and the p99 of fsync"),
           row(Set.of(ALARM), Set.of(QUOTA))
               .because("the NOSPACE alarm means that the quota was reached"),
-          row(with(DISK, CPU_STARVED), Set.of(CLIENT_LOAD))
+          row(WAITING, Set.of(CLIENT_LOAD))
               .when(CAUSE_IS_WARNING)
               .lingering()
               .because("a member that waits for its disk or a CPU is slow under any load"),
@@ -157,7 +162,8 @@ public final class SuppressionTable {
               .because("a starting member loads its data before it responds"),
           row(
                   Set.of(DEFRAGMENTATION, MAINTENANCE),
-                  with(ANY_SLOW, FOLLOWER_LAGGING, OVERLOAD, CLIENT_LOAD, CPU_STARVED))
+                  with(
+                      ANY_SLOW, FOLLOWER_LAGGING, OVERLOAD, CLIENT_LOAD, CPU_STARVED, UNRESPONSIVE))
               .lingering()
               .because("requests wait for the database during maintenance"),
           row(Set.of(DEFRAGMENTATION), Set.of(RAFT_STUCK))
@@ -177,7 +183,7 @@ public final class SuppressionTable {
               .when(CAUSE_IS_WARNING)
               .lingering()
               .because("requests through every member wait for the leader"),
-          row(with(DISK, CPU_STARVED, DEFRAGMENTATION), Set.of(NETWORK_LOSS, OVERLOAD))
+          row(with(WAITING, DEFRAGMENTATION), Set.of(NETWORK_LOSS, OVERLOAD))
               .on(LEADER)
               .because("even one short stall of the leader delays some requests everywhere"),
           row(Set.of(NETWORK_MTU), Set.of(NETWORK_MTU))

@@ -280,9 +280,14 @@ public final class ProtectionPolicy {
     String time = ValueText.nanos(problem.nanos());
     return switch (problem.symptom()) {
       case SLOW_FSYNC -> "has a slow disk (fsync takes " + time + ")";
-      case LATENESS -> "is short of CPU (responses are " + time + " late)";
+      case LATENESS ->
+          (problem.reason() == Reason.CPU ? "is short of CPU" : "responds slowly")
+              + " (responses are "
+              + time
+              + " late)";
       case STALL ->
-          (problem.reason() == Reason.CPU ? "was paused for " : "had a disk stall of ") + time;
+          (problem.reason() == Reason.DISK ? "had a disk stall of " : "did not respond for ")
+              + time;
     };
   }
 }

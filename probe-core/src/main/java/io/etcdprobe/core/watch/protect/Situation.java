@@ -82,7 +82,7 @@ public record Situation(
   /**
    * A member's disk or CPU problem.
    *
-   * @param reason {@link Reason#DISK} or {@link Reason#CPU}
+   * @param reason {@link Reason#DISK}, {@link Reason#CPU} or {@link Reason#UNRESPONSIVE}
    * @param nanos the length of the delay that the problem causes
    * @param confirmed whether the problem is confirmed. It is confirmed if it has lasted 5s and
    *     still continues. A stall that ended at least 5s ago is also confirmed if it was long enough

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class SituationReader {
 
   private static final Set<Cause> PROBLEMS =
-      EnumSet.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.CPU_STARVED);
+      EnumSet.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.CPU_STARVED, Cause.UNRESPONSIVE);
 
   /**
    * Problems that a leadership move cannot fix, because they affect the cluster equally under any
@@ -157,8 +157,10 @@ public final class SituationReader {
     if (own.isEmpty()) {
       return null;
     }
-    boolean disk = own.stream().anyMatch(found -> found.cause() != Cause.CPU_STARVED);
-    boolean cpu = own.stream().anyMatch(found -> found.cause() == Cause.CPU_STARVED);
+    Set<Cause> causes = own.stream().map(Finding::cause).collect(Collectors.toSet());
+    boolean disk = causes.contains(Cause.DISK_SLOW) || causes.contains(Cause.DISK_STALL);
+    boolean late = causes.contains(Cause.CPU_STARVED) || causes.contains(Cause.UNRESPONSIVE);
+    Reason whyLate = causes.contains(Cause.CPU_STARVED) ? Reason.CPU : Reason.UNRESPONSIVE;
     long hang =
         Math.max(WalHang.nanos(state, cluster), Lookback.timingOutNanos(member.raft(), now));
     boolean started = !state.starting();
@@ -167,24 +169,20 @@ public final class SituationReader {
     // fdatasync takes much longer than the CPU wait.
     if (latest != null
         && nanos(latest.mean())
-            >= Thresholds.OUTLIER_FACTOR * (cpu ? state.lateness().medianNanos() : 0)
+            >= Thresholds.OUTLIER_FACTOR * (late ? state.lateness().medianNanos() : 0)
         && isSlow(latest)
         && latest.surelyOver(WalSyncs.SLOW_SECONDS) > 1) {
       boolean lasted = earlierSteps(member).anyMatch(step -> isSlow(step.events()));
       return new Problem(
           Reason.DISK, Symptom.SLOW_FSYNC, nanos(latest.mean()), started && lasted, hang > 0);
     }
-    if (cpu && state.lateness().always()) {
+    if (late && state.lateness().always()) {
       boolean lasted = own.stream().anyMatch(found -> old(cluster.nanosAt(found.since())));
       return new Problem(
-          Reason.CPU,
-          Symptom.LATENESS,
-          state.lateness().medianNanos(),
-          started && lasted,
-          hang > 0);
+          whyLate, Symptom.LATENESS, state.lateness().medianNanos(), started && lasted, hang > 0);
     }
     return new Problem(
-        disk ? Reason.DISK : Reason.CPU,
+        disk ? Reason.DISK : whyLate,
         Symptom.STALL,
         Math.max(hang, longestStall(state)),
         started && (hang >= Thresholds.SUSTAINED_NANOS || stalledEarlier(state)),

@@ -228,7 +228,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void blamesCpuWhenRequestsThatDoNotUseTheDiskAreSlow() {
+  void reportsSlowResponsesWhenRequestsThatDoNotUseTheDiskAreSlow() {
     Samples starved = leader().healthy(20);
     for (int i = 0; i < 8; i++) {
       starved.fsync(0.12).fsync(0.09).fsync(0.1).fsync(0.2);
@@ -237,7 +237,7 @@ class ClusterJudgeTest {
 
     assertThat(judge(starved, follower("m2").healthy(28), follower("m3").healthy(28)))
         .singleElement()
-        .satisfies(suspicion -> assertThat(suspicion.cause()).isEqualTo(Cause.CPU_STARVED))
+        .satisfies(suspicion -> assertThat(suspicion.cause()).isEqualTo(Cause.UNRESPONSIVE))
         .satisfies(suspicion -> assertThat(suspicion.member()).isEqualTo("m1"));
   }
 
@@ -247,7 +247,7 @@ class ClusterJudgeTest {
 
     assertThat(judge(paused.healthy(2), follower("m2").healthy(23), follower("m3").healthy(23)))
         .extracting(Suspicion::cause)
-        .containsExactly(Cause.CPU_STARVED);
+        .containsExactly(Cause.UNRESPONSIVE);
   }
 
   @Test
@@ -259,7 +259,7 @@ class ClusterJudgeTest {
                 follower("m3").healthy(23)))
         .extracting(Suspicion::member, Suspicion::cause, Suspicion::severity)
         .containsExactly(
-            org.assertj.core.groups.Tuple.tuple("m2", Cause.CPU_STARVED, Severity.CRITICAL));
+            org.assertj.core.groups.Tuple.tuple("m2", Cause.UNRESPONSIVE, Severity.CRITICAL));
     assertThat(
             judge(
                 leader().healthy(23),
@@ -274,7 +274,7 @@ class ClusterJudgeTest {
   void doesNotBlameMemberForTimeoutsWhileProbeWasPaused() {
     ClusterWindow alone = cluster(leader().healthy(20).silent(ReadError.Kind.TIMEOUT, 3));
 
-    assertThat(Samples.judge(alone)).extracting(Suspicion::cause).contains(Cause.CPU_STARVED);
+    assertThat(Samples.judge(alone)).extracting(Suspicion::cause).contains(Cause.UNRESPONSIVE);
     assertThat(Samples.judge(Samples.ownDelay(alone, 2_500 * MS))).isEmpty();
   }
 
@@ -307,7 +307,7 @@ class ClusterJudgeTest {
 
     assertThat(Samples.judge(Samples.ownDelay(window, 2_500 * MS, window.nowNanos() - 5_000 * MS)))
         .extracting(Suspicion::member, Suspicion::cause)
-        .containsExactly(org.assertj.core.groups.Tuple.tuple("m2", Cause.CPU_STARVED));
+        .containsExactly(org.assertj.core.groups.Tuple.tuple("m2", Cause.UNRESPONSIVE));
   }
 
   @Test
@@ -359,12 +359,13 @@ class ClusterJudgeTest {
     };
     assertThat(judge(five))
         .extracting(Suspicion::cause, Suspicion::severity)
-        .containsExactly(org.assertj.core.groups.Tuple.tuple(Cause.CPU_STARVED, Severity.CRITICAL));
+        .containsExactly(
+            org.assertj.core.groups.Tuple.tuple(Cause.UNRESPONSIVE, Severity.CRITICAL));
 
     five[1] = follower("m2").healthy(20).state("StateLeader", "m2").healthy(2);
     assertThat(judge(five))
         .extracting(Suspicion::cause, Suspicion::severity)
-        .containsExactly(org.assertj.core.groups.Tuple.tuple(Cause.CPU_STARVED, Severity.WARNING));
+        .containsExactly(org.assertj.core.groups.Tuple.tuple(Cause.UNRESPONSIVE, Severity.WARNING));
 
     five[0].silent(ReadError.Kind.TIMEOUT, 1);
     assertThat(judge(five)).extracting(Suspicion::severity).containsExactly(Severity.CRITICAL);
@@ -414,32 +415,8 @@ class ClusterJudgeTest {
         new ArrayList<>(Samples.judge(cluster(leader().healthy(24).fsync(1.5).healthy(2))));
     alone.addAll(Samples.judge(cluster(leader().healthy(24).hanging(4))));
 
-    assertThat(alone).extracting(Suspicion::cause).contains(Cause.DISK_STALL, Cause.RAFT_STUCK);
+    assertThat(alone).extracting(Suspicion::cause).contains(Cause.DISK_STALL, Cause.WRITES_STALLED);
     assertThat(alone).noneMatch(one -> Steps.flat(one.advice()).contains("move-leader"));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    // Columns: how long the leader hangs, how long it has been the leader, polling interval (all in
-    // seconds), and whether a stuck Raft loop is reported
-    "4, 24, 1, true",
-    "1, 24, 1, false",
-    "4, 1, 1, false",
-    "4, 24, 5, false",
-    "9, 29, 5, true"
-  })
-  void detectsStuckRaftLoopOnLeader(int hanging, int led, int every, boolean stuck) {
-    int seconds = 20 + hanging;
-    List<Suspicion> found =
-        Samples.judge(
-            cluster(
-                List.of(),
-                List.of((seconds - led) * SECOND),
-                leader().healthy(20).hanging(hanging).polledEvery(every),
-                follower("m2").healthy(seconds),
-                follower("m3").healthy(seconds)));
-
-    assertThat(found.stream().anyMatch(one -> one.cause() == Cause.RAFT_STUCK)).isEqualTo(stuck);
   }
 
   @Test
@@ -622,7 +599,7 @@ class ClusterJudgeTest {
 
     assertThat(judge(members))
         .extracting(suspicion -> suspicion.member() + " " + suspicion.cause())
-        .containsExactlyInAnyOrder("m1 CPU_STARVED", "m1 NETWORK_SLOW");
+        .containsExactlyInAnyOrder("m1 UNRESPONSIVE", "m1 NETWORK_SLOW");
   }
 
   @ParameterizedTest
@@ -636,16 +613,17 @@ class ClusterJudgeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1,NONE", "2,INFO", "3,INFO", "4,WARNING", "6,WARNING"})
-  void setsSeverityOfCpuStarvationFromNumberOfLateResponses(int late, String severity) {
-    Samples starved = follower("m3").healthy(20);
-    for (int i = 0; i < 7; i++) {
-      starved.fsync(0.001).second(i < late ? 70 * MS : 2 * MS, 4 * MS, 3 * MS, MS);
+  @CsvSource({"3, 70, false", "12, 45, false", "12, 70, true"})
+  void reportsMemberWhoseResponsesAreMostlyHalfAHeartbeatLate(
+      int late, long millis, boolean reported) {
+    Samples slow = follower("m3").healthy(32 - late);
+    for (int i = 0; i < late; i++) {
+      slow.fsync(0.001).second(millis * MS, 4 * MS, 3 * MS, MS);
     }
 
-    assertThat(judge(leader().healthy(27), follower("m2").healthy(27), starved))
+    assertThat(judge(leader().healthy(32), follower("m2").healthy(32), slow))
         .extracting(suspicion -> suspicion.cause() + " " + suspicion.severity())
-        .isEqualTo(severity.equals("NONE") ? List.of() : List.of("CPU_STARVED " + severity));
+        .isEqualTo(reported ? List.of("UNRESPONSIVE WARNING") : List.of());
   }
 
   @Test
@@ -844,19 +822,19 @@ class ClusterJudgeTest {
       follower("m3").healthy(31),
       follower("m4").unwatched(25).silent(ReadError.Kind.TIMEOUT, 6)
     };
-    assertThat(judge(members)).extracting(Suspicion::cause).doesNotContain(Cause.CPU_STARVED);
+    assertThat(judge(members)).extracting(Suspicion::cause).doesNotContain(Cause.UNRESPONSIVE);
 
     Samples[] known = {leader().healthy(9), follower("m2").silent(ReadError.Kind.TIMEOUT, 9)};
     assertThat(judge(known))
         .as("a member that was there when the watch began")
         .extracting(Suspicion::member, Suspicion::cause)
-        .contains(org.assertj.core.groups.Tuple.tuple("m2", Cause.CPU_STARVED));
+        .contains(org.assertj.core.groups.Tuple.tuple("m2", Cause.UNRESPONSIVE));
 
     members[3] = follower("m4").unwatched(15).silent(ReadError.Kind.TIMEOUT, 16);
     assertThat(judge(members))
         .as("the grace period for a starting member is limited")
         .extracting(Suspicion::member, Suspicion::cause)
-        .contains(org.assertj.core.groups.Tuple.tuple("m4", Cause.CPU_STARVED));
+        .contains(org.assertj.core.groups.Tuple.tuple("m4", Cause.UNRESPONSIVE));
   }
 
   /**
@@ -874,8 +852,8 @@ class ClusterJudgeTest {
 
   @ParameterizedTest
   @CsvSource({
-    "m2,CPU_STARVED,WARNING,false",
-    "m2,CPU_STARVED,INFO,true",
+    "m2,UNRESPONSIVE,WARNING,false",
+    "m2,UNRESPONSIVE,INFO,true",
     "m2,QUOTA,CRITICAL,true",
     "m1,DISK_STALL,WARNING,false",
     "m3,DISK_STALL,CRITICAL,true",
@@ -903,7 +881,7 @@ class ClusterJudgeTest {
             follower("m3").healthy(28));
     Finding found =
         new Finding(
-            "m2", Cause.CPU_STARVED, Severity.WARNING, Instant.EPOCH, "", List.of(), List.of());
+            "m2", Cause.UNRESPONSIVE, Severity.WARNING, Instant.EPOCH, "", List.of(), List.of());
 
     assertThat(Samples.judge(window, List.of(found)))
         .extracting(Suspicion::cause)

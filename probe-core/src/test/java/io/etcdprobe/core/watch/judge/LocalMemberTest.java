@@ -135,7 +135,7 @@ class LocalMemberTest {
 
     assertThat(judge(local, follower("m2").healthy(22), silent))
         .extracting(Suspicion::member, Suspicion::cause)
-        .contains(tuple("m1", Cause.CPU_STARVED));
+        .contains(tuple("m1", Cause.UNRESPONSIVE));
   }
 
   /**

@@ -206,7 +206,7 @@ class MissingDataTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"m1, VERSION_DEFECT, INFO", "m1, CPU_STARVED, INFO", "m2, DISK_SLOW, WARNING"})
+  @CsvSource({"m1, VERSION_DEFECT, INFO", "m1, UNRESPONSIVE, INFO", "m2, DISK_SLOW, WARNING"})
   void statusIsUnknownIfTestRequestsKeepFailingAndNoFindingExplainsIt(
       String member, Cause cause, Severity severity) {
     ClusterWindow cluster = Samples.cluster(Samples.leader().hanging(2).healthy(1).hanging(1));

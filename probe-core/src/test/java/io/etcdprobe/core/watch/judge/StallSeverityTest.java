@@ -100,7 +100,7 @@ class StallSeverityTest {
     int right = 0;
     for (int seed = 0; seed < 20; seed++) {
       List<Suspicion> paused = paused(length, count, leads, new Random(seed));
-      Reported reported = severity(Cause.CPU_STARVED, paused);
+      Reported reported = severity(Cause.UNRESPONSIVE, paused);
       right += reported == severity ? 1 : 0;
       assertThat(reported).as("seed %d: %s", seed, paused).isLessThanOrEqualTo(severity);
       assertThat(paused)
@@ -143,7 +143,7 @@ class StallSeverityTest {
         .singleElement()
         .extracting(Suspicion::text)
         .asString()
-        .containsPattern("was paused for (at least )?0?[.0-9]+(ms|s)")
+        .containsPattern("did not respond for (at least )?0?[.0-9]+(ms|s)")
         .contains("on the leader, which delays heartbeats", "3 delays in 20s");
   }
 
@@ -166,7 +166,7 @@ class StallSeverityTest {
                     Samples.leader().healthy(seconds),
                     late,
                     Samples.follower("m3").healthy(seconds))))
-        .noneMatch(suspicion -> suspicion.text().contains("was paused"));
+        .noneMatch(suspicion -> suspicion.text().contains("did not respond"));
   }
 
   @Test
@@ -183,13 +183,13 @@ class StallSeverityTest {
             Samples.follower("m2").asked(40, random, stop),
             Samples.follower("m3").asked(40, random));
 
-    assertThat(Samples.judge(all)).noneMatch(one -> one.text().contains("was paused"));
-    assertThat(Samples.judge(window)).anyMatch(one -> one.text().contains("was paused"));
+    assertThat(Samples.judge(all)).noneMatch(one -> one.text().contains("did not respond"));
+    assertThat(Samples.judge(window)).anyMatch(one -> one.text().contains("did not respond"));
     assertThat(Samples.judge(Samples.ownDelay(window, 400 * MS))).isEmpty();
   }
 
   @Test
-  void treatsLateHeartbeatsAsCpuStallsWhenFsyncIsFast() {
+  void treatsLateHeartbeatsAsStallsWhenFsyncIsFast() {
     assertThat(heartbeats(2)).isEqualTo(Reported.INFO);
     assertThat(heartbeats(3)).as("late heartbeats to two followers").isEqualTo(Reported.INFO);
     assertThat(heartbeats(4)).isEqualTo(Reported.WARNING);
@@ -198,7 +198,7 @@ class StallSeverityTest {
 
   private static Reported heartbeats(int failures) {
     return severity(
-        Cause.CPU_STARVED,
+        Cause.UNRESPONSIVE,
         Samples.judge(
             Samples.cluster(
                 Samples.leader()
@@ -237,7 +237,7 @@ class StallSeverityTest {
             Samples.judge(
                 Samples.cluster(Samples.leader().asked(40, new Random(5), Stop.at(30, 1.3)))))
         .singleElement()
-        .satisfies(one -> assertThat(one.cause()).isEqualTo(Cause.CPU_STARVED))
+        .satisfies(one -> assertThat(one.cause()).isEqualTo(Cause.UNRESPONSIVE))
         .satisfies(one -> assertThat(one.text()).contains("every write waited"));
   }
 

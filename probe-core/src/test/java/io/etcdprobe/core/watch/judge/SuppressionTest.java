@@ -10,6 +10,8 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class SuppressionTest {
 
@@ -66,6 +68,19 @@ class SuppressionTest {
         .isTrue();
     assertThat(suppresses(defragmenting, Suspicion.of("m1", Cause.RAFT_STUCK, Severity.CRITICAL)))
         .isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CPU_STARVED", "DISK_STALL", "DISK_SLOW"})
+  void onlyAMeasuredCauseReplacesAnUnresponsiveMember(Cause cause) {
+    Suspicion silent = Suspicion.of("m1", Cause.UNRESPONSIVE, Severity.WARNING);
+    Suspicion inferred = Suspicion.of("m1", cause, Severity.WARNING);
+    Suspicion notice = inferred.asMeasured().withSeverity(Severity.INFO);
+
+    assertThat(suppresses(inferred.asMeasured(), silent.withSeverity(Severity.CRITICAL))).isTrue();
+    assertThat(suppresses(notice, silent.withSeverity(Severity.INFO))).isTrue();
+    assertThat(suppresses(notice, silent)).isFalse();
+    assertThat(suppresses(inferred, silent)).isFalse();
   }
 
   @Test

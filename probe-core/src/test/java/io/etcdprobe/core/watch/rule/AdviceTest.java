@@ -80,13 +80,13 @@ class AdviceTest {
   }
 
   @Test
-  void adviceForLateHeartbeatsAlsoMentionsDiskAndLogOutput() {
+  void adviceForLateHeartbeatsSaysWhereToMeasureTheCause() {
     Samples late = leader().healthy(20).value(EtcdMetric.HEARTBEAT_SEND_FAILURES, 8).healthy(3);
 
     Suspicion found = only(late, follower("m2").healthy(23), follower("m3").healthy(23));
 
-    assertThat(found.text()).contains("waits for a CPU, a write or its log");
-    assertThat(Steps.flat(found.advice())).contains("cgroup limits", "disk", "log output");
+    assertThat(found.text()).contains("sent heartbeats late").doesNotContain("CPU");
+    assertThat(Steps.flat(found.advice())).contains("run on m1", "sudo etcd-probe check");
   }
 
   @Test

@@ -29,11 +29,17 @@ public final class DiskHangRule implements MemberRule {
 
   @Override
   public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
-    ClusterWindow cluster = facts.window();
-    long nanos = facts.of(member).unsafe() ? 0 : WalHang.nanos(facts.of(member), cluster);
+    long nanos = nanos(member, facts);
     return nanos > 0
-        ? SavedSnapshots.attribute(hangs(member, facts, nanos).asMeasured(), member, cluster)
+        ? SavedSnapshots.attribute(hangs(member, facts, nanos).asMeasured(), member, facts.window())
         : null;
+  }
+
+  private static long nanos(MemberWindow member, Facts facts) {
+    return facts.of(member).unsafe()
+        ? 0
+        : Math.max(
+            WalHang.nanos(facts.of(member), facts.window()), WalHang.withLeader(member, facts));
   }
 
   private static Suspicion hangs(MemberWindow member, Facts facts, long nanos) {
@@ -43,12 +49,21 @@ public final class DiskHangRule implements MemberRule {
     boolean led = cluster.leads(member) || member.ledBetween(from, now);
     Severity severity =
         StallSeverity.of(member, cluster).severity(new StallSeverity.Stalls(nanos / 1e9, 1, led));
+    long hanging =
+        cluster.members().stream()
+            .filter(each -> !each.learner() && nanos(each, facts) > 0)
+            .count();
     return Suspicion.of(member, Cause.DISK_STALL, severity)
         .text(
-            "a WAL write has hung for "
-                + ValueText.nanos(nanos)
-                + StallRole.of(member, cluster, from).phrase()
-                + ", so its clients wait instead of failing over")
+            hanging > 1 && hanging >= cluster.voters()
+                ? "the disks of all members hang, so they may share a host or storage"
+                    + " (no WAL write for "
+                    + ValueText.nanos(nanos)
+                    + ")"
+                : "a WAL write has hung for "
+                    + ValueText.nanos(nanos)
+                    + StallRole.of(member, cluster, from).phrase()
+                    + ", so its clients wait instead of failing over")
         .evidence("hanging_seconds", nanos / 1e9, EtcdMetric.WAL_FSYNC)
         .advice(
             Failover.advice(member, facts, now - nanos, member.metrics().getLast().startNanos())

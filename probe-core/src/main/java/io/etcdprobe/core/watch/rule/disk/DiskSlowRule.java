@@ -117,15 +117,12 @@ public final class DiskSlowRule implements MemberRule {
   }
 
   private static List<Lookback.Step> syncs(MemberWindow member, Facts facts, long nanos) {
-    List<Lookback.Step> steps = undisturbed(member, facts, EtcdMetric.WAL_FSYNC, nanos);
-    // When a thread waits for a CPU, its fsyncs look slow although the disk is fast.
-    steps.removeIf(step -> facts.waitedForCpu(member, step, 0));
-    return steps;
+    return undisturbed(member, facts, EtcdMetric.WAL_FSYNC, nanos);
   }
 
   /**
    * Returns what a histogram recorded in each polling interval, except the intervals during a
-   * defragmentation.
+   * defragmentation or with late responses.
    */
   private static List<Lookback.Step> undisturbed(
       MemberWindow member, Facts facts, String family, long nanos) {
@@ -133,6 +130,8 @@ public final class DiskSlowRule implements MemberRule {
         new ArrayList<>(Lookback.steps(member, family, facts.window().nowNanos(), nanos));
     List<Defragmentation> rewriting = facts.of(member).defragmentations();
     steps.removeIf(step -> Defragmentation.overlaps(rewriting, step, 0));
+    // When a thread waits for a CPU, its fsyncs and commits look slow although the disk is fast.
+    steps.removeIf(step -> facts.waitedForCpu(member, step, 0));
     return steps;
   }
 

@@ -163,10 +163,9 @@ public final class PathRule implements Rule {
 
   private static Suspicion mute(Faulty faulty) {
     return faulty
-        .suspicion(Cause.CPU_STARVED)
+        .suspicion(Cause.UNRESPONSIVE)
         .text(
-            ("etcd on %s has sent nothing to %s for %s while its host still responds, so the"
-                    + " process is paused")
+            "etcd on %s has sent nothing to %s for %s while its host still responds"
                 .formatted(faulty.to, faulty.from, ValueText.nanos(faulty.path().silentNanos())))
         .evidence("peer_silent_seconds", faulty.path().silentNanos() / 1e9, SOCKETS)
         .evidence("peer_unacknowledged_seconds", faulty.path().unacknowledgedNanos() / 1e9, SOCKETS)

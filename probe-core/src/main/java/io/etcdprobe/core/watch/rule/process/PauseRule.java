@@ -21,17 +21,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports delays of the Raft loop that the disk did not cause. There are two kinds. The process may
- * have been paused ({@link Pause}). Or the leader sent heartbeats late, although no fdatasync was
- * slow. Both kinds get the same severity as a disk stall of the same length ({@link
- * StallSeverity}).
+ * Reports delays of the Raft loop that no fdatasync explains. There are two kinds. The process may
+ * have stopped responding for a moment ({@link Pause}). Or the leader sent heartbeats late,
+ * although no fdatasync was slow. Both kinds get the same severity as a disk stall of the same
+ * length ({@link StallSeverity}).
  *
  * <p>A heartbeat is late if it is sent more than two heartbeat intervals after the previous
  * heartbeat. The leader counts each late heartbeat once per peer (server/etcdserver/raft.go,
  * TimeoutDetector). So the count divided by the number of peers is the number of stalls.
  *
- * <p>If every fdatasync in that time took less than a heartbeat interval, the disk was not the
- * cause. The loop was then blocked by a CPU shortage, a write(2) or a blocking log call.
+ * <p>If every fdatasync in that time took less than a heartbeat interval, the loop may have waited
+ * for a CPU, a write(2) or a blocking log call. The finding therefore names no cause.
  */
 public final class PauseRule implements MemberRule {
 
@@ -61,20 +61,14 @@ public final class PauseRule implements MemberRule {
     if (!scale.reportable(stalls)) {
       return null;
     }
-    // Without /debug/vars and disk metrics, a member that waits for its disk looks like a paused
-    // process.
-    boolean doubtful = longest != null && !member.live() && !member.diskSeen();
     Severity severity = scale.severity(stalls);
-    if (doubtful && severity == Severity.CRITICAL) {
-      severity = Severity.WARNING;
-    }
     if (severity != Severity.CRITICAL && facts.of(member).lateness().always()) {
-      // The member is constantly short of CPU, and CpuRule reports that more precisely.
+      // The member is constantly late, and ResponseRule reports that more precisely.
       return null;
     }
     long from = longest == null ? cluster.nowNanos() : longest.toNanos() - longest.atMostNanos();
     StallRole role = StallRole.of(member, cluster, from);
-    Suspicion suspicion = Suspicion.of(member, Cause.CPU_STARVED, severity).asUnrelatedToDisk();
+    Suspicion suspicion = Suspicion.of(member, Cause.UNRESPONSIVE, severity).asUnrelatedToDisk();
     if (longest != null) {
       suspicion =
           suspicion
@@ -101,7 +95,6 @@ public final class PauseRule implements MemberRule {
                         + ", "
                         + scale.meaning(stalls, role)
                         + (stalls.count() > 1 ? ", with " + stalls.count() + " delays in 20s" : ""))
-                + (doubtful ? ", possibly by its disk (no disk metrics)" : "")
                 + TimingText.assumed(member, cluster))
         .under(load != null && load.slow() ? load : null);
   }
@@ -114,13 +107,12 @@ public final class PauseRule implements MemberRule {
         longest.atMostNanos() >= 2 * atLeast
             ? "at least " + least
             : least.equals(most) ? least : least + " to " + most;
-    return "etcd was paused for " + length;
+    return "etcd did not respond for " + length;
   }
 
   private static String heartbeats(int late, MemberWindow member, Facts facts) {
     double longest = facts.of(member).longestFsyncSeconds();
-    return ("the leader sent heartbeats late %s in 20s with no fsync over %s, so it waits for a"
-            + " CPU, a write or its log")
+    return "the leader sent heartbeats late %s in 20s with no fsync over %s"
         .formatted(late == 1 ? "once" : late + " times", ValueText.seconds(longest));
   }
 

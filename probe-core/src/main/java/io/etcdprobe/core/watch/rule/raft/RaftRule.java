@@ -12,8 +12,6 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.ApplyHang;
 import io.etcdprobe.core.watch.fact.Facts;
-import io.etcdprobe.core.watch.fact.PeerReachability;
-import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Failover;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -24,12 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reports a leader with a stuck Raft loop, members that stop applying entries, lagging followers,
- * and frequent leader changes.
- *
- * <p>When the Raft loop is blocked on the disk, the gauges in the metrics stop changing. But {@code
- * raft.status} in {@code /debug/vars} stays current. Failed requests indicate a stuck loop only if
- * they were accepted and then timed out.
+ * Reports members that stop applying entries, lagging followers, and frequent leader changes.
  *
  * <p>etcd's own alert fires at four leader changes in 15 minutes (etcdHighNumberOfLeaderChanges in
  * the etcd mixin). A rolling restart causes up to one change per member, so a cluster of five or
@@ -53,7 +46,7 @@ public final class RaftRule implements Rule {
   public List<Suspicion> suspect(Facts facts) {
     ClusterWindow cluster = facts.window();
     List<Suspicion> suspicions = new ArrayList<>();
-    cluster.leader().ifPresent(leader -> suspectLeader(leader, facts, suspicions));
+    cluster.leader().ifPresent(leader -> suspectFollowers(leader, facts, suspicions));
     for (MemberWindow member : cluster.members()) {
       long waiting = ApplyHang.nanos(facts.of(member), cluster);
       if (waiting >= Thresholds.LASTING_NANOS) {
@@ -157,24 +150,12 @@ public final class RaftRule implements Rule {
     return started;
   }
 
-  private static void suspectLeader(MemberWindow leader, Facts facts, List<Suspicion> suspicions) {
+  private static void suspectFollowers(
+      MemberWindow leader, Facts facts, List<Suspicion> suspicions) {
     ClusterWindow cluster = facts.window();
     RaftReading raft = Lookback.fresh(leader.raft(), cluster.nowNanos());
     if (raft == null) {
       return;
-    }
-    long stuck = stuck(leader, cluster);
-    if (stuck >= Thresholds.LASTING_NANOS && !lacksQuorum(facts)) {
-      suspicions.add(
-          Suspicion.of(leader, Cause.RAFT_STUCK, Severity.CRITICAL)
-              .text(
-                  "the leader has not synced its WAL for "
-                      + ValueText.nanos(stuck)
-                      + " and requests time out, most likely because its disk hangs")
-              .evidence("seconds_without_fsync", stuck / 1e9, EtcdMetric.WAL_FSYNC)
-              .advice(
-                  Step.concat(
-                      Advice.moveLeader(leader, facts), Cause.RAFT_STUCK.advice(leader.name()))));
     }
     for (MemberWindow member : cluster.members()) {
       Long match = raft.match().get(member.id());
@@ -224,21 +205,6 @@ public final class RaftRule implements Rule {
   }
 
   /**
-   * Returns whether so many members are down that the rest have no quorum. In that case, requests
-   * hang even on a healthy leader. They hang until the leader steps down after an election timeout.
-   */
-  private static boolean lacksQuorum(Facts facts) {
-    ClusterWindow cluster = facts.window();
-    long gone =
-        cluster.members().stream()
-            .filter(member -> !member.learner())
-            .filter(member -> facts.of(member).unreachable() != null)
-            .filter(member -> PeerReachability.of(member, cluster) != PeerReachability.REACHED)
-            .count();
-    return cluster.membership().known() && cluster.voters() - gone < cluster.quorum();
-  }
-
-  /**
    * Returns whether a follower keeps lagging. Two conditions must hold. The leader's last three
    * responses show the follower many entries behind. And the follower still lacks entries that were
    * committed a second ago.
@@ -266,68 +232,5 @@ public final class RaftRule implements Rule {
       }
     }
     return false;
-  }
-
-  /**
-   * Returns how long the leader has been stuck, in nanoseconds. This is the time since it last
-   * synced its WAL. Returns 0 if there is no sign that its Raft loop is stuck, such as hanging
-   * requests. Only the time since it became the leader counts as hanging.
-   */
-  private static long stuck(MemberWindow leader, ClusterWindow cluster) {
-    // Reads need the Raft loop too. So when nothing is written, hanging reads are enough to show a
-    // stuck loop.
-    long hanging =
-        Math.max(
-            Lookback.timingOutNanos(leader.canary().puts(), cluster.nowNanos()),
-            Lookback.timingOutNanos(leader.canary().linearizable(), cluster.nowNanos()));
-    for (long change : cluster.leaderChangesNanos()) {
-      hanging = Math.min(hanging, cluster.nowNanos() - change);
-    }
-    if (hanging < Thresholds.LASTING_NANOS && !frozen(leader, cluster)) {
-      return 0;
-    }
-    long since = 0;
-    long until = 0;
-    double count = -1;
-    for (ReadResult<MetricsReading> outcome : leader.metrics().reversed()) {
-      MetricsReading reading = outcome.answer();
-      if (reading == null) {
-        continue;
-      }
-      if (count >= 0 && count(reading) != count) {
-        break;
-      }
-      until = count < 0 ? outcome.endNanos() : until;
-      count = count(reading);
-      since = outcome.endNanos();
-    }
-    return count > 0 ? until - since : 0;
-  }
-
-  /**
-   * Returns whether the Raft loop is stuck, judging by the gauge {@code etcd_server_is_leader}. The
-   * Raft loop sets this gauge. The loop counts as stuck if the Raft state has shown this member as
-   * the leader for a while, but the gauge is still 0.
-   */
-  private static boolean frozen(MemberWindow leader, ClusterWindow cluster) {
-    long since = cluster.nowNanos();
-    for (ReadResult<RaftReading> outcome : leader.raft().reversed()) {
-      RaftReading raft = outcome.answer();
-      if (raft == null || !raft.leads()) {
-        break;
-      }
-      since = outcome.startNanos();
-    }
-    List<MetricsReading> readings =
-        Lookback.responses(
-            leader.metrics(), cluster.nowNanos(), Thresholds.LASTING_NANOS + Lookback.SECOND);
-    return cluster.nowNanos() - since >= Thresholds.LASTING_NANOS + Lookback.SECOND
-        && readings.size() >= 2
-        && readings.stream().allMatch(reading -> reading.value(EtcdMetric.IS_LEADER) == 0);
-  }
-
-  private static double count(MetricsReading reading) {
-    var fsyncs = reading.histogram(EtcdMetric.WAL_FSYNC);
-    return fsyncs == null ? 0 : fsyncs.count();
   }
 }

@@ -186,7 +186,7 @@ class DefragmentationRuleTest {
 
     assertThat(judge(cluster(leader, follower("m2").healthy(37), follower("m3").healthy(37))))
         .extracting(Suspicion::cause)
-        .contains(Cause.CPU_STARVED)
+        .contains(Cause.UNRESPONSIVE)
         .doesNotContain(Cause.DEFRAGMENTATION);
   }
 

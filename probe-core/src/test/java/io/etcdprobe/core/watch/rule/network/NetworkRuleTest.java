@@ -191,7 +191,7 @@ class NetworkRuleTest {
 
     assertThat(judge(far, follower("m2").healthy(25), follower("m3").healthy(25)))
         .extracting(Suspicion::cause)
-        .isEqualTo(paused ? List.of(Cause.CPU_STARVED) : List.of());
+        .isEqualTo(paused ? List.of(Cause.UNRESPONSIVE) : List.of());
   }
 
   /**

@@ -213,7 +213,7 @@ class PathRuleTest {
     seconds(20, Wire::healthy, Wire::healthy);
     silentSecond(2, Wire::healthy);
 
-    assertThat(found()).extracting(Suspicion::cause).containsExactly(Cause.CPU_STARVED);
+    assertThat(found()).extracting(Suspicion::cause).containsExactly(Cause.UNRESPONSIVE);
   }
 
   @Test
@@ -491,7 +491,7 @@ class PathRuleTest {
   }
 
   @Test
-  void reportsPeerAsPausedWhenItsHostSendsTcpAcksButNoData() {
+  void reportsPeerAsUnresponsiveWhenItsHostSendsTcpAcksButNoData() {
     seconds(20, Wire::healthy, Wire::healthy);
     seconds(
         3,
@@ -508,9 +508,8 @@ class PathRuleTest {
         .singleElement()
         .satisfies(processSilent -> {
           assertThat(processSilent.member()).isEqualTo("m2");
-          assertThat(processSilent.cause()).isEqualTo(Cause.CPU_STARVED);
-          assertThat(processSilent.text())
-              .contains("its host still responds", "the process is paused");
+          assertThat(processSilent.cause()).isEqualTo(Cause.UNRESPONSIVE);
+          assertThat(processSilent.text()).contains("has sent nothing", "its host still responds");
           assertThat(Steps.flat(processSilent.advice())).contains("waits for the disk");
         });
   }
@@ -637,15 +636,15 @@ class PathRuleTest {
   }
 
   @Test
-  void reportsCpuStarvationForUnresponsiveMemberOnHealthyPath() {
+  void reportsUnresponsiveMemberOnHealthyPath() {
     seconds(20, Wire::healthy, Wire::healthy);
     silentSecond(3, Wire::healthy);
 
-    assertThat(found()).extracting(Suspicion::cause).containsExactly(Cause.CPU_STARVED);
+    assertThat(found()).extracting(Suspicion::cause).containsExactly(Cause.UNRESPONSIVE);
   }
 
   @Test
-  void reportsPartitionInsteadOfCpuStarvationWhenNetworkPathIsBroken() {
+  void reportsPartitionInsteadOfUnresponsiveMemberWhenNetworkPathIsBroken() {
     seconds(20, Wire::healthy, Wire::healthy);
     silentSecond(3, Wire::cut);
 
@@ -653,26 +652,26 @@ class PathRuleTest {
   }
 
   @Test
-  void doesNotReportCpuStarvationWhileMemberWaitsForFirstSnapshot() {
+  void doesNotReportMemberAsUnresponsiveWhileItWaitsForFirstSnapshot() {
     seconds(20, Wire::healthy, Wire::healthy);
     here = false;
     leader.byLabel(EtcdMetric.SNAPSHOT_SENDING, Map.of("m9", 1.0));
     silentSecond(3, Wire::healthy);
-    assertThat(found()).extracting(Suspicion::cause).doesNotContain(Cause.CPU_STARVED);
+    assertThat(found()).extracting(Suspicion::cause).doesNotContain(Cause.UNRESPONSIVE);
 
     leader.byLabel(EtcdMetric.SNAPSHOT_SENDING, Map.of("m9", 0.0));
     silentSecond(8, Wire::healthy);
     assertThat(found())
         .as("the member has received the whole snapshot and is applying it")
         .extracting(Suspicion::cause)
-        .doesNotContain(Cause.CPU_STARVED);
+        .doesNotContain(Cause.UNRESPONSIVE);
 
     leader.byLabel(EtcdMetric.SNAPSHOT_SENDING, Map.of("m3", 1.0));
     silentSecond(4, Wire::healthy);
     assertThat(found())
         .as("the snapshot goes to another member, which responds")
         .extracting(Suspicion::cause)
-        .contains(Cause.CPU_STARVED);
+        .contains(Cause.UNRESPONSIVE);
   }
 
   @Test

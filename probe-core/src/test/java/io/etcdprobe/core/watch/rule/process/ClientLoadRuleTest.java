@@ -65,16 +65,18 @@ class ClientLoadRuleTest {
   }
 
   @Test
-  void givesAdviceAboutClientLoadInsteadOfCpuStealWhenEtcdItselfIsBusy() {
+  void givesAdviceAboutClientLoadWhenEtcdItselfIsBusy() {
     assertThat(withPeers(reading(0.25, 63e6, 105, 60)))
         .isNotEmpty()
         .allSatisfy(found -> {
-          assertThat(found.cause()).isEqualTo(Cause.CPU_STARVED);
+          assertThat(found.cause()).isEqualTo(Cause.UNRESPONSIVE);
           assertThat(found.text()).contains("3 Range/s");
-          assertThat(Steps.flat(found.advice())).contains("etcd-probe top").doesNotContain("steal");
+          assertThat(Steps.flat(found.advice()))
+              .contains("etcd-probe top")
+              .doesNotContain("etcd-probe check");
         });
     assertThat(withPeers(reading(0.02, 1e3, 105, 60)))
         .isNotEmpty()
-        .allSatisfy(found -> assertThat(Steps.flat(found.advice())).contains("steal"));
+        .allSatisfy(found -> assertThat(Steps.flat(found.advice())).contains("etcd-probe check"));
   }
 }

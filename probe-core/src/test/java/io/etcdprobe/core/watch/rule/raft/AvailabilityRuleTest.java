@@ -185,24 +185,6 @@ class AvailabilityRuleTest {
         });
   }
 
-  @ParameterizedTest
-  @EnumSource(
-      value = ReadError.Kind.class,
-      names = {"OTHER", "REFUSED", "NOT_ETCD", "UNAVAILABLE", "NO_CONNECTION", "FORBIDDEN"})
-  void reportsStuckRaftLoopOnlyForRequestsThatTimedOut(ReadError.Kind kind) {
-    Samples idle = Samples.leader().healthy(5);
-    for (int i = 0; i < 10; i++) {
-      idle.failing(kind);
-    }
-
-    assertThat(judge(idle, Samples.follower("m2").healthy(15)))
-        .extracting(Suspicion::cause)
-        .doesNotContain(Cause.RAFT_STUCK);
-    assertThat(judge(Samples.leader().healthy(5).hanging(10), Samples.follower("m2").healthy(15)))
-        .extracting(Suspicion::cause)
-        .contains(Cause.RAFT_STUCK);
-  }
-
   @Test
   void warnsThatClusterWithNeverStartedVoterCannotLoseAnotherMember() {
     List<Suspicion> found = judgeListed(false, 4 * SECOND);

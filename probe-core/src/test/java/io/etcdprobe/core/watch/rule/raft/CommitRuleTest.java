@@ -14,6 +14,8 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Membership;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CommitRuleTest {
 
@@ -37,10 +39,35 @@ class CommitRuleTest {
   }
 
   @Test
-  void reportsStalledWritesOfClusterInAdditionToStuckLeader() {
+  void blamesNoMemberForStalledWritesWithoutEvidence() {
     assertThat(Samples.judge(allHang(6)))
         .extracting(Suspicion::cause)
-        .containsExactly(Cause.RAFT_STUCK, Cause.WRITES_STALLED);
+        .containsExactly(Cause.WRITES_STALLED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // Columns: how long the leader hangs, whether the followers campaign, and the blamed members
+    "2, false, m1",
+    "6, true, m1",
+    "6, false, m1 m2 m3"
+  })
+  void blamesFollowersThatShouldHaveReplacedTheirHangingLeader(
+      int seconds, boolean campaign, String blamed) {
+    m1.unsynced(1);
+    if (campaign) {
+      m2.state("StatePreCandidate", "0");
+      m3.state("StatePreCandidate", "0");
+    }
+
+    List<Suspicion> hangs =
+        Samples.judge(allHang(seconds)).stream()
+            .filter(found -> found.cause() == Cause.DISK_STALL)
+            .toList();
+
+    assertThat(hangs).extracting(Suspicion::member).containsExactly(blamed.split(" "));
+    assertThat(hangs.getFirst().text().contains("disks of all members hang"))
+        .isEqualTo(hangs.size() == 3);
   }
 
   @Test

@@ -113,7 +113,7 @@ class ServingRuleTest {
         });
     assertThat(Samples.judge(Samples.cluster(still, follower("m2"), unanswering("m3"))))
         .extracting(Suspicion::cause)
-        .contains(Cause.CPU_STARVED)
+        .contains(Cause.UNRESPONSIVE)
         .doesNotContain(Cause.NOT_SERVING);
   }
 

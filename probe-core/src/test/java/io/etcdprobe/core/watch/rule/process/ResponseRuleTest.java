@@ -16,14 +16,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks when late responses are reported as CPU starvation. The report requires responses from
- * another member in the same period, for comparison.
+ * Checks when late responses are reported. The report requires responses from another member in the
+ * same period, for comparison.
  */
-class CpuRuleTest {
+class ResponseRuleTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void doesNotReportCpuStarvationIfOtherMembersHaveTooFewResponsesToCompare(int secondsOfOthers) {
+  void reportsNothingIfOtherMembersHaveTooFewResponsesToCompare(int secondsOfOthers) {
     assertThat(
             blamed(
                 late(),
@@ -52,7 +52,7 @@ class CpuRuleTest {
   }
 
   private static List<String> blamed(Samples... members) {
-    return new CpuRule()
+    return new ResponseRule()
         .suspect(Facts.of(cluster(members))).stream().map(Suspicion::member).toList();
   }
 }
