@@ -59,6 +59,8 @@ class CauseEverywhereTest {
           // In the scenarios, the watch command can read etcd's metrics. It therefore sees the high
           // disk latency and reports a disk problem instead of SLOW_REQUESTS.
           Cause.SLOW_REQUESTS,
+          // This is a symptom, so no scenario injects it. The pause and CPU scenarios report it.
+          Cause.UNRESPONSIVE,
           // A scenario for this cause would need members with separate IP addresses. PeersIT tests
           // it instead.
           Cause.NETWORK_MTU,

@@ -126,9 +126,9 @@ class MonitorLineTest {
         CheckResult.of(
             WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding)));
 
-    assertThat(brief(result)).isEqualTo("CRITICAL: m1: " + cause.text() + " - so it is");
-    assertThat(plugin(result))
-        .startsWith("CRITICAL: m1: " + cause.text() + " - so it is. Do that. | ");
+    String title = cause == Cause.UNRESPONSIVE ? "m1 responds slowly" : "m1: " + cause.text();
+    assertThat(brief(result)).isEqualTo("CRITICAL: " + title + " - so it is");
+    assertThat(plugin(result)).startsWith("CRITICAL: " + title + " - so it is. Do that. | ");
   }
 
   @Test

@@ -32,14 +32,15 @@ public record Headline(String title, Optional<Finding> finding) {
    * the whole cluster names no member, such as {@code No leader}.
    */
   public static String title(Finding finding) {
+    if (finding.member().equals(Finding.CLUSTER)) {
+      return capitalized(finding.cause().text());
+    }
     if (finding.cause() == Cause.UNRESPONSIVE) {
       boolean silent =
           finding.evidence().stream().anyMatch(each -> each.key().endsWith("silent_seconds"));
       return finding.member() + (silent ? " is not responding" : " responds slowly");
     }
-    return finding.member().equals(Finding.CLUSTER)
-        ? capitalized(finding.cause().text())
-        : finding.member() + ": " + finding.cause().text();
+    return finding.member() + ": " + finding.cause().text();
   }
 
   /**

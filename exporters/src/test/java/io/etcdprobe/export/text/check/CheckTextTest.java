@@ -142,11 +142,13 @@ class CheckTextTest {
     CheckReport report =
         cluster(WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding)));
 
-    assertThat(render(report, SCREEN)).startsWith("CRITICAL  m1: " + cause.text());
+    boolean late = cause == Cause.UNRESPONSIVE;
+    assertThat(render(report, SCREEN))
+        .startsWith("CRITICAL  " + (late ? "m1 responds slowly" : "m1: " + cause.text()));
     assertThat(report.items())
         .filteredOn(item -> item.status() == Status.CRITICAL)
         .extracting(Item::text)
-        .containsExactly("m1: the details");
+        .containsExactly("m1: the details" + (late ? "; 1 of 1 member up, m1 leads" : ""));
   }
 
   @ParameterizedTest

@@ -510,7 +510,7 @@ class PathRuleTest {
           assertThat(processSilent.member()).isEqualTo("m2");
           assertThat(processSilent.cause()).isEqualTo(Cause.UNRESPONSIVE);
           assertThat(processSilent.text()).contains("has sent nothing", "its host still responds");
-          assertThat(Steps.flat(processSilent.advice())).contains("waits for the disk");
+          assertThat(Steps.flat(processSilent.advice())).contains("run on m2");
         });
   }
 

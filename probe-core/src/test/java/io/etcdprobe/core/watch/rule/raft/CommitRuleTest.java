@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.judge.Samples;
@@ -54,6 +55,7 @@ class CommitRuleTest {
   })
   void blamesFollowersThatShouldHaveReplacedTheirHangingLeader(
       int seconds, boolean campaign, String blamed) {
+    List.of(m1, m2, m3).forEach(member -> member.value(EtcdMetric.PROPOSALS_APPLIED, 100));
     m1.unsynced(1);
     if (campaign) {
       m2.state("StatePreCandidate", "0");
