@@ -169,10 +169,6 @@ public final class SuppressionTable {
           row(Set.of(DEFRAGMENTATION), Set.of(RAFT_STUCK))
               .lingering()
               .because("nothing is applied during a defragmentation"),
-          row(Set.of(MAINTENANCE), Set.of(RAFT_STUCK))
-              .when(CAUSE_IS_WARNING)
-              .lingering()
-              .because("a snapshot that holds up the disk holds up the Raft loop"),
           row(Set.of(MAINTENANCE), DISK)
               .when(EFFECT_IS_INFERRED)
               .because("snapshots and compactions write to the same disk"),
@@ -199,10 +195,6 @@ public final class SuppressionTable {
           // Problems of the whole cluster.
           row(Set.of(NO_LEADER), Set.of(WRITES_STALLED))
               .because("nothing is committed without a leader"),
-          row(Set.of(NO_LEADER), Set.of(NETWORK_PARTITION))
-              .on(CLUSTER)
-              .when(EFFECT_IS_INFERRED)
-              .because("no member has a leader"),
           row(Set.of(WRITES_STALLED), Set.of(NETWORK_PARTITION))
               .on(CLUSTER)
               .when(EFFECT_IS_INFERRED)
