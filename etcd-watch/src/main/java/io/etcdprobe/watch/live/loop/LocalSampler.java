@@ -2,10 +2,7 @@ package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.finding.Cause;
 import java.util.stream.Stream;
-import java.util.EnumSet;
-import java.util.Set;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadResult;
@@ -34,9 +31,6 @@ final class LocalSampler {
 
   /** The threads are sampled often at first, so that a short check has a reason in time. */
   private static final long FIRST_NANOS = 10 * SECOND;
-
-  private static final Set<Cause> STALLS =
-      EnumSet.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.CPU_STARVED);
 
   private final SleepClock clock;
   private final @Nullable LocalSource machine;
@@ -102,7 +96,7 @@ final class LocalSampler {
         evaluation.fired().stream()
             .map(Evaluation.Fired::suspicion)
             .filter(each -> each.member().equals(member) && each.severity() != Severity.INFO)
-            .anyMatch(each -> STALLS.contains(each.cause()));
+            .anyMatch(each -> each.cause().stalls());
   }
 
   /** Returns the latest samples of the member's threads, oldest first. */

@@ -1,5 +1,8 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
@@ -35,11 +38,30 @@ final class StallReasons {
         .withAdvice(remedy.isEmpty() ? finding.advice() : Step.concat(protection, remedy));
   }
 
+  /**
+   * Returns a finding whose stall the samples do not explain. If we could read all that there is to
+   * read, it no longer advises running {@code check} on the node.
+   */
+  static Finding withoutReason(Finding finding, MemberWindow member) {
+    HostReading host = Lookback.last(member.local().host());
+    // The member's volumes are found through its open files, which need the same privileges.
+    if (member.local().waits().isEmpty() || host == null || host.memberVolumes() == null) {
+      return finding;
+    }
+    Step check = Cause.UNRESPONSIVE.advice(finding.member()).getFirst();
+    Step load =
+        Step.run(
+            "etcd's threads did not show what it waits for. See which requests keep it busy",
+            "sudo etcd-probe top");
+    return finding.withAdvice(
+        finding.advice().stream().map(step -> step.equals(check) ? load : step).toList());
+  }
+
   private static Cause cause(Cause suspected, WaitReason reason) {
     if (reason.ofDisk()) {
       return suspected == Cause.DISK_SLOW ? suspected : Cause.DISK_STALL;
     }
-    return Cause.CPU_STARVED;
+    return reason == WaitReason.LOG_OUTPUT ? Cause.UNRESPONSIVE : Cause.CPU_STARVED;
   }
 
   /**
