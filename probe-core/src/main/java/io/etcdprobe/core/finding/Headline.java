@@ -34,34 +34,20 @@ public record Headline(String title, Optional<Finding> finding) {
    * the whole cluster names no member, such as {@code No leader}.
    */
   public static String title(Finding finding) {
-    return finding.member().equals(Finding.CLUSTER)
-        ? capitalized(finding.cause().text())
-        : finding.member() + ": " + explained(finding);
-  }
-
-  /** Returns the label of a finding, with its measured reason if there is one. */
-  private static String explained(Finding finding) {
+    if (finding.member().equals(Finding.CLUSTER)) {
+      return capitalized(finding.cause().text());
+    }
     StallReason reason = finding.reason();
-    if (reason == null) {
-      return label(finding);
+    if (reason != null && reason.kind() != WaitReason.DISK) {
+      String because = reason.kind().ofDisk() ? finding.cause().text() + " because " : "";
+      return finding.member() + ": " + because + reason.text("etcd");
     }
-    if (reason.kind() == WaitReason.DISK) {
-      return finding.cause().text();
+    if (finding.cause() == Cause.UNRESPONSIVE) {
+      boolean silent =
+          finding.evidence().stream().anyMatch(each -> each.key().endsWith("silent_seconds"));
+      return finding.member() + (silent ? " is not responding" : " responds slowly");
     }
-    return (reason.kind().ofDisk() ? finding.cause().text() + " because " : "")
-        + reason.text("etcd");
-  }
-
-  /**
-   * Returns the label for a finding. If a member stopped responding, a CPU starvation finding about
-   * it gets the label "not responding". Missing responses alone do not prove CPU starvation.
-   */
-  private static String label(Finding finding) {
-    boolean silent =
-        finding.cause() == Cause.CPU_STARVED
-            && finding.evidence().stream()
-                .anyMatch(evidence -> evidence.key().equals("silent_seconds"));
-    return silent ? "not responding" : finding.cause().text();
+    return finding.member() + ": " + finding.cause().text();
   }
 
   /**
