@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.discovery;
 
-import java.util.function.Consumer;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.fsync.host.EtcdProcess.Directories;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

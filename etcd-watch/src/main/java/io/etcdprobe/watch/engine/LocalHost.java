@@ -1,10 +1,7 @@
 package io.etcdprobe.watch.engine;
 
-import java.util.function.LongPredicate;
-import java.util.Map;
-import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.stall.Wait;
-import io.etcdprobe.fsync.host.wait.WaitSampler;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
@@ -12,12 +9,15 @@ import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.window.ProbeDelay;
 import io.etcdprobe.fsync.host.ConnectionReader;
 import io.etcdprobe.fsync.host.noise.PauseWatch;
+import io.etcdprobe.fsync.host.wait.WaitSampler;
 import io.etcdprobe.fsync.probe.DiskProbeOptions;
 import io.etcdprobe.watch.live.loop.LocalSource;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +50,8 @@ public final class LocalHost implements LocalSource, AutoCloseable {
   /** Creates a host that writes nothing, for the member at an endpoint. */
   public LocalHost(URI endpoint) {
     machine =
-        new LocalHostPoller(new Target(endpoint, null, null, null), _ -> {}, () -> {}, pauses, waits);
+        new LocalHostPoller(
+            new Target(endpoint, null, null, null), _ -> {}, () -> {}, pauses, waits);
   }
 
   /**

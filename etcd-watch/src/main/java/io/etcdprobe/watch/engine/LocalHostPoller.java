@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.engine;
 
-import io.etcdprobe.fsync.host.wait.WaitSampler;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
@@ -15,6 +14,7 @@ import io.etcdprobe.fsync.host.EtcdProcess.Directories;
 import io.etcdprobe.fsync.host.HostStateReader;
 import io.etcdprobe.fsync.host.noise.PauseWatch;
 import io.etcdprobe.fsync.host.usage.MemberUsers;
+import io.etcdprobe.fsync.host.wait.WaitSampler;
 import io.etcdprobe.fsync.probe.DiskProbe;
 import io.etcdprobe.fsync.probe.DiskProbeOptions;
 import io.etcdprobe.watch.discovery.LocalVolumes;
@@ -56,7 +56,11 @@ final class LocalHostPoller implements AutoCloseable {
 
   /** Creates a poller that has not started yet. See {@link LocalHost#use} for the arguments. */
   LocalHostPoller(
-      LocalHost.Target target, Consumer<DiskSample> samples, Runnable stalled, PauseWatch pauses, WaitSampler waits) {
+      LocalHost.Target target,
+      Consumer<DiskSample> samples,
+      Runnable stalled,
+      PauseWatch pauses,
+      WaitSampler waits) {
     this.directory = target.directory();
     this.volumes = new LocalVolumes(target.endpoint(), directory, target.data());
     volumes.whenFound(etcd -> waits.follow(etcd.waits()));

@@ -1,9 +1,9 @@
 package io.etcdprobe.fsync.host;
 
-import io.etcdprobe.fsync.host.wait.WaitReader;
 import io.etcdprobe.fsync.host.facts.Mount;
 import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.fsync.host.wait.WaitReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -129,7 +129,13 @@ class StallReasonsIT {
     assertThat(verdict).as("%s", result).contains(reason);
 
     String command =
-        result.out().replace("\\\n", "").lines().filter(line -> line.contains("sudo ")).findFirst().orElseThrow();
+        result
+            .out()
+            .replace("\\\n", "")
+            .lines()
+            .filter(line -> line.contains("sudo "))
+            .findFirst()
+            .orElseThrow();
     run("sh", "-c", "sudo() { \"$@\"; }; " + command);
 
     EtcdMember.awaitHealthy(member.url());

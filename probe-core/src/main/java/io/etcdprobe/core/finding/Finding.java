@@ -1,11 +1,11 @@
 package io.etcdprobe.core.finding;
 
-import io.etcdprobe.core.common.stall.StallReason;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Step;
 import java.time.Instant;
 import java.util.List;
@@ -80,13 +80,33 @@ public record Finding(
   /** Returns a copy with different advice. */
   public Finding withAdvice(List<Step> steps) {
     return new Finding(
-        member, cause, severity, since, text, impact, evidence, steps, latestStall, reason, culprit);
+        member,
+        cause,
+        severity,
+        since,
+        text,
+        impact,
+        evidence,
+        steps,
+        latestStall,
+        reason,
+        culprit);
   }
 
   /** Returns a copy with the given effect on clients. */
   public Finding withImpact(Impact newImpact) {
     return new Finding(
-        member, cause, severity, since, text, newImpact, evidence, advice, latestStall, reason, culprit);
+        member,
+        cause,
+        severity,
+        since,
+        text,
+        newImpact,
+        evidence,
+        advice,
+        latestStall,
+        reason,
+        culprit);
   }
 
   /** Returns a copy with the time of the latest stall. */
@@ -98,7 +118,17 @@ public record Finding(
   /** Returns a copy with a measured reason, and the cause that it implies. */
   public Finding withReason(Cause implied, StallReason found) {
     return new Finding(
-        member, implied, severity, since, text, impact, evidence, advice, latestStall, found, culprit);
+        member,
+        implied,
+        severity,
+        since,
+        text,
+        impact,
+        evidence,
+        advice,
+        latestStall,
+        found,
+        culprit);
   }
 
   /** Returns the status of the worst finding, or {@link Status#OK} if none needs action. */

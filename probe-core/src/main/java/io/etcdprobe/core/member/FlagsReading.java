@@ -11,4 +11,5 @@ import org.jspecify.annotations.Nullable;
  * @param walDir whether the member runs with {@code --wal-dir}
  * @param name the value of {@code --name}, or null if it is not set
  */
-public record FlagsReading(@Nullable ElectionTiming timing, boolean unsafe, boolean walDir, @Nullable String name) {}
+public record FlagsReading(
+    @Nullable ElectionTiming timing, boolean unsafe, boolean walDir, @Nullable String name) {}

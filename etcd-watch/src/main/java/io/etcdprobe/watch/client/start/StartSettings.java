@@ -201,7 +201,10 @@ public final class StartSettings {
     String unsafe = settings.apply(UNSAFE);
     String wal = settings.apply("wal-dir");
     return new FlagsReading(
-        timing(), unsafe != null && TRUE.contains(unsafe), wal != null && !wal.isEmpty(), value("name"));
+        timing(),
+        unsafe != null && TRUE.contains(unsafe),
+        wal != null && !wal.isEmpty(),
+        value("name"));
   }
 
   /**

@@ -1,11 +1,10 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.watch.judge.Evaluation;
-import io.etcdprobe.core.finding.Severity;
-import java.util.stream.Stream;
 import io.etcdprobe.core.common.stall.Wait;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
@@ -16,6 +15,7 @@ import io.etcdprobe.watch.live.polling.QuietPeriod;
 import io.etcdprobe.watch.live.polling.SourceInterval;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Samples the local member's machine and the member's connections to its peers. */

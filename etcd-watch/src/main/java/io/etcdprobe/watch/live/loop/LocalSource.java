@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import java.util.function.LongPredicate;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
@@ -10,6 +9,7 @@ import io.etcdprobe.core.watch.window.ProbeDelay;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /**
  * Measures the machine that the local member runs on. The local member is the member at the first

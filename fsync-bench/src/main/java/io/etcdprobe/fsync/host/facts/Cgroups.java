@@ -78,7 +78,8 @@ public record Cgroups(Path process, Path mount) {
         WaitDetail detail =
             new WaitDetail(
                 group.resolve(v2 ? "cpu.max" : "cpu.cfs_quota_us").toString(),
-                LatencyText.significant((double) quota / period) + (quota == period ? " CPU" : " CPUs"),
+                LatencyText.significant((double) quota / period)
+                    + (quota == period ? " CPU" : " CPUs"),
                 v2 ? "max" : "-1");
         limits.add(new Limit(detail, 0, after(text(group, "cpu.stat"), "", "nr_throttled ")));
       }

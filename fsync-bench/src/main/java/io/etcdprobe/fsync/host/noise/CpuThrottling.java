@@ -1,11 +1,9 @@
 package io.etcdprobe.fsync.host.noise;
 
-import java.util.Objects;
 import io.etcdprobe.fsync.host.facts.Cgroups;
 import io.etcdprobe.fsync.host.facts.SmallFile;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,10 @@
 package io.etcdprobe.fsync.host.noise;
 
-import io.etcdprobe.fsync.host.facts.DeviceStat;
 import io.etcdprobe.core.disk.HostNoise.DeviceActivity;
 import io.etcdprobe.core.disk.HostNoise.OtherWriter;
 import io.etcdprobe.core.disk.HostNoise.Pressure;
 import io.etcdprobe.fsync.host.facts.CpuTimes;
+import io.etcdprobe.fsync.host.facts.DeviceStat;
 import io.etcdprobe.fsync.host.facts.PressureTotals;
 import io.etcdprobe.fsync.host.facts.ProcFs;
 import java.lang.management.ManagementFactory;

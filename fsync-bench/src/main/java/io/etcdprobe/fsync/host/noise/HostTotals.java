@@ -1,8 +1,8 @@
 package io.etcdprobe.fsync.host.noise;
 
-import io.etcdprobe.fsync.host.facts.DeviceStat;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.fsync.host.facts.CpuTimes;
+import io.etcdprobe.fsync.host.facts.DeviceStat;
 import io.etcdprobe.fsync.host.facts.PressureTotals;
 import io.etcdprobe.fsync.host.facts.ProcFs;
 import java.nio.file.InvalidPathException;

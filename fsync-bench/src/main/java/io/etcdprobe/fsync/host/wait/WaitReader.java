@@ -272,7 +272,8 @@ public final class WaitReader {
         disks.computeIfAbsent(name, this::stat);
       });
     }
-    return new Counters(now, cgroups.cpuLimits(), cgroups.memoryLimits(), io, disks, cgroups.freezer());
+    return new Counters(
+        now, cgroups.cpuLimits(), cgroups.memoryLimits(), io, disks, cgroups.freezer());
   }
 
   /** Returns the counters of a disk. A stacked device has none, because it only passes I/O on. */
@@ -304,7 +305,8 @@ public final class WaitReader {
         ProcFs.mountsOf(process.resolveSibling("self")).stream()
             .filter(ours -> mount != null && ours.deviceNumber().equals(mount.deviceNumber()))
             // In a container, single files of the volume may be mounted elsewhere.
-            .filter(ours -> ours.root().getNameCount() == 0 || directory.startsWith(ours.mountPoint()))
+            .filter(
+                ours -> ours.root().getNameCount() == 0 || directory.startsWith(ours.mountPoint()))
             .map(ours -> WaitDetail.at(ours.mountPoint().toString()))
             .findFirst()
             .orElse(null),

@@ -179,7 +179,8 @@ class TargetInspectorTest {
           assertThat(warning.text())
               .startsWith("etcd-probe's cgroup is limited to 120 writes/s on vda");
         });
-    assertThat(new Cgroups(proc.resolve("self"), root.resolve("sys/fs/cgroup")).writeLimits("254:1"))
+    assertThat(
+            new Cgroups(proc.resolve("self"), root.resolve("sys/fs/cgroup")).writeLimits("254:1"))
         .as("the limit on 254:16 does not apply to 254:1")
         .isEmpty();
     Files.writeString(proc.resolve("self/cgroup"), "0::/other\n");
@@ -189,8 +190,7 @@ class TargetInspectorTest {
     Files.writeString(first.resolve("blkio.throttle.write_iops_device"), "254:0 0\n");
     Files.writeString(first.resolve("blkio.throttle.write_bps_device"), "254:0 5000000\n");
     Files.writeString(proc.resolve("self/cgroup"), "7:cpu:/x\n4:blkio:/docker/1f\n0::/other\n");
-    assertThat(there.warnings(target).toString())
-        .contains("limited to 5 MB/s on vda");
+    assertThat(there.warnings(target).toString()).contains("limited to 5 MB/s on vda");
   }
 
   @Test

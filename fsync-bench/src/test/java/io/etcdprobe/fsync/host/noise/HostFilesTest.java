@@ -1,11 +1,11 @@
 package io.etcdprobe.fsync.host.noise;
 
-import io.etcdprobe.fsync.host.facts.DeviceStat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.etcdprobe.core.disk.HostNoise;
 import io.etcdprobe.fsync.host.facts.CpuTimes;
+import io.etcdprobe.fsync.host.facts.DeviceStat;
 import io.etcdprobe.fsync.host.facts.PressureTotals;
 import java.nio.file.Path;
 import net.jqwik.api.ForAll;

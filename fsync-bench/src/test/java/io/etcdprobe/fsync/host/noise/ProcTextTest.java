@@ -1,11 +1,11 @@
 package io.etcdprobe.fsync.host.noise;
 
-import io.etcdprobe.fsync.host.facts.DeviceStat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.etcdprobe.core.disk.HostNoise.DeviceActivity;
 import io.etcdprobe.fsync.host.facts.CpuTimes;
+import io.etcdprobe.fsync.host.facts.DeviceStat;
 import io.etcdprobe.fsync.host.facts.PressureTotals;
 import java.util.Objects;
 import net.jqwik.api.ForAll;

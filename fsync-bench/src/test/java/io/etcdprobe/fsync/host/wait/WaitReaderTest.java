@@ -211,7 +211,9 @@ class WaitReaderTest {
     write("proc/42/task/44/stat", stat('D', 0, 1000));
     write("proc/42/task/44/syscall", SYNC_WAL);
     write("proc/42/task/44/wchan", "percpu_rwsem_wait");
-    assertThat(sample().reason()).as("both are on one disk").isEqualTo(WaitReason.FROZEN_FILESYSTEM);
+    assertThat(sample().reason())
+        .as("both are on one disk")
+        .isEqualTo(WaitReason.FROZEN_FILESYSTEM);
   }
 
   @Test

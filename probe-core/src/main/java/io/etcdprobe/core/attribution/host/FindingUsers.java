@@ -1,12 +1,12 @@
 package io.etcdprobe.core.attribution.host;
 
-import io.etcdprobe.core.common.stall.WaitReason;
-import io.etcdprobe.core.common.stall.StallReason;
 import static io.etcdprobe.core.attribution.host.UsageHistory.SECOND;
 
 import io.etcdprobe.core.attribution.host.Attribution.State;
 import io.etcdprobe.core.attribution.host.Attribution.User;
 import io.etcdprobe.core.attribution.host.Totals.Span;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.attribution.host;
 
-import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +36,8 @@ public enum Resource {
 
   /**
    * Returns the resource (disk, CPU or memory) that a finding is about. Returns null if the finding
-   * is about something else. Also returns null for CPU steal and for
-   * a stopped or limited etcd, because no other process causes that.
+   * is about something else. Also returns null for CPU steal and for a stopped or limited etcd,
+   * because no other process causes that.
    */
   public static @Nullable Resource of(Finding finding) {
     StallReason reason = finding.reason();

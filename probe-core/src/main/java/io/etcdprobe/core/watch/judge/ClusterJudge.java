@@ -98,8 +98,7 @@ public final class ClusterJudge {
     return cause.member().equals(effect.member())
         && cause.severity().compareTo(effect.severity()) >= 0
         && SuppressionTable.ROWS.stream()
-            .anyMatch(
-                row -> row.applies(suspicion(cause), suspicion(effect), facts));
+            .anyMatch(row -> row.applies(suspicion(cause), suspicion(effect), facts));
   }
 
   private Suspicion suspicion(Finding finding) {

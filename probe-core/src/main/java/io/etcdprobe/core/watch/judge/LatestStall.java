@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.judge;
 
-import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.StallPeriod;

@@ -1,8 +1,5 @@
 package io.etcdprobe.core.watch.judge;
 
-import io.etcdprobe.core.watch.sidecar.HostReading;
-import io.etcdprobe.core.watch.window.Lookback;
-import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
@@ -10,6 +7,9 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
-import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WalStall;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;

@@ -1,0 +1,98 @@
+package io.etcdprobe.core.watch.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.testing.Steps;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StallReasonsTest {
+  private static final WaitDetail QUOTA =
+      new WaitDetail("/sys/fs/cgroup/etcd.service/cpu.max", "0.1 CPUs", "max");
+
+  private static Samples silent() {
+    return Samples.follower("m2").healthy(20).silent(ReadError.Kind.TIMEOUT, 5);
+  }
+
+  private static Samples stalled() {
+    return Samples.follower("m2").healthy(24).fsync(0.8).healthy(1);
+  }
+
+  private static List<Finding> judge(Samples member) {
+    return new ClusterJudge(0, () -> {})
+        .evaluate(
+            Samples.cluster(
+                Samples.leader().healthy(25), member, Samples.follower("m3").healthy(25)))
+        .findings();
+  }
+
+  private static Finding only(Samples member) {
+    List<Finding> findings = judge(member);
+    assertThat(findings).hasSize(1);
+    return findings.getFirst();
+  }
+
+  @Test
+  void aMeasuredLimitGivesASilentMemberItsCauseAndItsCommand() {
+    Finding finding = only(silent().waited(5, WaitReason.CPU_LIMIT, QUOTA));
+
+    assertThat(finding.cause()).isEqualTo(Cause.CPU_STARVED);
+    assertThat(Headline.title(finding)).isEqualTo("m2: etcd hit its CPU limit of 0.1 CPUs");
+    assertThat(Steps.flat(finding.advice())).contains("echo max | sudo tee " + QUOTA.place());
+  }
+
+  @Test
+  void aSilentMemberWhoseDeviceHangsHasADiskStall() {
+    Finding finding = only(silent().waited(5, WaitReason.DEVICE, WaitDetail.at("vda")));
+
+    assertThat(finding.cause()).isEqualTo(Cause.DISK_STALL);
+    assertThat(Headline.title(finding))
+        .isEqualTo("m2: disk stalls because the device is slow to write or flush");
+  }
+
+  @Test
+  void aBlockedLogIsNeitherTheDiskNorTheCpu() {
+    Finding finding = only(silent().waited(5, WaitReason.LOG_OUTPUT, null));
+
+    assertThat(finding.cause()).isEqualTo(Cause.UNRESPONSIVE);
+    assertThat(Headline.title(finding)).isEqualTo("m2: etcd's log output was blocked");
+  }
+
+  @Test
+  void ordinarySyncsDoNotExplainASilentMember() {
+    Finding finding = only(silent().waited(5, WaitReason.DISK, null));
+
+    assertThat(Headline.title(finding)).isEqualTo("m2 is not responding");
+    assertThat(finding.reason()).isNull();
+  }
+
+  @Test
+  void aSlowFsyncOfAStoppedProcessIsNotTheDisk() {
+    assertThat(only(stalled()).cause()).isEqualTo(Cause.DISK_STALL);
+    assertThat(only(stalled().waited(1, WaitReason.STOPPED, WaitDetail.at("42"))).cause())
+        .isEqualTo(Cause.CPU_STARVED);
+  }
+
+  @Test
+  void waitsAtAnotherTimeExplainNothing() {
+    Samples member =
+        Samples.follower("m2").healthy(15).waited(5, WaitReason.CPU_WAIT, null).healthy(9);
+
+    Finding finding = only(member.fsync(0.8).healthy(1).waited(9, null, null));
+
+    assertThat(finding.cause()).isEqualTo(Cause.DISK_STALL);
+    assertThat(finding.reason()).isNull();
+  }
+
+  @Test
+  void waitsAloneAreNoProblem() {
+    assertThat(judge(Samples.follower("m2").healthy(25).waited(20, WaitReason.CPU_WAIT, null)))
+        .isEmpty();
+  }
+}
