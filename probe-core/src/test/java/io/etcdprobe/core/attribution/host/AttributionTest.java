@@ -260,8 +260,10 @@ class AttributionTest {
   }
 
   @Test
-  void reportsUnknownCauseWhenThereIsNoUsageDataFromBeforeTheStall() {
-    assertThat(new ScriptedMachine().writes("logs", 0, 1000, 60).attribute(2, 4).state())
+  void namesOnlyAHeavyWriterWhenThereIsNoUsageDataFromBeforeTheStall() {
+    assertThat(names(new ScriptedMachine().writes("backup", 0, 1000, 60).attribute(2, 4)))
+        .containsExactly("backup");
+    assertThat(new ScriptedMachine().writes("logs", 0, 1000, 3).attribute(2, 4).state())
         .isEqualTo(State.UNKNOWN);
     assertThat(new UsageHistory().attribute(Resource.DISK, Stalls.of(0, 5), Set.of()).state())
         .isEqualTo(State.UNKNOWN);
