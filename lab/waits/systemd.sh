@@ -9,7 +9,8 @@ start_member() {
   local user
   user=$(id -un etcd 2>/dev/null) || user=root
   install -d -m 700 -o "$user" "$data/member-data"
-  systemd-run --quiet --collect --unit "$name" --uid "$user" -p Type=exec -p IOAccounting=yes -p "StandardOutput=truncate:$1" "${@:2}"
+  systemd-run --quiet --collect --unit "$name" --uid "$user" -p Type=exec -p IOAccounting=yes \
+    -p "StandardOutput=truncate:$1" "${@:2}"
   member=$(systemctl show --value -p MainPID "$name")
 }
 
