@@ -42,7 +42,7 @@ public final class WaitJudge {
     Reason main = report.verdict().reasons().getFirst();
     StallReason reason = judge.reason(main);
     if (reason != null && heavyNeighbor(report).isPresent()) {
-      reason = reason.withBusyDevice();
+      reason = reason.withBusyDevice(false);
     }
     return report.explained(judge.summary(main, reason), reason);
   }

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
 import java.util.Arrays;
 import java.util.Collections;
@@ -472,6 +473,13 @@ public enum Cause implements Keyed {
         || this == CPU_STARVED
         || this == UNRESPONSIVE
         || this == RAFT_STUCK;
+  }
+
+  /** Returns the cause of a stall that has this reason. */
+  public static Cause implied(WaitReason reason) {
+    return reason.ofDisk()
+        ? DISK_STALL
+        : reason == WaitReason.LOG_OUTPUT ? UNRESPONSIVE : CPU_STARVED;
   }
 
   /** Returns the cause with the given {@linkplain #key name}, or empty if there is none. */

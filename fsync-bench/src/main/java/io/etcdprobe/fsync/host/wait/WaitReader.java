@@ -44,6 +44,11 @@ public final class WaitReader {
    */
   private static final double AT_IO_LIMIT = 0.25;
 
+  /**
+   * On a hanging disk, etcd alone had up to 3 requests in flight, and with a bulk writer over 12.
+   */
+  private static final long BACKLOG = 8;
+
   /** The cgroups are read this often, and their counters are compared over the longer time. */
   private static final long COUNTERS_NANOS = 250_000_000;
 
@@ -181,7 +186,9 @@ public final class WaitReader {
     }
     for (String device : volume.devices.keySet()) {
       if (slow(device, nowNanos)) {
-        return new Found(WaitReason.DEVICE, WaitDetail.at(device));
+        DeviceStat now = stat(device);
+        boolean backlog = now != null && now.inFlight() >= BACKLOG;
+        return new Found(WaitReason.DEVICE, new WaitDetail(device, "", "", backlog));
       }
     }
     Counters last = counters.getLast();

@@ -259,10 +259,34 @@ final class Attributor {
             .distinct()
             .map(account -> user(account, stall, 0, amount(account, stall), 0))
             .filter(user -> user.share() != null && user.share() > DOMINANT_SHARE)
-            .filter(user -> user.perSecond() >= resource.heavyPerSecond())
+            .filter(user -> user.perSecond() >= resource.heavyPerSecond() && !readsElsewhere(user))
             .limit(1)
             .toList();
-    return heavy.isEmpty() ? Attribution.of(State.UNKNOWN) : new Attribution(State.MORE, heavy);
+    List<User> found = heavy.isEmpty() ? earlierWriter() : heavy;
+    return found.isEmpty() ? Attribution.of(State.UNKNOWN) : new Attribution(State.MORE, found);
+  }
+
+  /**
+   * Returns the job whose writes the disks are still working off, although it made them before the
+   * first scan. It must have started within the minute before, and have written at least half of
+   * what the disks have written since.
+   */
+  private List<User> earlierWriter() {
+    double written = Totals.ofWrites(readTotals).between(began, to);
+    if (resource != Resource.DISK || written * SECOND < resource.heavyPerSecond() * (to - began)) {
+      return List.of();
+    }
+    return read.getFirst().users().stream()
+        .filter(user -> began - user.fromNanos() <= MINUTE_NANOS)
+        .filter(user -> user.confirmedBytes() >= DOMINANT_SHARE * written)
+        .max(Comparator.comparingLong(Usage::confirmedBytes))
+        .map(user -> {
+          double perSecond = (double) user.confirmedBytes() * SECOND / (to - user.fromNanos());
+          return new User(user.account(), user.pid(), perSecond, null, false, null, to, 0);
+        })
+        .filter(user -> user.perSecond() >= resource.heavyPerSecond())
+        .stream()
+        .toList();
   }
 
   /**
@@ -332,7 +356,16 @@ final class Attributor {
     double least =
         user.reads() && resource == Resource.DISK ? MIN_READ_BYTES : resource.minPerSecond();
     return user.perSecond() >= least
+        && !readsElsewhere(user)
         && totals.above(recentFrom(), to, user.perSecond() / PEAK_SHARE).isEmpty();
+  }
+
+  /** Returns whether the disks read too little for an account's reads, which cover all disks. */
+  private boolean readsElsewhere(User user) {
+    double read = totals.between(from, to) - Totals.ofWrites(readTotals).between(from, to);
+    return resource == Resource.DISK
+        && user.reads()
+        && read < PEAK_SHARE * amount(user.account(), from, to);
   }
 
   /**

@@ -168,14 +168,17 @@ public final class FindingUsers {
     Contributor steady = asBefore && !contributors.isEmpty() ? contributors.getFirst() : null;
     return with(
         finding,
-        new Culprit(kind, asBefore ? List.of() : contributors, steady, null, discarded, skipped));
+        new Culprit(kind, asBefore ? List.of() : contributors, steady, null, discarded, skipped),
+        histories.getFirst().hasBaseline(known));
   }
 
   /**
    * Adds a culprit to a finding. If it names a process, a remedy replaces the step that searches
    * for that process and the steps after it, which apply only if the search finds nothing.
+   *
+   * @param baseline whether the usage before the stall is known
    */
-  static Finding with(Finding finding, Culprit culprit) {
+  static Finding with(Finding finding, Culprit culprit, boolean baseline) {
     Finding completed = finding.withCulprit(culprit);
     if (culprit.contributors().isEmpty()) {
       return completed;
@@ -183,13 +186,14 @@ public final class FindingUsers {
     List<Step> remedy = List.of(remedy(finding.member(), culprit.contributors()));
     StallReason reason = finding.reason();
     if (reason != null && !"etcd".equals(culprit.contributors().getFirst().process())) {
-      completed = completed.withReason(finding.cause(), reason.withBusyDevice());
+      reason = reason.withBusyDevice(baseline);
+      completed = completed.withReason(finding.cause(), reason);
     }
     if (reason != null && reason.kind() != WaitReason.DISK) {
-      // The process is the likely reason for a slow device or a wait, but not for a limit.
-      boolean limited = reason.kind() == WaitReason.IO_LIMIT;
+      // A limit or a slow device remains without the process.
+      boolean remains = reason.kind() == WaitReason.IO_LIMIT || reason.kind() == WaitReason.DEVICE;
       List<Step> first =
-          finding.advice().stream().filter(step -> limited || step.protectsClients()).toList();
+          finding.advice().stream().filter(step -> remains || step.protectsClients()).toList();
       return completed.withAdvice(Step.concat(first, remedy));
     }
     List<Step> kept = finding.advice().stream().takeWhile(step -> !CulpritSearch.is(step)).toList();

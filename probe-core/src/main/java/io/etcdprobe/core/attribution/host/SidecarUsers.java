@@ -36,7 +36,7 @@ public final class SidecarUsers {
             Comparator.comparing((Finding other) -> other.cause() != finding.cause())
                 .thenComparing(other -> other.contributors().isEmpty()))
         .map(Finding::culprit)
-        .map(culprit -> FindingUsers.with(finding, culprit))
+        .map(culprit -> FindingUsers.with(finding, culprit, true))
         .orElse(finding);
   }
 }

@@ -198,6 +198,11 @@ public final class UsageHistory {
             .attribute();
   }
 
+  /** Returns whether the usage was read at a time without a stall. */
+  synchronized boolean hasBaseline(Stalls stalls) {
+    return !intervals.isEmpty() && !stalls.calm(intervals.getFirst().fromNanos()).isEmpty();
+  }
+
   /** Sets the number of CPUs. */
   public synchronized void cpus(int count) {
     cpus = count;

@@ -2,6 +2,7 @@ package io.etcdprobe.core.common.stall;
 
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ public record StallReason(
   public static @Nullable StallReason of(
       List<Wait> waits, long fromNanos, long toNanos, double lost) {
     Map<WaitReason, Long> waited = new EnumMap<>(WaitReason.class);
-    Map<WaitReason, WaitDetail> details = new EnumMap<>(WaitReason.class);
+    Map<WaitReason, Map<WaitDetail, Long>> details = new EnumMap<>(WaitReason.class);
     long sampled = 0;
     long all = 0;
     long disk = 0;
@@ -54,7 +55,9 @@ public record StallReason(
         all += nanos;
         disk += reason.ofDisk() ? nanos : 0;
         if (wait.detail() != null) {
-          details.put(reason, wait.detail());
+          details
+              .computeIfAbsent(reason, _ -> new LinkedHashMap<>())
+              .merge(wait.detail(), nanos, Long::sum);
         }
       }
     }
@@ -64,7 +67,12 @@ public record StallReason(
     Map.Entry<WaitReason, Long> top =
         Collections.max(waited.entrySet(), Map.Entry.comparingByValue());
     if (2 * top.getValue() > all) {
-      return new StallReason(top.getKey(), details.get(top.getKey()), sampled, waited);
+      WaitDetail detail =
+          details.getOrDefault(top.getKey(), Map.of()).entrySet().stream()
+              .max(Map.Entry.comparingByValue())
+              .map(Map.Entry::getKey)
+              .orElse(null);
+      return new StallReason(top.getKey(), detail, sampled, waited);
     }
     return 2 * disk > all ? new StallReason(WaitReason.DISK, null, sampled, waited) : null;
   }
@@ -92,9 +100,15 @@ public record StallReason(
     };
   }
 
-  /** Returns this reason for the case that another process caused most of the device's I/O. */
-  public StallReason withBusyDevice() {
-    return kind == WaitReason.DEVICE || kind == WaitReason.DISK
+  /**
+   * Returns this reason for the case that another process caused most of the device's I/O. A device
+   * can be slow by itself beside such a process, so that is not enough to call it busy.
+   *
+   * @param rose whether that I/O is known to have risen when the stall began
+   */
+  public StallReason withBusyDevice(boolean rose) {
+    boolean backlog = detail != null && detail.backlog();
+    return (kind == WaitReason.DEVICE || kind == WaitReason.DISK) && (rose || backlog)
         ? new StallReason(WaitReason.BUSY_DEVICE, detail, sampledNanos, waitedNanos)
         : this;
   }

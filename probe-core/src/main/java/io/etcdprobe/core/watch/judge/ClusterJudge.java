@@ -72,7 +72,7 @@ public final class ClusterJudge {
             .map(finding -> LatestStall.add(finding, facts, tracker.suspectedNanos(finding)))
             .toList();
     List<Finding> findings =
-        withoutEffects(StallReasons.merge(explained), facts).stream()
+        withoutEffects(StallReasons.merge(explained, window), facts).stream()
             .map(finding -> ImpactJudge.describe(finding, facts))
             .toList();
     return new Evaluation(facts, fired, findings, longestStall(facts));

@@ -3,12 +3,15 @@ package io.etcdprobe.core.watch.judge;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Blockage;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.MemberFacts;
 import io.etcdprobe.core.watch.fact.StallSeverity;
@@ -78,11 +81,20 @@ final class LatestStall {
   private static List<Period> periods(
       Finding finding, MemberFacts member, ClusterWindow cluster, long suspectedNanos) {
     List<Period> periods = new ArrayList<>();
-    if (finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL) {
+    Wait blocked = Blockage.latest(member.member(), cluster);
+    if (blocked != null && evidence(finding, "blocked_seconds") > 0) {
+      long nanos = blocked.toNanos() - blocked.fromNanos();
+      periods.add(new Period(blocked.fromNanos(), blocked.toNanos(), nanos));
+    } else if (finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL) {
+      // A hang that has ended need not show as a slow fsync, because it can be in a write(2).
+      long hung = Math.round(evidence(finding, "hanging_seconds") * 1e9);
+      if (hung > 0 && suspectedNanos != cluster.nowNanos()) {
+        periods.add(new Period(suspectedNanos - hung, suspectedNanos, hung));
+      }
       addSlowSyncs(finding, member.member(), cluster, periods);
       addHangs(member, cluster, periods);
     } else if (finding.cause().stalls()) {
-      if (finding.evidence().stream().anyMatch(each -> each.key().equals("pause_seconds"))) {
+      if (evidence(finding, "pause_seconds") > 0) {
         member
             .pauses()
             .forEach(pause ->
@@ -96,6 +108,13 @@ final class LatestStall {
     }
     periods.removeIf(period -> cluster.nowNanos() - period.toNanos > REPORTED_NANOS);
     return periods;
+  }
+
+  private static double evidence(Finding finding, String key) {
+    return finding.evidence().stream()
+        .filter(each -> each.key().equals(key))
+        .mapToDouble(Evidence::value)
+        .sum();
   }
 
   private static void addSlowSyncs(

@@ -17,6 +17,7 @@ import io.etcdprobe.core.watch.rule.network.NetworkRule;
 import io.etcdprobe.core.watch.rule.network.PathRule;
 import io.etcdprobe.core.watch.rule.network.PeerLinkRule;
 import io.etcdprobe.core.watch.rule.network.RoundTripRule;
+import io.etcdprobe.core.watch.rule.process.BlockageRule;
 import io.etcdprobe.core.watch.rule.process.ClientLoadRule;
 import io.etcdprobe.core.watch.rule.process.ClockRule;
 import io.etcdprobe.core.watch.rule.process.HostRule;
@@ -51,6 +52,7 @@ public final class Rules {
           new ResponseRule(),
           new HostRule(),
           new PauseRule(),
+          new BlockageRule(),
           new DurabilityRule(),
           new VolumeRule(),
           new SharedStallRule(),

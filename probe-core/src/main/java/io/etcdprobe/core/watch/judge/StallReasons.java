@@ -7,9 +7,13 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.StallPeriod;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,10 +62,7 @@ final class StallReasons {
   }
 
   private static Cause cause(Cause suspected, WaitReason reason) {
-    if (reason.ofDisk()) {
-      return suspected == Cause.DISK_SLOW ? suspected : Cause.DISK_STALL;
-    }
-    return reason == WaitReason.LOG_OUTPUT ? Cause.UNRESPONSIVE : Cause.CPU_STARVED;
+    return reason.ofDisk() && suspected == Cause.DISK_SLOW ? suspected : Cause.implied(reason);
   }
 
   /**
@@ -78,12 +79,34 @@ final class StallReasons {
 
   /**
    * Keeps one finding for each member and cause, because one reason can explain several symptoms.
+   * If the leader's stall has a remedy, that is also the remedy for the cluster's stalled writes.
    *
-   * @param findings the findings, most severe first
+   * @return the findings, most severe first. Of equally severe ones, an ended stall comes last
    */
-  static List<Finding> merge(List<Finding> findings) {
+  static List<Finding> merge(List<Finding> findings, ClusterWindow cluster) {
     Map<Map.Entry<String, Cause>, Finding> merged = new LinkedHashMap<>();
-    findings.forEach(each -> merged.putIfAbsent(Map.entry(each.member(), each.cause()), each));
+    findings.stream()
+        .sorted(
+            Comparator.comparing(Finding::severity)
+                .reversed()
+                .thenComparing(each -> ended(each, cluster)))
+        .forEach(each -> merged.putIfAbsent(Map.entry(each.member(), each.cause()), each));
+    String leader = cluster.leader().map(MemberWindow::name).orElse("");
+    merged.values().stream()
+        .filter(each -> each.member().equals(leader))
+        .filter(each -> each.reason() != null && each.reason().kind() != WaitReason.DISK)
+        .findFirst()
+        .ifPresent(stall ->
+            merged.computeIfPresent(
+                Map.entry(Finding.CLUSTER, Cause.WRITES_STALLED),
+                (_, writes) -> writes.withAdvice(stall.advice())));
     return List.copyOf(merged.values());
+  }
+
+  private static boolean ended(Finding finding, ClusterWindow cluster) {
+    StallPeriod stall = finding.latestStall();
+    return finding.reason() != null
+        && stall != null
+        && cluster.nowNanos() - cluster.nanosAt(stall.to()) > Thresholds.LASTING_NANOS;
   }
 }

@@ -260,6 +260,39 @@ class AttributionTest {
   }
 
   @Test
+  void namesAJobThatFilledThePageCacheJustBeforeTheFirstScan() {
+    assertThat(names(duringWriteback(3, new Amounts(400_000_000, 0, 0, 0), Amounts.NONE)))
+        .containsExactly("job");
+    assertThat(duringWriteback(3600, new Amounts(400_000_000, 0, 0, 0), Amounts.NONE).state())
+        .as("its writes may be an hour old")
+        .isEqualTo(State.UNKNOWN);
+  }
+
+  @Test
+  void doesNotBlameReadsThatTheDiskDidNotServe() {
+    assertThat(duringWriteback(3600, Amounts.NONE, new Amounts(0, 30_000_000, 0, 0)).state())
+        .isEqualTo(State.UNKNOWN);
+  }
+
+  /**
+   * Examines a stall in which the disk writes 20 MB/s from the first scan on, and reads nothing.
+   */
+  private static Attribution duringWriteback(int jobSeconds, Amounts before, Amounts perSecond) {
+    Account job = new Account("job", "/");
+    UsageHistory history = new UsageHistory();
+    long first = 10_000 * SECOND;
+    history.total(first, Amounts.NONE, 400_000_000);
+    history.add(first, List.of(new Usage(job, 7, first - jobSeconds * SECOND, before)));
+    for (int second = 1; second <= 5; second++) {
+      long now = first + second * SECOND;
+      long written = second * 20_000_000L;
+      history.total(now, new Amounts(written, 0, 0, 0), 400_000_000 - written);
+      history.add(now, List.of(new Usage(job, 7, now - SECOND, perSecond)));
+    }
+    return history.attribute(Resource.DISK, Stalls.of(first, first + 5 * SECOND), Set.of());
+  }
+
+  @Test
   void namesOnlyAHeavyWriterWhenThereIsNoUsageDataFromBeforeTheStall() {
     assertThat(names(new ScriptedMachine().writes("backup", 0, 1000, 60).attribute(2, 4)))
         .containsExactly("backup");

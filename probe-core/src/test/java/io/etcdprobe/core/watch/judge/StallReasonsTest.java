@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.finding.Cause;
@@ -10,6 +11,7 @@ import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.testing.Steps;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StallReasonsTest {
@@ -91,7 +93,32 @@ class StallReasonsTest {
   }
 
   @Test
-  void waitsAloneAreNoProblem() {
+  void aFreezeIsReportedAfterItEndedAlthoughEtcdCountedNothing() {
+    Samples member = Samples.follower("m2").healthy(15);
+    member.waited(2, WaitReason.FROZEN_FILESYSTEM, WaitDetail.at("/var/lib/etcd"));
+
+    Finding finding = only(member.healthy(10).waited(10, null, null));
+
+    assertThat(Headline.title(finding))
+        .isEqualTo("m2: disk stalls because the file system was frozen");
+    assertThat(finding.text()).startsWith("etcd was blocked for at least 2s on a follower");
+    assertThat(Steps.flat(finding.advice())).contains("fsfreeze").doesNotContain("iptables");
+  }
+
+  @Test
+  void aHeavyWriterExplainsASlowDeviceOnlyIfItRoseOrFillsTheQueue() {
+    Map<WaitReason, Long> waited = Map.of(WaitReason.DEVICE, 1L);
+    StallReason slow = new StallReason(WaitReason.DEVICE, WaitDetail.at("vda"), 1, waited);
+    StallReason full =
+        new StallReason(WaitReason.DEVICE, new WaitDetail("vda", "", "", true), 1, waited);
+
+    assertThat(slow.withBusyDevice(false).kind()).isEqualTo(WaitReason.DEVICE);
+    assertThat(slow.withBusyDevice(true).kind()).isEqualTo(WaitReason.BUSY_DEVICE);
+    assertThat(full.withBusyDevice(false).kind()).isEqualTo(WaitReason.BUSY_DEVICE);
+  }
+
+  @Test
+  void waitsForACpuAloneAreNoProblem() {
     assertThat(judge(Samples.follower("m2").healthy(25).waited(20, WaitReason.CPU_WAIT, null)))
         .isEmpty();
   }

@@ -1,0 +1,44 @@
+package io.etcdprobe.core.watch.fact;
+
+import io.etcdprobe.core.common.stall.Wait;
+import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the waits of etcd's threads that a healthy member never has, however busy it is. */
+public final class Blockage {
+  private static final Set<WaitReason> ABNORMAL =
+      Set.of(
+          WaitReason.FROZEN_FILESYSTEM,
+          WaitReason.FROZEN_CGROUP,
+          WaitReason.STOPPED,
+          WaitReason.LOG_OUTPUT);
+
+  private Blockage() {}
+
+  /**
+   * Returns the latest such wait that was long enough to trigger an election, or null if there was
+   * none recently. It can have begun before its first sample.
+   */
+  public static @Nullable Wait latest(MemberWindow member, ClusterWindow cluster) {
+    long least = cluster.timing(member).leadershipAtRiskNanos();
+    Wait latest = null;
+    Wait run = null;
+    for (Wait wait : member.local().waits()) {
+      WaitReason reason = wait.reason();
+      run =
+          run != null && run.reason() == reason && run.toNanos() == wait.fromNanos()
+              ? new Wait(run.fromNanos(), wait.toNanos(), reason, wait.detail())
+              : wait;
+      if (reason != null && ABNORMAL.contains(reason) && run.toNanos() - run.fromNanos() >= least) {
+        latest = run;
+      }
+    }
+    return latest != null && cluster.nowNanos() - latest.toNanos() <= Thresholds.EVENT_WINDOW_NANOS
+        ? latest
+        : null;
+  }
+}
