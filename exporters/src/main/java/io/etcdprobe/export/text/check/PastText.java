@@ -75,8 +75,12 @@ public record PastText(CheckReport present) {
                 || logged.getFirst().sure());
     List<Item> rows = new ArrayList<>();
     if (!logged.isEmpty() || !counted.isEmpty()) {
+      String details = details(logged, counted, fromLog, problemNow);
       rows.add(
-          new Item(Topic.EARLIER, Status.WARNING, details(logged, counted, fromLog, problemNow)));
+          new Item(
+              Topic.EARLIER,
+              Status.WARNING,
+              (heldUp() ? "possibly for the same reason: " : "") + details));
     } else if (!problemNow) {
       rows.add(withoutWarning(past));
     }
@@ -100,6 +104,18 @@ public record PastText(CheckReport present) {
             CounterText.of(counted.getFirst()) + now,
             logged.isEmpty() ? "" : impact(logged.getFirst()),
             CounterText.next(counted.getFirst()));
+  }
+
+  /**
+   * Returns whether something other than its disk holds up the local member now. etcd's log and
+   * counters then show slow fsyncs too, because they include that wait.
+   */
+  private boolean heldUp() {
+    WatchReport watch = present.watch();
+    return watch != null
+        && watch.findings().stream()
+            .map(Finding::reason)
+            .anyMatch(reason -> reason != null && !reason.kind().ofDisk());
   }
 
   /** Returns the result with the reason why the local member is down. */
