@@ -15,7 +15,6 @@ import io.etcdprobe.watch.live.polling.QuietPeriod;
 import io.etcdprobe.watch.live.polling.SourceInterval;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Samples the local member's machine and the member's connections to its peers. */
@@ -63,10 +62,9 @@ final class LocalSampler {
       long started = clock.nanoTime();
       machine.sampleThreadsWhile(probeNanos -> {
         long now = clock.nanoTime();
-        long longest =
-            Stream.of(member.raft, member.puts, member.linearizable)
-                .mapToLong(requests -> requests.waitingNanos(now))
-                .reduce(probeNanos, Math::max);
+        long writes = Math.max(probeNanos, member.puts.waitingNanos(now));
+        long reads = Math.max(member.raft.waitingNanos(now), member.linearizable.waitingNanos(now));
+        long longest = Math.max(writes, reads);
         return stalling || longest >= member.heartbeatNanos() || now - started < FIRST_NANOS;
       });
       threads.start(

@@ -49,6 +49,9 @@ public final class WaitReader {
    */
   private static final long BACKLOG = 8;
 
+  /** A bulk writer's queue drains before a flush, so a backlog still counts this long afterward. */
+  private static final long BACKLOG_NANOS = 10_000_000_000L;
+
   /** The cgroups are read this often, and their counters are compared over the longer time. */
   private static final long COUNTERS_NANOS = 250_000_000;
 
@@ -75,6 +78,7 @@ public final class WaitReader {
   private final Map<Path, Volume> volumes = new HashMap<>();
   private final Deque<Counters> counters = new ArrayDeque<>();
   private Map<Path, Found> diskWaits = Map.of();
+  private @Nullable Long backlogAt;
 
   /**
    * Creates a reader for a running process.
@@ -187,7 +191,10 @@ public final class WaitReader {
     for (String device : volume.devices.keySet()) {
       if (slow(device, nowNanos)) {
         DeviceStat now = stat(device);
-        boolean backlog = now != null && now.inFlight() >= BACKLOG;
+        if (now != null && now.inFlight() >= BACKLOG) {
+          backlogAt = nowNanos;
+        }
+        boolean backlog = backlogAt != null && nowNanos - backlogAt < BACKLOG_NANOS;
         return new Found(WaitReason.DEVICE, new WaitDetail(device, "", "", backlog));
       }
     }

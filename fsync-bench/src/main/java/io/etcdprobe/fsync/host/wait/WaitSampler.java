@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class WaitSampler implements AutoCloseable {
   private static final long FAST_NANOS = Duration.ofMillis(50).toNanos();
   private static final long IDLE_NANOS = Duration.ofMillis(250).toNanos();
-  private static final long RARE_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long RARE_NANOS = Duration.ofSeconds(30).toNanos();
 
   /** Fast sampling continues this long after the process was last late. */
   private static final long LINGER_NANOS = Duration.ofSeconds(2).toNanos();
@@ -107,6 +107,7 @@ public final class WaitSampler implements AutoCloseable {
           sampledAt = now;
           fast |= hurry;
         }
+        forgetBefore(now - KEPT_NANOS);
         fastUntil = hurry ? now + LINGER_NANOS : fastUntil;
         long cost = System.nanoTime() - now;
         TimeUnit.NANOSECONDS.sleep(
@@ -140,10 +141,15 @@ public final class WaitSampler implements AutoCloseable {
       waits.add(merged);
       open = null;
     }
-    waits.removeIf(old -> wait.toNanos() - old.toNanos() > KEPT_NANOS);
   }
 
-  /** Returns the last 30s of samples, oldest first. They can be old if all has been well since. */
+  private synchronized void forgetBefore(long nanos) {
+    while (!waits.isEmpty() && waits.getFirst().toNanos() - nanos < 0) {
+      waits.removeFirst();
+    }
+  }
+
+  /** Returns the last 30s of samples, oldest first. */
   public synchronized List<Wait> recent() {
     return List.copyOf(waits);
   }

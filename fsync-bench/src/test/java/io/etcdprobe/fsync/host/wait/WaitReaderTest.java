@@ -96,6 +96,15 @@ class WaitReaderTest {
   }
 
   @Test
+  void aBacklogCountsWhileTheQueueDrains() throws IOException {
+    thread('D', SYNC_WAL, "submit_bio_wait");
+    disk(0, 0, 32);
+    sampleTwice();
+    disk(31, 31_000, 1);
+    assertThat(sample().detail()).isEqualTo(new WaitDetail("vda", "", "", true));
+  }
+
+  @Test
   void aBusyButFastDeviceAndAnUnknownSymbolGiveTheGeneralReason() throws IOException {
     thread('D', SYNC_WAL, "some_future_wait");
     sample();

@@ -84,7 +84,7 @@ public final class SuppressionTable {
       List.of(
           // A direct measurement takes priority over an inferred cause.
           row(with(DISK, CPU_STARVED), Set.of(UNRESPONSIVE))
-              .when(CAUSE_IS_MEASURED, NO_WARNING_IS_LOST)
+              .when(CAUSE_IS_MEASURED, EFFECT_IS_INFERRED, NO_WARNING_IS_LOST)
               .escalating()
               .because("a measurement shows what etcd is waiting for"),
           row(BLOCKED, Set.of(UNRESPONSIVE))

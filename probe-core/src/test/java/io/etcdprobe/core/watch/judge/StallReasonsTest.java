@@ -9,6 +9,8 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.testing.Steps;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +105,25 @@ class StallReasonsTest {
         .isEqualTo("m2: disk stalls because the file system was frozen");
     assertThat(finding.text()).startsWith("etcd was blocked for at least 2s on a follower");
     assertThat(Steps.flat(finding.advice())).contains("fsfreeze").doesNotContain("iptables");
+  }
+
+  @Test
+  void aBlockedLogIsReportedBesideAnotherMeasuredProblem() {
+    Samples member = Samples.follower("m2").healthy(15);
+    for (long second = 0; second < 10; second++) {
+      HostReading.Volume volume =
+          new HostReading.Volume(1L << 40, 1L << 39, null, false, List.of());
+      HostReading.Pressure memory = new HostReading.Pressure(null, null, second * 900_000_000);
+      member.machine(new HostReading(volume, 4, null, null, memory, null)).healthy(1);
+    }
+    member.waited(5, WaitReason.LOG_OUTPUT, null);
+
+    assertThat(
+            Samples.judge(
+                Samples.cluster(
+                    Samples.leader().healthy(25), member, Samples.follower("m3").healthy(25))))
+        .extracting(Suspicion::cause)
+        .containsExactlyInAnyOrder(Cause.CPU_STARVED, Cause.UNRESPONSIVE);
   }
 
   @Test
