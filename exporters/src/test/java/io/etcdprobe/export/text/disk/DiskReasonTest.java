@@ -71,12 +71,14 @@ class DiskReasonTest {
   }
 
   @Test
-  void blamesAnotherProcessOnlyIfItWroteHeavily() {
-    assertThat(withNeighbor(2_000_000_000L).verdict().summary())
+  void blamesAnotherProcessOnlyIfItWroteHeavilyAndFilledTheQueue() {
+    assertThat(withNeighbor(2_000_000_000L, true).verdict().summary())
         .endsWith("because backup keeps the disk busy");
-    assertThat(StepText.line(DiskAdvice.next(withNeighbor(2_000_000_000L))))
+    assertThat(StepText.line(DiskAdvice.next(withNeighbor(2_000_000_000L, true))))
         .startsWith("Stop backup (pid 26)");
-    assertThat(withNeighbor(50_000_000).verdict().summary())
+    assertThat(withNeighbor(2_000_000_000L, false).verdict().summary())
+        .endsWith("because the device is slow to write or flush");
+    assertThat(withNeighbor(50_000_000, true).verdict().summary())
         .endsWith("because the device is slow to write or flush");
   }
 
@@ -100,12 +102,12 @@ class DiskReasonTest {
     }
   }
 
-  private static DiskReport withNeighbor(long bytes) {
+  private static DiskReport withNeighbor(long bytes, boolean backlog) {
     OtherWriter backup = new OtherWriter(26, "backup", bytes, 1);
     return explained(
         Reports.withOtherWriters(Reports.stallsOnce(), backup),
         WaitReason.DEVICE,
-        WaitDetail.at("sda"));
+        new WaitDetail("sda", "", "", backlog));
   }
 
   /** Adds samples for seconds 30 to 32 of the run, which is when its stall happens. */
