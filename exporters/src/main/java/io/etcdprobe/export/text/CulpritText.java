@@ -4,6 +4,7 @@ import io.etcdprobe.core.attribution.host.Resource;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
@@ -66,7 +67,9 @@ public final class CulpritText {
     Resource resource = Resource.of(finding);
     boolean disk = resource == Resource.DISK;
     String used = disk ? "disk I/O" : resource == Resource.MEMORY ? "memory" : "CPU";
-    String storage = disk ? ", so check the underlying storage" : "";
+    StallReason reason = finding.reason();
+    boolean limited = reason != null && reason.kind() == WaitReason.IO_LIMIT;
+    String storage = disk && !limited ? ", so check the underlying storage" : "";
     String rose = (disk ? "Disk" : "CPU") + " use rose, but no process accounts for it";
     Contributor steady = culprit.steady();
     KeyGroup keys = culprit.keys();
