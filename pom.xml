@@ -438,6 +438,9 @@
             <argLine>@{argLine} ${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedEnvironmentVariables>${test.unset}</excludedEnvironmentVariables>
+            <environmentVariables>
+              <ETCD_PROBE_HISTORY>off</ETCD_PROBE_HISTORY>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -450,6 +453,9 @@
             <argLine>@{argLine} ${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedEnvironmentVariables>${test.unset}</excludedEnvironmentVariables>
+            <environmentVariables>
+              <ETCD_PROBE_HISTORY>off</ETCD_PROBE_HISTORY>
+            </environmentVariables>
             <groups>${test.integration}</groups>
             <systemPropertyVariables>
               <test.integration>${test.integration}</test.integration>

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Encodes the measurements of a watch for a trace file. The measurements for one evaluation of the
  * cluster become one line. The watch can later be replayed from this file.
  */
-final class TraceEncoder {
+public final class TraceEncoder {
 
   /** The start of a trace's first line. The format version follows it. */
   static final String MAGIC = "etcd-probe trace ";
@@ -32,7 +32,7 @@ final class TraceEncoder {
    * Returns the next line in UTF-8, including the line feed. The first call puts the header before
    * the line.
    */
-  byte[] encode(WatchReadings readings) throws IOException {
+  public byte[] encode(WatchReadings readings) throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     if (previous == null) {
       line.write((MAGIC + VERSION + "\n").getBytes(StandardCharsets.UTF_8));

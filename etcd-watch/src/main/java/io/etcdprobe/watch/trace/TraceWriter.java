@@ -178,7 +178,7 @@ public final class TraceWriter implements AutoCloseable {
   }
 
   /** Returns the cause of an I/O error without the file name. */
-  static String reason(IOException failed) {
+  public static String reason(IOException failed) {
     return switch (failed) {
       case NoSuchFileException _ -> "no such file or directory";
       case AccessDeniedException _ -> "permission denied";

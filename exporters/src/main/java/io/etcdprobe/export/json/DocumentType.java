@@ -22,6 +22,7 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.preflight.PreflightReport;
 import io.etcdprobe.core.watch.fleet.FleetSummary;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.SidecarStatus;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -85,6 +86,9 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   /** A sidecar's heat map of fdatasync latencies over the last 24 hours. */
   public static final DocumentType<Heatmap> HEATMAP = new DocumentType<>("heatmap", Heatmap.class);
 
+  /** A sidecar's last week. Each line of its history files is such a document with one record. */
+  public static final DocumentType<History> HISTORY = new DocumentType<>("history", History.class);
+
   /** The result of {@code etcd-probe can-stop}. */
   public static final DocumentType<StopAnswer> CAN_STOP =
       new DocumentType<>("can-stop", StopAnswer.class);
@@ -114,6 +118,7 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
           SIDECAR,
           FINDINGS,
           HEATMAP,
+          HISTORY,
           EVENT,
           PROTECTION,
           CAN_STOP);

@@ -58,9 +58,18 @@ public final class CulpritText {
   public static String contributors(Finding finding) {
     List<String> each = new ArrayList<>();
     for (Contributor contributor : finding.contributors()) {
-      each.add(did(contributor, each.isEmpty()) + when(contributor));
+      Double share = contributor.share();
+      each.add(
+          did(contributor, each.isEmpty())
+              + (share == null ? "" : ", " + ValueText.percent(share) + " of the total")
+              + when(contributor));
     }
     return String.join("; ", each);
+  }
+
+  /** Returns what the main contributor did, without its share and times, or "" if none is named. */
+  public static String mainLoad(Finding finding) {
+    return finding.contributors().isEmpty() ? "" : did(finding.contributors().getFirst(), true);
   }
 
   private static String found(Finding finding, Culprit culprit) {
@@ -109,24 +118,20 @@ public final class CulpritText {
     String rate = contributor.amount();
     String device = first ? "the same device" : "it";
     String pod = contributor.pod();
-    String what =
-        switch (contributor.use()) {
-          case DISK_WRITES -> name + " wrote " + rate + " to " + device;
-          case DISK_READS -> name + " read " + rate + " from " + device;
-          case CPU -> name + " used " + rate;
-          case MEMORY -> name + " took " + rate + " more memory";
-          case IMAGE_PULL ->
-              "an image pull or import by " + name + " put " + rate + " on " + device;
-          case CONTAINER_REMOVAL ->
-              "the deletion of "
-                  + (pod == null ? "a pod" : "pod " + OneLine.brief(pod))
-                  + " (or the exit of its container) synced the whole file system and flushed "
-                  + rate
-                  + " to "
-                  + device;
-        };
-    Double share = contributor.share();
-    return what + (share == null ? "" : ", " + ValueText.percent(share) + " of the total");
+    return switch (contributor.use()) {
+      case DISK_WRITES -> name + " wrote " + rate + " to " + device;
+      case DISK_READS -> name + " read " + rate + " from " + device;
+      case CPU -> name + " used " + rate;
+      case MEMORY -> name + " took " + rate + " more memory";
+      case IMAGE_PULL -> "an image pull or import by " + name + " put " + rate + " on " + device;
+      case CONTAINER_REMOVAL ->
+          "the deletion of "
+              + (pod == null ? "a pod" : "pod " + OneLine.brief(pod))
+              + " (or the exit of its container) synced the whole file system and flushed "
+              + rate
+              + " to "
+              + device;
+    };
   }
 
   private static String does(Contributor contributor) {

@@ -17,12 +17,14 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.fleet.FleetWatch;
 import io.etcdprobe.cli.settings.AccessOptions;
+import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.SidecarAddress;
 import io.etcdprobe.cli.settings.StoppedMember;
 import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
@@ -126,6 +128,8 @@ public final class CheckCommand extends ProbeCommand {
       })
   private @Nullable Duration since;
 
+  @Mixin private final HistoryOption history = new HistoryOption();
+
   @Mixin
   private final ResultOutput<CheckReport> output =
       new ResultOutput<>(DocumentType.CHECK, CheckChapter::new);
@@ -178,9 +182,12 @@ public final class CheckCommand extends ProbeCommand {
           .checkTime(duration, "Use --duration 3s, or better --sidecar.");
     }
 
-    if (since != null && monitors()) {
+    if ((since != null || history.given()) && monitors()) {
       throw new UsageException(
-          "--format " + format.get() + " reports only the present. Remove --since.");
+          "--format "
+              + format.get()
+              + " reports only the present. Remove "
+              + (since != null ? "--since." : "--history."));
     }
 
     try (Deadline deadline = Deadline.start(format.get(), stop::countDown, this::knownSoFar);
@@ -206,7 +213,7 @@ public final class CheckCommand extends ProbeCommand {
       return etcd == null ? checkMachine() : checkStopped(etcd, settings);
     }
     try {
-      return run(settings, place(settings), !monitors() && !Duration.ZERO.equals(since));
+      return run(settings, place(settings), past(settings));
     } catch (ProbeException unreachable) {
       // A member that exits at each start has a process for a moment, but never opens its port.
       if (etcd == null
@@ -219,7 +226,18 @@ public final class CheckCommand extends ProbeCommand {
     }
   }
 
-  private CheckReport run(Settings settings, String place, boolean lookBack)
+  /** Starts to read the history. Returns null if only the present is checked. */
+  private @Nullable PastCheck past(Settings settings) throws UsageException {
+    return monitors() || Duration.ZERO.equals(since)
+        ? null
+        : new PastCheck(history.start(), settings.local(), period());
+  }
+
+  private LookbackPeriod period() {
+    return since == null ? LookbackPeriod.DEFAULT : new LookbackPeriod(since, true);
+  }
+
+  private CheckReport run(Settings settings, String place, @Nullable PastCheck past)
       throws UsageException, ProbeException, InterruptedException {
     StopSignals.handle(stop::countDown, () -> {});
     Duration longest =
@@ -235,9 +253,7 @@ public final class CheckCommand extends ProbeCommand {
       running = probe;
       probe.awaitVerdict(longest, () -> stop.getCount() == 0);
       CheckReport present = new ClusterChecklist(report(probe)).report(tool(), place);
-      LookbackPeriod period =
-          since == null ? LookbackPeriod.DEFAULT : new LookbackPeriod(since, true);
-      return lookBack ? PastCheck.lookBack(present, probe, settings.local(), period) : present;
+      return past == null ? present : past.lookBack(present, probe);
     }
   }
 
@@ -247,7 +263,11 @@ public final class CheckCommand extends ProbeCommand {
 
   private CheckReport checkStopped(LocalEtcd stopped, Settings settings)
       throws UsageException, InterruptedException {
+    PastCheck past = past(settings);
     CheckReport present = checkWithout(stopped, settings);
+    if (past != null && present.status().compareTo(Status.WARNING) >= 0) {
+      present = past.lookBack(present, "");
+    }
     return monitors() ? present : new PastText(present).withExit(PastCheck.log(stopped.log()));
   }
 
@@ -261,7 +281,7 @@ public final class CheckCommand extends ProbeCommand {
       if (localOnly() || !connectToOthers(stopped, settings)) {
         return MachineCheck.stopped(stopped, "no other member was checked", tool(), Instant.now());
       }
-      return run(settings, " (stopped on this node)", false);
+      return run(settings, " (stopped on this node)", null);
     } catch (ProbeException unreachable) {
       return MachineCheck.stopped(
           stopped, "the others gave no result: " + unreachable.getMessage(), tool(), Instant.now());

@@ -1,14 +1,18 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.PastJudge;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.export.text.check.PastText;
 import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.LocalEtcd;
@@ -22,23 +26,23 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what the members' counters and the local log say about the time before a check. */
-final class PastCheck {
+/**
+ * Collects what a sidecar's history, the members' counters and the local log say about the time
+ * before a check.
+ *
+ * @param history the history on this machine, which is being read
+ * @param local the member on this machine, or null
+ */
+record PastCheck(HistoryOption.Reading history, @Nullable LocalEtcd local, LookbackPeriod period) {
 
   private static final Duration LOG_LIMIT = Duration.ofSeconds(3);
 
-  private PastCheck() {}
-
-  /**
-   * Adds the earlier problems to a result.
-   *
-   * @param local the member on this machine, or null
-   */
-  static CheckReport lookBack(
-      CheckReport present, ClusterProbe probe, @Nullable LocalEtcd local, LookbackPeriod period)
-      throws InterruptedException {
+  /** Adds the earlier problems and the members at risk to a result. */
+  CheckReport lookBack(CheckReport present, ClusterProbe probe) throws InterruptedException {
     WatchReport all = probe.latest();
     Map<String, MetricsReading> metrics = probe.firstMetrics();
     List<ProcessTotals> totals = new ArrayList<>();
@@ -68,8 +72,55 @@ final class PastCheck {
             ? null
             : new LocalLog(source, localId, names, local.timing())
                 .read(ZoneId.systemDefault(), LOG_LIMIT);
-    return new PastText(present)
-        .with(new PastJudge(present.time(), period).judge(totals, all.known(), log), log);
+    return judge(present, all, totals, log, local == null ? "" : probe.watch().localMember());
+  }
+
+  /**
+   * Adds only what the history shows, for a check that has no counters.
+   *
+   * @param member the name of the member whose sidecar recorded it; empty if unknown
+   */
+  CheckReport lookBack(CheckReport present, String member) throws InterruptedException {
+    WatchReport all =
+        Objects.requireNonNullElse(present.watch(), WatchReport.unknown(present.time()));
+    return judge(present, all, List.of(), null, member);
+  }
+
+  private CheckReport judge(
+      CheckReport present,
+      WatchReport all,
+      List<ProcessTotals> totals,
+      @Nullable MemberLog log,
+      String member)
+      throws InterruptedException {
+    HistoryOption.Found found = history.await(present.time());
+    String cluster = all.cluster().id();
+    boolean onNode = local != null || !member.isEmpty();
+    // Unrelated clusters of one member have the same ID if they use etcd's defaults.
+    boolean identified = onNode || (!cluster.isEmpty() && all.known() > 1);
+    PastJudge judge =
+        new PastJudge(
+            identified ? found.history().of(cluster) : History.empty(present.time()), period);
+    ElectionTiming timing =
+        all.members().stream()
+            .flatMap(each -> Stream.ofNullable(each.timing()))
+            .map(MemberTiming::timing)
+            .findFirst()
+            .orElse(ElectionTiming.DEFAULT);
+    List<String> shown = names(Objects.requireNonNullElse(present.watch(), all));
+    List<Risk> risks =
+        judge.risks(names(all), timing).stream()
+            .filter(risk -> shown.contains(risk.member()))
+            .toList();
+    CheckReport report =
+        new PastText(present).with(judge.judge(totals, all.known(), log, risks), log, member);
+    return found.problem() == null || !onNode
+        ? report
+        : new PastText(report).withHistoryProblem(found.problem());
+  }
+
+  private static List<String> names(WatchReport report) {
+    return report.members().stream().map(MemberReport::name).toList();
   }
 
   /** Reads the log of a member that is down. */

@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.settings;
 
-import io.etcdprobe.cli.common.UsageException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param webConfig the file with the listener's TLS settings and users, or null
  * @param events where to write a line whenever a finding (a detected problem) begins, changes or
  *     ends
- * @param record the file that stores the results for {@code etcd-probe explain}, or null for none
+ * @param history the directory of the history, or null to keep it only in memory
  * @param trace the file that stores all collected data for {@code watch --replay}, or null for none
  */
 public record OutputOptions(
     @Nullable ListenAddress listen,
     @Nullable Path webConfig,
     EventTarget events,
-    @Nullable Path record,
+    @Nullable Path history,
     @Nullable Path trace) {
 
   static final Setting<ListenAddress> LISTEN =
@@ -40,12 +39,20 @@ public record OutputOptions(
           ValueType.of("stdout|FILE|off", ValueType.Form.SINGLE, EventTarget::parse),
           "stdout",
           "where to log findings. Writes a line of JSON when a finding opens, changes or closes");
-  public static final Setting<Path> RECORD =
-      Setting.ofLocal(
-          "record",
-          ValueType.FILE,
-          null,
-          "record the results for etcd-probe explain. FILE and FILE.1 use at most 16 MB");
+
+  /** The directory in which a sidecar saves its history, and in which other commands find it. */
+  public static final Setting<Path> HISTORY =
+      new Setting<>(
+          "history",
+          ValueType.of(
+              "DIR|off",
+              ValueType.Form.SINGLE,
+              text ->
+                  text.equals("off") ? null : ValueType.path(ValueType.filled(text, "DIR|off"))),
+          "/var/lib/etcd-probe/history",
+          "the sidecar's history. It holds a week of latencies and incidents in at most 50 MB",
+          true,
+          true);
 
   /**
    * The file that stores all collected data, so that {@code watch --replay} can evaluate it again.
@@ -57,28 +64,14 @@ public record OutputOptions(
           null,
           "record all readings for watch --replay. FILE and FILE.1 use at most 64 MB");
 
-  static final List<Setting<?>> SETTINGS = List.of(LISTEN, WEB_CONFIG, EVENTS, RECORD, TRACE);
+  static final List<Setting<?>> SETTINGS = List.of(LISTEN, WEB_CONFIG, EVENTS, HISTORY, TRACE);
 
   static OutputOptions read(SettingReader reader) {
     return new OutputOptions(
         reader.get(LISTEN),
         reader.get(WEB_CONFIG),
         reader.require(EVENTS),
-        reader.get(RECORD),
+        reader.get(HISTORY),
         reader.get(TRACE));
-  }
-
-  /**
-   * Checks that {@code --trace} and {@code --record} name different files.
-   *
-   * @throws UsageException if they have the same path
-   */
-  public static void checkDistinct(@Nullable Path trace, @Nullable Path record)
-      throws UsageException {
-    if (trace != null
-        && record != null
-        && trace.toAbsolutePath().normalize().equals(record.toAbsolutePath().normalize())) {
-      throw new UsageException("trace and record are the same file. Use two different files.");
-    }
   }
 }

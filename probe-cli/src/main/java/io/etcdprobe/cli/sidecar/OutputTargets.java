@@ -6,7 +6,6 @@ import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.log.LineSink;
-import io.etcdprobe.export.log.WatchRecord;
 import io.etcdprobe.watch.trace.TraceWriter;
 import java.io.FileDescriptor;
 import java.io.IOException;
@@ -15,9 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the files that a sidecar writes. The findings log lists the detected problems. The record
- * file is the input of {@code etcd-probe explain}. The trace file is the input of {@code watch
- * --replay}.
+ * Opens the files that a sidecar writes. The findings log lists the detected problems. The trace
+ * file is the input of {@code watch --replay}.
  */
 final class OutputTargets {
 
@@ -45,23 +43,6 @@ final class OutputTargets {
     }
   }
 
-  /**
-   * Opens the record file, which stores the monitoring results for {@code etcd-probe explain}.
-   *
-   * @param file the record file, or null for none
-   * @param log receives later write errors
-   */
-  static WatchRecord record(@Nullable Path file, NoticeLog log) throws UsageException {
-    if (file == null) {
-      return WatchRecord.nowhere();
-    }
-    try {
-      return WatchRecord.appendLater(file, what -> log.write("record", "record: " + what));
-    } catch (IOException refused) {
-      throw new UsageException("record: " + refused.getMessage());
-    }
-  }
-
   /** Writes one line for each event. An event says that a finding began, changed or ended. */
   static void write(List<FindingEvent> changes, LineSink events) {
     changes.forEach(change -> events.offer(DocumentType.EVENT.line(change)));
@@ -71,9 +52,6 @@ final class OutputTargets {
   static void check(OutputOptions options) throws UsageException {
     if (options.events() instanceof EventTarget.ToFile file) {
       check("events", file.path());
-    }
-    if (options.record() != null) {
-      check("record", options.record());
     }
     if (options.trace() != null) {
       check("trace", options.trace());

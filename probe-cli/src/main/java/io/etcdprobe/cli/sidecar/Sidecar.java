@@ -30,6 +30,7 @@ import java.io.FileDescriptor;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -252,8 +253,7 @@ public final class Sidecar implements AutoCloseable {
         components.events());
     Protection.between(before == null ? null : before.watch(), watched)
         .forEach(event -> components.events().offer(DocumentType.PROTECTION.line(event)));
-    components.record().take(watched);
-    components.keepHeatmap(report);
+    components.history().add(Objects.requireNonNull(cluster.watch().readings()), watched);
     logListener();
     if (host.pauses().longestDelayNanos() < SECOND_NANOS && cluster.watch().ready()) {
       // Do not log reachability if this process was paused for 1s or more. After such a pause,

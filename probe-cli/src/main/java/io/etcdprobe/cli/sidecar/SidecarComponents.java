@@ -10,11 +10,9 @@ import io.etcdprobe.cli.settings.ProbeOptions;
 import io.etcdprobe.cli.settings.ProtectSettings;
 import io.etcdprobe.cli.settings.SidecarOptions;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
-import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.log.LineSink;
-import io.etcdprobe.export.log.WatchRecord;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import io.etcdprobe.export.server.HttpListener;
 import io.etcdprobe.fsync.probe.DiskProbeOptions;
@@ -23,18 +21,17 @@ import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.engine.LocalHost;
+import io.etcdprobe.watch.history.HistoryStore;
 import io.etcdprobe.watch.live.loop.MemberSources;
-import io.etcdprobe.watch.live.loop.Watch;
 import io.etcdprobe.watch.live.loop.WatchOptions;
 import io.etcdprobe.watch.trace.TraceWriter;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,16 +51,11 @@ final class SidecarComponents implements AutoCloseable {
 
   private final EvaluationTimer timer;
   private final LocalHost host;
+  private final HistoryStore history;
 
   private final @Nullable TraceWriter trace;
   private SidecarOptions options;
   private LineSink events;
-  private WatchRecord record;
-  private HeatmapFile heatmapFile;
-
-  /** The heat map of the probe's own fdatasync calls, or null if the disk is not probed. */
-  private volatile @Nullable HeatmapRecorder probed;
-
   private volatile ClusterProbe cluster;
   private @Nullable SidecarListener listener;
 
@@ -84,11 +76,13 @@ final class SidecarComponents implements AutoCloseable {
     this.metrics = metrics;
 
     this.timer = timer;
-    OutputOptions.checkDistinct(options.output().trace(), options.output().record());
     trace = OutputTargets.trace(options.output().trace(), log);
     events = OutputTargets.events(options.output().events(), log);
-    record = OutputTargets.record(options.output().record(), log);
-    heatmapFile = new HeatmapFile(options.output().record());
+    history =
+        new HistoryStore(
+            options.output().history(),
+            InstantSource.system(),
+            what -> log.write("history", "history: " + what));
     host = new LocalHost(local(options));
     measure(options);
     try {
@@ -96,10 +90,9 @@ final class SidecarComponents implements AutoCloseable {
     } catch (UsageException | RuntimeException refused) {
       host.close();
       events.close();
-      record.close();
+      history.close();
       throw refused;
     }
-    heatmapFile.restore(recorder(), endpoints(options));
   }
 
   /**
@@ -180,37 +173,13 @@ final class SidecarComponents implements AutoCloseable {
     return events;
   }
 
-  WatchRecord record() {
-    return record;
-  }
-
-  /**
-   * Returns the recorder for the latency heat map. If the disk probe is enabled, the recorder holds
-   * the probe's fdatasync latencies. Otherwise it holds the members' fdatasync latencies.
-   */
-  private HeatmapRecorder recorder() {
-    HeatmapRecorder own = probed;
-    return own == null ? cluster.watch().heatmap() : own;
+  HistoryStore history() {
+    return history;
   }
 
   /** Returns the heat map of fdatasync latencies for the last day. This method is thread-safe. */
   Heatmap heatmap(SidecarReport report) {
-    return heatmap(report, report.member());
-  }
-
-  private Heatmap heatmap(SidecarReport report, String name) {
-    return recorder()
-        .snapshot(Instant.now(), name, report.timing().timing(), report.probe().underWayNanos());
-  }
-
-  /**
-   * Adds a marker to the latency heat map for each finding (detected problem) in the report.
-   * Periodically saves the heat map next to the {@code --record} file.
-   */
-  void keepHeatmap(SidecarReport report) {
-    recorder().mark(report.watch().findings(), report.watch().time());
-    String name = probed == null ? endpoints(options) : report.member();
-    heatmapFile.keep(() -> heatmap(report, name));
+    return history.snapshot().heatmap(report.member(), report.timing().timing(), report.probe());
   }
 
   LocalHost host() {
@@ -236,7 +205,6 @@ final class SidecarComponents implements AutoCloseable {
   void change(SidecarOptions wanted) throws FaultsException, UsageException {
     OutputOptions output = wanted.output();
     boolean otherEvents = !output.events().equals(options.output().events());
-    boolean otherRecord = !Objects.equals(output.record(), options.output().record());
     boolean otherWeb = !Objects.equals(output.webConfig(), options.output().webConfig());
     // A new probe directory may be on another volume. A new Watch is created, so that it does not
     // compare new measurements with measurements of the old volume.
@@ -248,7 +216,7 @@ final class SidecarComponents implements AutoCloseable {
         !wanted.probe().equals(options.probe())
             || !local(wanted).equals(local(options))
             || !wanted.cluster().timing().equals(options.cluster().timing());
-    if (otherEvents || otherRecord) {
+    if (otherEvents) {
       OutputTargets.check(output);
     }
     if (otherWatch) {
@@ -258,14 +226,13 @@ final class SidecarComponents implements AutoCloseable {
       SidecarListener.check(options.output().listen(), output.webConfig());
     }
     LineSink newEvents = otherEvents ? OutputTargets.events(output.events(), log) : events;
-    WatchRecord newRecord = otherRecord ? OutputTargets.record(output.record(), log) : record;
     try {
       if (otherWatch) {
         replaceWatch(wanted);
       }
     } catch (UsageException refused) {
       replace(newEvents, events);
-      replace(newRecord, record);
+
       throw refused;
     }
     if (otherMachine) {
@@ -273,12 +240,6 @@ final class SidecarComponents implements AutoCloseable {
     }
     replace(events, newEvents);
     events = newEvents;
-    replace(record, newRecord);
-    record = newRecord;
-    if (otherRecord) {
-      heatmapFile.close();
-      heatmapFile = new HeatmapFile(output.record());
-    }
     if (otherWeb && listener != null) {
       listener = listener.reopenWith(output.webConfig());
     }
@@ -287,8 +248,7 @@ final class SidecarComponents implements AutoCloseable {
 
   private void measure(SidecarOptions wanted) {
     ProbeOptions probe = wanted.probe();
-    HeatmapRecorder own = ownRecorder(probe);
-    probed = own;
+
     Path directory = probe.directory();
     DiskProbeOptions writes =
         directory == null || probe.off()
@@ -301,7 +261,7 @@ final class SidecarComponents implements AutoCloseable {
                 wanted.cluster().timing().timing());
     host.use(
         new LocalHost.Target(local(wanted), directory, probe.data(), writes),
-        sample -> observe(sample, own),
+        this::observe,
         timer::wake);
   }
 
@@ -310,24 +270,9 @@ final class SidecarComponents implements AutoCloseable {
     return LocalEndpoint.first(options.cluster().endpoints()).getFirst();
   }
 
-  /**
-   * Returns the heat map recorder for the disk probe, or null if the disk is not probed. Reuses the
-   * current recorder if the probe directory is unchanged.
-   */
-  private @Nullable HeatmapRecorder ownRecorder(ProbeOptions wanted) {
-    if (wanted.directory() == null || wanted.off()) {
-      return null;
-    }
-    return probed != null && Objects.equals(wanted.directory(), options.probe().directory())
-        ? probed
-        : new HeatmapRecorder(wanted.directory().toString(), HeatmapRecorder.FINE);
-  }
-
-  private void observe(DiskSample sample, @Nullable HeatmapRecorder own) {
+  private void observe(DiskSample sample) {
     metrics.observe(sample);
-    if (own != null) {
-      own.add(sample);
-    }
+    history.add(sample);
   }
 
   private ClusterProbe watch(SidecarOptions wanted) throws UsageException {
@@ -385,7 +330,7 @@ final class SidecarComponents implements AutoCloseable {
     if (cluster.credentialsArrived()) {
       try {
         replaceWatch(options);
-        heatmapFile.restore(recorder(), endpoints(options));
+
         log.write("credentials", "loaded the credentials");
       } catch (UsageException changed) {
         // The next iteration of the main loop retries. Until then, the current Watch keeps
@@ -394,27 +339,10 @@ final class SidecarComponents implements AutoCloseable {
     }
   }
 
-  /**
-   * Replaces the {@link ClusterProbe} that monitors the cluster. The new one keeps the latency heat
-   * map if the endpoints are unchanged.
-   */
   private void replaceWatch(SidecarOptions wanted) throws UsageException {
     ClusterProbe next = watch(wanted);
-    if (endpoints(wanted).equals(endpoints(options))) {
-      Instant now = Instant.now();
-      Watch last = cluster.watch();
-      next.watch().heatmap().restore(last.heatmap().snapshot(now, "", last.timing().timing()), now);
-    }
     cluster.close();
     cluster = next;
-  }
-
-  /** Returns the endpoints as a sorted string, so that their order does not affect comparisons. */
-  private static String endpoints(SidecarOptions options) {
-    return options.cluster().endpoints().stream()
-        .map(URI::toString)
-        .sorted()
-        .collect(Collectors.joining(" "));
   }
 
   /** Closes {@code old}. Does nothing if {@code old} and {@code kept} are the same resource. */
@@ -433,6 +361,7 @@ final class SidecarComponents implements AutoCloseable {
     if (listener != null) {
       listener.close();
     }
+    history.close();
     // Closes the poller for this machine and the cluster connections in parallel. Each can take 2s
     // to close if something hangs.
     Thread machineEnds = Thread.ofPlatform().daemon().name("machine-end").start(host::close);
@@ -443,8 +372,7 @@ final class SidecarComponents implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     events.close();
-    record.close();
-    heatmapFile.close();
+
     if (trace != null) {
       trace.close();
     }

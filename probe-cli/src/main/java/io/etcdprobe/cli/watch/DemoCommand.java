@@ -11,7 +11,6 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.ListenAddress;
 import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.export.html.RecordingPage;
-import io.etcdprobe.export.log.WatchRecord;
 import io.etcdprobe.export.server.HttpListener;
 import io.etcdprobe.export.server.ListenException;
 import io.etcdprobe.export.server.ListenOptions;
@@ -91,8 +90,7 @@ public final class DemoCommand extends ProbeCommand {
    * replay at once as plain lines.
    */
   private void print() throws IOException, InterruptedException, ProbeException {
-    try (WatchOutput output =
-        new WatchOutput(Format.text, display.style(), false, WatchRecord.nowhere())) {
+    try (WatchOutput output = new WatchOutput(Format.text, display.style(), false)) {
       boolean live = output.openScreen(RECORDING, stop::countDown);
       if (!live) {
         System.out.println("RECORDING " + RECORDING);

@@ -20,7 +20,6 @@ import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.FleetReport;
-import io.etcdprobe.export.log.WatchRecord;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.engine.ClusterProbe;
@@ -80,8 +79,7 @@ public final class WatchCommand extends ProbeCommand {
 
   @Mixin private final ClusterArguments cluster = new ClusterArguments();
 
-  @Mixin
-  private final SettingOptions files = SettingOptions.of(OutputOptions.RECORD, OutputOptions.TRACE);
+  @Mixin private final SettingOptions files = SettingOptions.of(OutputOptions.TRACE);
 
   @Option(
       names = "--interval",
@@ -157,8 +155,7 @@ public final class WatchCommand extends ProbeCommand {
       }
     }
     StopSignals.handle(stop::countDown, () -> {});
-    try (WatchOutput output =
-        new WatchOutput(format.get(), display.style(), why, WatchRecord.nowhere())) {
+    try (WatchOutput output = new WatchOutput(format.get(), display.style(), why)) {
       if (realTime) {
         output.openScreen(String.valueOf(trace.getFileName()), stop::countDown);
       }
@@ -210,8 +207,7 @@ public final class WatchCommand extends ProbeCommand {
     }
     StopSignals.handle(stop::countDown, () -> {});
     ProtectSettings.prepare(protect);
-    try (WatchRecord kept = kept();
-        TraceWriter trace = trace();
+    try (TraceWriter trace = trace();
         ClusterProbe probe =
             cluster.start(
                 settings,
@@ -223,7 +219,7 @@ public final class WatchCommand extends ProbeCommand {
                         .trace(trace)
                         .protect(
                             protect, false, what -> System.err.println("etcd-probe: " + what)));
-        WatchOutput output = new WatchOutput(format.get(), display.style(), why, kept)) {
+        WatchOutput output = new WatchOutput(format.get(), display.style(), why)) {
 
       AccessOptions.announce(settings);
       output.openScreen("", stop::countDown);
@@ -258,22 +254,8 @@ public final class WatchCommand extends ProbeCommand {
     }
   }
 
-  private WatchRecord kept() throws UsageException {
-    Path record = files.get(OutputOptions.RECORD);
-    if (record == null) {
-      return WatchRecord.nowhere();
-    }
-    try {
-      return WatchRecord.append(
-          record, what -> System.err.println("etcd-probe: --record: " + what));
-    } catch (IOException refused) {
-      throw new UsageException("--record: " + refused.getMessage());
-    }
-  }
-
   private @Nullable TraceWriter trace() throws UsageException {
     Path file = files.get(OutputOptions.TRACE);
-    OutputOptions.checkDistinct(file, files.get(OutputOptions.RECORD));
     try {
       return file == null
           ? null

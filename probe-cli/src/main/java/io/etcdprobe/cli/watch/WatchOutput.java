@@ -7,7 +7,6 @@ import io.etcdprobe.cli.screen.LiveScreen;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.judge.Evaluation;
-import io.etcdprobe.export.log.WatchRecord;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.watch.WatchHistory;
 import io.etcdprobe.export.text.watch.WatchLine;
@@ -31,17 +30,16 @@ final class WatchOutput implements AutoCloseable {
   private final Format format;
   private final Style style;
   private final @Nullable WhyText why;
-  private final WatchRecord record;
+
   private @Nullable LiveScreen screen;
   private String recording = "";
   private WatchHistory history = WatchHistory.EMPTY;
   private @Nullable WatchReport before;
 
-  WatchOutput(Format format, Style style, boolean why, WatchRecord record) {
+  WatchOutput(Format format, Style style, boolean why) {
     this.format = format;
     this.style = style;
     this.why = why ? new WhyText() : null;
-    this.record = record;
   }
 
   /**
@@ -86,7 +84,7 @@ final class WatchOutput implements AutoCloseable {
       show(report, evaluation);
       return;
     }
-    record.take(report);
+
     skip(report);
     showMeasuring();
   }
@@ -94,9 +92,7 @@ final class WatchOutput implements AutoCloseable {
   /** Shows a report. A log of changes waits until a doubt is resolved, since most are brief. */
   void show(WatchReport report, @Nullable Evaluation evaluation)
       throws IOException, ProbeException {
-    if (report.provisional() && format == Format.text && screen == null && why == null) {
-      record.take(report);
-    } else {
+    if (!report.provisional() || format != Format.text || screen != null || why != null) {
       showLast(report, evaluation);
     }
   }
@@ -104,7 +100,7 @@ final class WatchOutput implements AutoCloseable {
   /** Shows a report even if it is provisional. */
   void showLast(WatchReport report, @Nullable Evaluation evaluation)
       throws IOException, ProbeException {
-    record.take(report);
+
     if (screen != null) {
       history = history.with(report);
       screen.show(WatchText.view(report, history, recording, ZoneId.systemDefault()));

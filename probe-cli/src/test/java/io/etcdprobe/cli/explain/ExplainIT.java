@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests {@code explain} with two inputs from a real cluster: the etcd logs, and a file written by
- * {@code watch --record}.
+ * Tests {@code explain} with two inputs from a real cluster: the etcd logs, and the output of
+ * {@code watch --format json}.
  */
 class ExplainIT {
 
@@ -42,13 +42,8 @@ class ExplainIT {
     try (EtcdCluster cluster = new EtcdCluster(build, data, 3)) {
       ProbeProcess watch =
           ProbeProcess.start(
-              scratch,
-              List.of(),
-              "watch",
-              "--format=json",
-              "--record=" + record,
-              "--endpoints",
-              cluster.endpoints());
+              scratch, List.of(), "watch", "--format=json", "--endpoints", cluster.endpoints());
+
       watch.until("a leader", () -> last(watch).at("/cluster/leader").asText().startsWith("m"));
       leader = last(watch).at("/cluster/leader").asText();
       int index = leader.charAt(1) - '1';
@@ -64,7 +59,7 @@ class ExplainIT {
       cluster.member(index).resume();
       watch.until("the previous leader becomes a follower", () -> timesFollower(log) > before);
       watch.signal("TERM");
-      watch.await();
+      Files.writeString(record, watch.await().out());
     }
 
     JsonNode fromLogs = explained(logs(data));

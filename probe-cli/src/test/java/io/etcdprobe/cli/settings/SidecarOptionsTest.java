@@ -56,7 +56,7 @@ class SidecarOptionsTest {
         .returns(new ListenAddress("127.0.0.1", 9579), OutputOptions::listen)
         .returns(null, OutputOptions::webConfig)
         .returns(new EventTarget.StandardOutput(), OutputOptions::events)
-        .returns(null, OutputOptions::record);
+        .returns(Path.of("/var/lib/etcd-probe/history"), OutputOptions::history);
     assertThat(options.fleet())
         .returns(null, FleetOptions::clusters)
         .returns(Duration.ofSeconds(15), FleetOptions::interval);

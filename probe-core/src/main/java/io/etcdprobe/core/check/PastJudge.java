@@ -1,5 +1,6 @@
 package io.etcdprobe.core.check;
 
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.CountedProblem;
 import io.etcdprobe.core.explain.CounterJudge;
 import io.etcdprobe.core.explain.Explanation;
@@ -10,6 +11,12 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.core.watch.history.Risk;
+import io.etcdprobe.core.watch.history.RiskJudge;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -23,12 +30,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which earlier problems deserve a warning. The local member's log has dates, so it takes
- * precedence over the counters wherever both show the same thing.
+ * Decides which earlier problems deserve a warning. Where several sources show the same thing, the
+ * best one counts: a sidecar's history has measured reasons, the local member's log has dates, and
+ * the counters have neither.
  *
- * @param now when the check ended
+ * @param history the cluster's history, which is empty without a sidecar. It ends when the check
+ *     ended
  */
-public record PastJudge(Instant now, LookbackPeriod period) {
+public record PastJudge(History history, LookbackPeriod period) {
+
+  /** How far the times of one incident differ between a log and a history. */
+  private static final Duration SAME_INCIDENT = Duration.ofSeconds(30);
+
+  /** The part of a period that a history must cover to show that nothing happened in it. */
+  private static final double MOSTLY = 0.9;
 
   /** The causes that planned work has too. They did no harm unless they cost the leadership. */
   private static final Set<Cause> MAY_BE_PLANNED =
@@ -40,13 +55,16 @@ public record PastJudge(Instant now, LookbackPeriod period) {
           Cause.CHANGE_REFUSED);
 
   /**
-   * Combines the counters with the log.
+   * Combines the history, the log and the counters.
    *
    * @param totals the counters of the members, as they were when the check began
    * @param members the size of the cluster
    * @param log the local member's log; null if there is no local member
+   * @param risks the members at risk, from {@link #risks}
    */
-  public PastReport judge(List<ProcessTotals> totals, int members, @Nullable MemberLog log) {
+  public PastReport judge(
+      List<ProcessTotals> totals, int members, @Nullable MemberLog log, List<Risk> risks) {
+    List<RecordedProblem> recorded = recorded();
     Instant logFrom = log == null ? null : logFrom(log);
     List<CountedProblem> all = CounterJudge.judge(totals, members, period);
     // A follower's log shows a planned transfer between two others like any election. The counters
@@ -57,6 +75,7 @@ public record PastJudge(Instant now, LookbackPeriod period) {
     List<LoggedProblem> logged = log == null ? List.of() : logged(log, onlyTransfers);
     List<CountedProblem> counted =
         all.stream()
+            .flatMap(problem -> besideHistory(problem, recorded))
             .flatMap(problem -> besideLog(problem, log, logFrom, logged))
             .sorted(Comparator.comparing(problem -> !problem.warning()))
             .toList();
@@ -66,16 +85,108 @@ public record PastJudge(Instant now, LookbackPeriod period) {
         totals.stream()
             .flatMap(each -> Stream.ofNullable(each.uptime()))
             .min(Comparator.naturalOrder())
-            .map(now::minus)
+            .map(now()::minus)
             .orElse(null),
+        history.watched(period.length()),
         logFrom == null
+            && !mostlyWatched()
             && counted.stream().anyMatch(each -> CounterJudge.undated(each.totals(), period)),
+        recorded,
         logged,
-        counted);
+        counted,
+        risks.stream().filter(risk -> !repeats(risk, recorded)).toList());
+  }
+
+  /** Returns the members at risk. If the user chose the period, older stalls don't count. */
+  public List<Risk> risks(List<String> members, ElectionTiming timing) {
+    return new RiskJudge(period.chosen() ? history.since(from()) : history, timing).judge(members);
+  }
+
+  /** Returns whether a risk is only the stall that already is a warning. */
+  private static boolean repeats(Risk risk, List<RecordedProblem> recorded) {
+    Risk.NearMiss near = risk.nearMiss();
+    return near != null
+        && recorded.stream()
+            .filter(RecordedProblem::warning)
+            .map(each -> each.worst().finding())
+            .anyMatch(each ->
+                each.member().equals(risk.member()) && each.stallNanos() >= near.stall().nanos());
+  }
+
+  private Instant now() {
+    return history.time();
   }
 
   private Instant from() {
-    return now.minus(period.length());
+    return now().minus(period.length());
+  }
+
+  private List<RecordedProblem> recorded() {
+    return history.last(period.length()).incidents().stream()
+        .filter(incident -> incident.severity() != Severity.INFO)
+        .collect(
+            Collectors.groupingBy(incident ->
+                List.of(incident.main().finding().member(), incident.main().finding().cause())))
+        .values()
+        .stream()
+        .map(this::problem)
+        .sorted(
+            Comparator.comparing(RecordedProblem::warning)
+                .thenComparing(RecordedProblem::worst, RecordedFinding.BY_IMPORTANCE)
+                .thenComparing(RecordedProblem::last)
+                .reversed())
+        .toList();
+  }
+
+  private RecordedProblem problem(List<RecordedIncident> same) {
+    List<RecordedFinding> mains = same.stream().map(RecordedIncident::main).toList();
+    return new RecordedProblem(
+        same.size(),
+        mains.getFirst().from(),
+        Collections.max(mains.stream().map(RecordedFinding::to).toList()),
+        same.stream().mapToInt(RecordedIncident::elections).sum(),
+        recentOrRecurring(
+            mains.stream().filter(RecordedFinding::disrupted).map(RecordedFinding::to).toList()),
+        Collections.max(mains, RecordedFinding.BY_IMPORTANCE));
+  }
+
+  private boolean recentOrRecurring(List<Instant> harm) {
+    return harm.stream().anyMatch(end -> end.isAfter(now().minus(period.recent())))
+        || harm.stream().map(end -> end.truncatedTo(ChronoUnit.HOURS)).distinct().count()
+            >= LookbackPeriod.RECURRING;
+  }
+
+  /** Returns whether the history covers the recent time, except for its unsaved last interval. */
+  private boolean mostlyWatched() {
+    return history.watched(period.recent()).toMillis() >= MOSTLY * period.recent().toMillis();
+  }
+
+  /** Drops a counted problem that the history shows too, and demotes one that it calls old. */
+  private Stream<CountedProblem> besideHistory(
+      CountedProblem problem, List<RecordedProblem> recorded) {
+    if (!problem.kind().blamesMember()) {
+      return Stream.of(problem);
+    }
+    String member = problem.totals().member();
+    return recorded.stream()
+            .anyMatch(each -> each.warning() && each.worst().finding().member().equals(member))
+        ? Stream.empty()
+        : Stream.of(mostlyWatched() ? problem.asNote() : problem);
+  }
+
+  /**
+   * Returns whether the history has the cause of a logged incident. A log shows every wait as a
+   * slow fdatasync, also one for a CPU. But only the log says why etcd exited.
+   */
+  private boolean isRecorded(Incident logged) {
+    Cause cause = logged.culprit().map(Incident.Culprit::cause).orElse(Cause.UNRESPONSIVE);
+
+    return (cause.affectsAllMembers() || cause == Cause.NETWORK_PARTITION)
+        && history.last(period.length()).incidents().stream()
+            .filter(each -> each.main().explains())
+            .anyMatch(each ->
+                each.from().minus(SAME_INCIDENT).isBefore(end(logged))
+                    && each.to().plus(SAME_INCIDENT).isAfter(end(logged)));
   }
 
   private @Nullable Instant logFrom(MemberLog log) {
@@ -104,7 +215,7 @@ public record PastJudge(Instant now, LookbackPeriod period) {
       return Stream.empty();
     }
     Duration uptime = problem.totals().uptime();
-    Duration visible = Duration.between(logFrom, now);
+    Duration visible = Duration.between(logFrom, now());
     boolean old =
         uptime != null
             && uptime.compareTo(period.recent()) > 0
@@ -127,6 +238,7 @@ public record PastJudge(Instant now, LookbackPeriod period) {
   private List<LoggedProblem> logged(MemberLog log, boolean onlyTransfers) {
     return log.incidents().stream()
         .filter(incident -> end(incident).isAfter(from()))
+        .filter(incident -> !isRecorded(incident))
         .filter(incident -> !(onlyTransfers && onlyLeaderChange(incident)))
         .collect(
             Collectors.groupingBy(
@@ -146,14 +258,12 @@ public record PastJudge(Instant now, LookbackPeriod period) {
   private LoggedProblem problem(List<Incident> same, MemberLog log) {
     List<Instant> harm =
         same.stream().filter(each -> harmful(each, log)).map(PastJudge::end).toList();
-    boolean recent = harm.stream().anyMatch(end -> end.isAfter(now.minus(period.recent())));
-    long hours = harm.stream().map(end -> end.truncatedTo(ChronoUnit.HOURS)).distinct().count();
     return new LoggedProblem(
         same.stream().mapToLong(PastJudge::times).sum(),
         MemberLog.instant(same.getFirst().timeWithStalls().fromNanos()),
         end(same.getLast()),
         same.stream().mapToInt(Incident::elections).sum(),
-        recent || hours >= LookbackPeriod.RECURRING,
+        recentOrRecurring(harm),
         Collections.min(same, Incident.WORST_FIRST));
   }
 

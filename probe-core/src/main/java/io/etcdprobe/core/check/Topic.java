@@ -15,6 +15,8 @@ public enum Topic implements Keyed {
   SETTINGS("Settings"),
   CLOCK("Clock"),
   EARLIER("Earlier"),
+  RISK("Risk"),
+  HISTORY("History"),
   LOG("Log");
 
   private final String title;

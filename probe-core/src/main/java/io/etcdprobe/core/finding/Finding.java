@@ -9,6 +9,7 @@ import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Step;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,9 @@ public record Finding(
   /** The member name for a finding about the whole cluster. */
   public static final String CLUSTER = "cluster";
 
+  private static final Set<String> STALL_EVIDENCE =
+      Set.of("longest_fsync_seconds", "hanging_seconds", "pause_seconds", "blocked_seconds");
+
   /** Copies the lists. */
   public Finding {
     evidence = List.copyOf(evidence);
@@ -69,6 +73,21 @@ public record Finding(
   /** Returns the processes that caused the load, most important first, if they are known. */
   public List<Contributor> contributors() {
     return culprit == null ? List.of() : culprit.contributors();
+  }
+
+  /** Returns the longest stall that was measured for this finding in nanoseconds, or 0. */
+  public long stallNanos() {
+    return evidence.stream()
+        .filter(each -> STALL_EVIDENCE.contains(each.key()))
+        .mapToLong(each -> Math.round(each.value() * 1e9))
+        .max()
+        .orElse(0);
+  }
+
+  /** Returns a copy with a different severity. */
+  public Finding withSeverity(Severity other) {
+    return new Finding(
+        member, cause, other, since, text, impact, evidence, advice, latestStall, reason, culprit);
   }
 
   /** Returns a copy with the given culprit. */

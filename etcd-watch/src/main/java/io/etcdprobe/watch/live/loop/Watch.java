@@ -79,6 +79,8 @@ public final class Watch implements AutoCloseable {
   /** The most recent evaluation. */
   private @Nullable Evaluation lastEvaluation;
 
+  private @Nullable WatchReadings lastReadings;
+
   private Consumer<WatchReadings> trace = readings -> {};
 
   /**
@@ -251,6 +253,11 @@ public final class Watch implements AutoCloseable {
     return history;
   }
 
+  /** Returns the inputs of the last report, or null before the first report. */
+  public @Nullable WatchReadings readings() {
+    return lastReadings;
+  }
+
   /** Returns the evaluation that produced the last report, or null before the first report. */
   public @Nullable Evaluation evaluation() {
     return lastEvaluation;
@@ -372,6 +379,7 @@ public final class Watch implements AutoCloseable {
             leaders.count(),
             leaders.moveCount(),
             awaited);
+    lastReadings = readings;
     trace.accept(readings);
     String first = options.endpoints().getFirst().toString();
     window.members().stream()

@@ -8,6 +8,7 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.watch.discovery.LogSource;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -69,7 +70,7 @@ class LocalLogTest {
   }
 
   private static List<LoggedProblem> problems(MemberLog log, LookbackPeriod period) {
-    return new PastJudge(NOW, period).judge(List.of(), 3, log).logged();
+    return new PastJudge(History.empty(NOW), period).judge(List.of(), 3, log, List.of()).logged();
   }
 
   @ParameterizedTest
@@ -117,7 +118,10 @@ class LocalLogTest {
     assertThat(problems(log, LookbackPeriod.DEFAULT))
         .extracting(LoggedProblem::count)
         .containsExactly(1L);
-    assertThat(new PastJudge(NOW, LookbackPeriod.DEFAULT).judge(List.of(), 3, log).logFrom())
+    assertThat(
+            new PastJudge(History.empty(NOW), LookbackPeriod.DEFAULT)
+                .judge(List.of(), 3, log, List.of())
+                .logFrom())
         .isEqualTo(NOW.minusSeconds(300));
   }
 

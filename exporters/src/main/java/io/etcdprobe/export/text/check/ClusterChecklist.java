@@ -261,7 +261,7 @@ public record ClusterChecklist(WatchReport watch) {
       case DATABASE -> database();
       case CERTIFICATES -> certificates();
       case SETTINGS -> settings();
-      case FILESYSTEM, CLOCK, EARLIER, LOG ->
+      case FILESYSTEM, CLOCK, EARLIER, RISK, HISTORY, LOG ->
           throw new IllegalArgumentException(topic + " is not measured by a watch");
     };
   }

@@ -4,11 +4,13 @@ import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.LoggedProblem;
 import io.etcdprobe.core.check.PastReport;
+import io.etcdprobe.core.check.RecordedProblem;
 import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.CountedProblem;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
@@ -18,9 +20,12 @@ import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.export.text.explain.CounterText;
 import io.etcdprobe.export.text.explain.IncidentSummary;
+import io.etcdprobe.export.text.watch.HistoryText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,6 +55,9 @@ public record PastText(CheckReport present) {
   private static final Set<CountedProblem.Kind> MAY_BE_CRASH =
       Set.of(CountedProblem.Kind.FAILED_REQUESTS, CountedProblem.Kind.LATE_START);
 
+  private static final Step TIMELINE =
+      Step.run("See the evidence and the timeline", "sudo etcd-probe explain -v");
+
   private static final Step CONFIRM =
       Step.of("To confirm a fix, pass the time since then, as in --since 10m.");
 
@@ -59,30 +67,30 @@ public record PastText(CheckReport present) {
   }
 
   /**
-   * Returns the result with the earlier problems.
+   * Returns the result with the earlier problems and the members at risk.
    *
    * @param log the local member's log; null if there is no local member
+   * @param local the name of the member on this machine; empty if there is none
    */
-  public CheckReport with(PastReport past, @Nullable MemberLog log) {
-    List<LoggedProblem> logged = past.logged().stream().filter(LoggedProblem::warning).toList();
-    List<CountedProblem> counted = past.counted().stream().filter(CountedProblem::warning).toList();
+  public CheckReport with(PastReport past, @Nullable MemberLog log, String local) {
+    List<Problem> problems = problems(past, log, local);
     boolean problemNow = present.status().compareTo(Status.WARNING) >= 0;
-    // A member's own counters say more about its disk than a guess from a log.
-    boolean fromLog =
-        !logged.isEmpty()
-            && (counted.isEmpty()
-                || !counted.getFirst().kind().blamesMember()
-                || logged.getFirst().sure());
     List<Item> rows = new ArrayList<>();
-    if (!logged.isEmpty() || !counted.isEmpty()) {
-      String details = details(logged, counted, fromLog, problemNow);
+    if (!problems.isEmpty()) {
+      boolean guessed = heldUp() && past.recorded().stream().noneMatch(RecordedProblem::warning);
       rows.add(
           new Item(
               Topic.EARLIER,
               Status.WARNING,
-              (heldUp() ? "possibly for the same reason: " : "") + details));
+              (guessed ? "possibly for the same reason: " : "") + details(problems, problemNow)));
     } else if (!problemNow) {
       rows.add(withoutWarning(past));
+    }
+    List<Problem> risks =
+        past.risks().stream().filter(this::isNew).map(risk -> risk(risk, local)).toList();
+    if (!risks.isEmpty()) {
+      rows.add(
+          new Item(Topic.RISK, Status.WARNING, details(risks, problemNow || !problems.isEmpty())));
     }
     if (log != null && log.problem() != null) {
       rows.add(new Item(Topic.LOG, null, log.problem()));
@@ -91,19 +99,127 @@ public record PastText(CheckReport present) {
     if (problemNow || report.status() != Status.WARNING) {
       return report;
     }
-
+    Problem main = problems.isEmpty() ? risks.getFirst() : problems.getFirst();
+    String impact =
+        problems.stream()
+            .map(Problem::impact)
+            .filter(each -> !each.isEmpty())
+            .findFirst()
+            .orElse(main.impact);
     String now = present.status() == Status.OK ? ". It is fine now" : "";
-    return fromLog
-        ? lead(
-            report,
-            title(logged.getFirst()) + now,
-            impact(logged.getFirst()),
-            Step.concat(next(logged.getFirst(), log), List.of(CONFIRM)))
-        : lead(
-            report,
-            CounterText.of(counted.getFirst()) + now,
-            logged.isEmpty() ? "" : impact(logged.getFirst()),
-            CounterText.next(counted.getFirst()));
+    return lead(report, main.title + now, impact, main.next);
+  }
+
+  /** Returns the result with a row that says why the history, or a part of it, is missing. */
+  public CheckReport withHistoryProblem(String problem) {
+    return withRows(List.of(new Item(Topic.HISTORY, null, problem)), present.earlier());
+  }
+
+  /**
+   * An earlier problem or a risk, from any source.
+   *
+   * @param evidence what to show if the headline has the title
+   * @param full what to show if it is the main problem, but the headline is about something else
+   * @param listed whether it is worth a mention after another problem
+   */
+  private record Problem(
+      String title, String evidence, String full, boolean listed, String impact, List<Step> next) {}
+
+  /** Returns the problems that deserve a warning. The one with the best known cause is first. */
+  private List<Problem> problems(PastReport past, @Nullable MemberLog log, String local) {
+    List<RecordedProblem> recorded =
+        past.recorded().stream().filter(RecordedProblem::warning).filter(this::isOver).toList();
+    List<LoggedProblem> logged = past.logged().stream().filter(LoggedProblem::warning).toList();
+    List<CountedProblem> counted = past.counted().stream().filter(CountedProblem::warning).toList();
+    List<Problem> all = new ArrayList<>();
+    recorded.stream()
+        .filter(each -> each.worst().explains())
+        .forEach(each -> all.add(problem(each, local)));
+    // A member's own counters say more about its disk than a guess from a log.
+    boolean countersFirst =
+        !counted.isEmpty()
+            && counted.getFirst().kind().blamesMember()
+            && (logged.isEmpty() || !logged.getFirst().sure());
+    counted.stream().limit(countersFirst ? 1 : 0).forEach(each -> all.add(problem(each)));
+    logged.forEach(each -> all.add(problem(each, log)));
+    recorded.stream()
+        .filter(each -> !each.worst().explains())
+        .forEach(each -> all.add(problem(each, local)));
+    counted.stream().skip(countersFirst ? 1 : 0).forEach(each -> all.add(problem(each)));
+    return all;
+  }
+
+  /** Returns whether a recorded problem is more than the beginning of one in the present. */
+  private boolean isOver(RecordedProblem problem) {
+    Finding recorded = problem.worst().finding();
+    return problem.count() > 1
+        || presentFindings()
+            .noneMatch(
+                now -> now.member().equals(recorded.member()) && now.cause() == recorded.cause());
+  }
+
+  /** Returns whether a risk says more than the member's row already does. */
+  private boolean isNew(Risk risk) {
+    return risk.nearMiss() == null
+        || presentFindings()
+            .noneMatch(now -> now.member().equals(risk.member()) && now.cause().stalls());
+  }
+
+  private Stream<Finding> presentFindings() {
+    return Stream.ofNullable(present.watch())
+        .flatMap(watch -> watch.findings().stream())
+        .filter(finding -> finding.severity() != Severity.INFO);
+  }
+
+  private Problem problem(RecordedProblem problem, String local) {
+    Finding finding = problem.worst().finding();
+    String title = title(problem);
+    String facts =
+        (problem.count() > 1 ? "the worst: " : "")
+            + HistoryText.facts(problem.worst(), present.time());
+    return new Problem(
+        title,
+        facts,
+        title + " (" + facts + ")",
+        true,
+        elections(problem.elections()).strip(),
+        Step.concat(
+            HistoryText.next(finding, finding.member().equals(local)), List.of(TIMELINE, CONFIRM)));
+  }
+
+  private Problem problem(LoggedProblem problem, @Nullable MemberLog log) {
+    String title = title(problem);
+    return new Problem(
+        title,
+        evidence(problem),
+        title + (problem.sure() ? " (" + evidence(problem) + ")" : ""),
+        true,
+        (problem.worst().impact() + elections(problem.elections())).strip(),
+        Step.concat(next(problem, log), List.of(CONFIRM)));
+  }
+
+  /** Effects that the counters show are not listed after a cause. */
+  private static Problem problem(CountedProblem problem) {
+    String title = CounterText.of(problem);
+    return new Problem(
+        title,
+        CounterText.evidence(problem),
+        title,
+        problem.kind().blamesMember(),
+        "",
+        CounterText.next(problem));
+  }
+
+  private Problem risk(Risk risk, String local) {
+    String title = HistoryText.title(risk);
+    String facts = HistoryText.facts(risk, present.time());
+    return new Problem(
+        title,
+        facts,
+        title + " (" + facts + ")",
+        true,
+        HistoryText.impact(risk),
+        Step.concat(HistoryText.next(risk, risk.member().equals(local)), List.of(CONFIRM)));
   }
 
   /**
@@ -122,7 +238,7 @@ public record PastText(CheckReport present) {
   public CheckReport withExit(MemberLog log) {
     Culprit reason = log.exit().orElse(null);
     if (reason == null) {
-      return withRows(List.of(new Item(Topic.LOG, null, noReason(log))), null);
+      return withRows(List.of(new Item(Topic.LOG, null, noReason(log))), present.earlier());
     }
     Event error = reason.evidence().getFirst();
     String when = log.time().isEmpty() ? "" : ago(MemberLog.instant(error.toNanos())) + ", ";
@@ -139,7 +255,8 @@ public record PastText(CheckReport present) {
                     .filter(MISSING::contains)
                     .isPresent());
     return lead(
-        withRows(List.of(new Item(Topic.LOG, status, when + "etcd " + error.text())), null),
+        withRows(
+            List.of(new Item(Topic.LOG, status, when + "etcd " + error.text())), present.earlier()),
         present.headline() + ". Reason in its log: " + reason.why(),
         present.impact(),
         logKnowsBest ? reason.advice().stream().map(PastText::elsewhere).toList() : present.next());
@@ -163,9 +280,11 @@ public record PastText(CheckReport present) {
 
   private Item withoutWarning(PastReport past) {
     String notes =
-        Stream.concat(
+        Stream.of(
+                past.recorded().stream().map(this::title),
                 past.logged().stream().map(this::title),
                 past.counted().stream().map(CounterText::of))
+            .flatMap(titles -> titles)
             .limit(MAX_LISTED)
             .collect(Collectors.joining("; "));
     if (past.undated()) {
@@ -178,13 +297,16 @@ public record PastText(CheckReport present) {
           Topic.EARLIER, null, "counters cannot tell a crash from a planned restart: " + notes);
     }
     List<String> seen = new ArrayList<>();
+    if (past.watched().isPositive()) {
+      seen.add(LatencyText.span(past.watched()) + " of history");
+    }
     Optional.ofNullable(past.logFrom()).ifPresent(from -> seen.add(age(from) + " of the log"));
     Optional.ofNullable(past.countersFrom())
         .ifPresent(from -> seen.add(age(from) + " of counters"));
     if (seen.isEmpty()) {
       return new Item(Topic.EARLIER, null, "not visible from here (no metrics and no log)");
     }
-    String period = String.join(" and ", seen);
+    String period = WordList.of(seen);
     return new Item(
         Topic.EARLIER,
         Status.OK,
@@ -194,31 +316,16 @@ public record PastText(CheckReport present) {
   }
 
   /**
-   * Lists the problems. Effects that the counters show are left out if a cause is listed.
+   * Lists the problems.
    *
    * @param titled whether to name the main problem, because the headline does not
    */
-  private String details(
-      List<LoggedProblem> logged, List<CountedProblem> counted, boolean fromLog, boolean titled) {
+  private static String details(List<Problem> problems, boolean titled) {
     List<String> parts = new ArrayList<>();
-    if (fromLog) {
-      parts.add(titled ? withEvidence(logged.getFirst()) : evidence(logged.getFirst()));
-    } else {
-      CountedProblem main = counted.getFirst();
-      parts.add(titled ? CounterText.of(main) : CounterText.evidence(main));
-    }
-    logged.stream().skip(fromLog ? 1 : 0).map(this::title).forEach(parts::add);
-    counted.stream()
-        .skip(fromLog ? 0 : 1)
-        .filter(problem -> problem.kind().blamesMember())
-        .map(CounterText::of)
-        .forEach(parts::add);
+    parts.add(titled ? problems.getFirst().full : problems.getFirst().evidence);
+    problems.stream().skip(1).filter(Problem::listed).map(Problem::title).forEach(parts::add);
     return parts.stream().limit(MAX_LISTED).collect(Collectors.joining("; "))
         + (parts.size() > MAX_LISTED ? " (and " + (parts.size() - MAX_LISTED) + " more)" : "");
-  }
-
-  private String withEvidence(LoggedProblem problem) {
-    return title(problem) + (problem.sure() ? " (" + evidence(problem) + ")" : "");
   }
 
   /** Describes the main evidence, summed up over the worst incident. */
@@ -254,17 +361,24 @@ public record PastText(CheckReport present) {
         && one.peer().equals(other.peer());
   }
 
-  /** Returns a phrase such as {@code m1: disk stalls, 4 times in 2m, most recently 35s ago}. */
+  private String title(RecordedProblem problem) {
+    return title(
+        Headline.title(problem.worst().finding()),
+        problem.count(),
+        problem.first(),
+        problem.last());
+  }
+
   private String title(LoggedProblem problem) {
-    String what = what(problem);
-    return problem.count() == 1
-        ? what + ", " + ago(problem.last())
+    return title(what(problem), problem.count(), problem.first(), problem.last());
+  }
+
+  /** Returns a phrase such as {@code m1: disk stalls, 4 times in 2m, most recently 35s ago}. */
+  private String title(String what, long count, Instant first, Instant last) {
+    return count == 1
+        ? what + ", " + ago(last)
         : "%s, %s in the last %s, most recently %s"
-            .formatted(
-                what,
-                CounterText.times(problem.count()),
-                age(problem.first()),
-                ago(problem.last()));
+            .formatted(what, CounterText.times(count), age(first), ago(last));
   }
 
   /** Names the member and the cause, or else what the log shows. */
@@ -298,12 +412,8 @@ public record PastText(CheckReport present) {
                 : evidence(problem));
   }
 
-  private static String impact(LoggedProblem problem) {
-    String elections =
-        problem.elections() == 0
-            ? ""
-            : " The cluster held " + Plural.of(problem.elections(), "election") + ".";
-    return (problem.worst().impact() + elections).strip();
+  private static String elections(int count) {
+    return count == 0 ? "" : " The cluster held " + Plural.of(count, "election") + ".";
   }
 
   private static boolean blames(LoggedProblem problem, @Nullable MemberLog log) {
@@ -312,7 +422,7 @@ public record PastText(CheckReport present) {
   }
 
   private static List<Step> next(LoggedProblem problem, @Nullable MemberLog log) {
-    Step timeline = Step.run("See the evidence and the timeline", "sudo etcd-probe explain -v");
+
     Culprit culprit = problem.worst().culprit().orElse(null);
     if (!blames(problem, log) || culprit == null || problem.oneSided()) {
       String where =
@@ -320,17 +430,17 @@ public record PastText(CheckReport present) {
               ? "the other members"
               : culprit.member();
       return List.of(
-          timeline,
+          TIMELINE,
           Step.run("This log is only one side. Also run on " + where, "sudo etcd-probe check"));
     }
     // The usual advice for a slow member looks at the present, in which there is nothing to see.
     return culprit.cause().affectsAllMembers()
         ? List.of(
-            timeline,
+            TIMELINE,
             Step.run(
                 "To name the process behind it next time, leave this running",
                 "sudo etcd-probe watch"))
-        : List.of(timeline);
+        : List.of(TIMELINE);
   }
 
   private String ago(Instant time) {

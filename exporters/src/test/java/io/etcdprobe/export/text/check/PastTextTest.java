@@ -8,6 +8,7 @@ import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.watch.history.History;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,11 @@ class PastTextTest {
             null,
             null);
     return new PastText(present)
-        .with(new PastJudge(NOW, LookbackPeriod.DEFAULT).judge(List.of(totals), 3, null), null);
+        .with(
+            new PastJudge(History.empty(NOW), LookbackPeriod.DEFAULT)
+                .judge(List.of(totals), 3, null, List.of()),
+            null,
+            "");
   }
 
   @Test

@@ -77,17 +77,17 @@ public final class WalSyncs {
     for (Lookback.Step step :
         Lookback.steps(
             member, EtcdMetric.WAL_FSYNC, cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS)) {
-      // The precise estimate is expensive, because it examines all polling intervals. Use a rough
-      // estimate if the fdatasync calls in this interval were fast.
-      boolean fast = step.events().slowestOver() <= SLOW_SECONDS;
-      longest =
-          Math.max(
-              longest,
-              fast
-                  ? step.events().slowestAbout()
-                  : Lookback.slowest(member, EtcdMetric.WAL_FSYNC, cluster.nowNanos(), step));
+      longest = Math.max(longest, longestSeconds(member, cluster.nowNanos(), step));
     }
     return longest;
+  }
+
+  /** Estimates the duration of the longest fdatasync in one polling interval, in seconds. */
+  public static double longestSeconds(MemberWindow member, long nowNanos, Lookback.Step step) {
+    // The precise estimate is expensive, because it examines all polling intervals.
+    return step.events().slowestOver() <= SLOW_SECONDS
+        ? step.events().slowestAbout()
+        : Lookback.slowest(member, EtcdMetric.WAL_FSYNC, nowNanos, step);
   }
 
   /**

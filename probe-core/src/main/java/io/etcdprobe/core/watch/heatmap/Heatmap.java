@@ -131,7 +131,7 @@ public record Heatmap(
   }
 
   /** Returns the row index for an fdatasync of the given duration. */
-  static int row(long nanos) {
+  public static int row(long nanos) {
     int row = 0;
     while (row < BOUNDS.size() && nanos > BOUNDS.get(row)) {
       row++;

@@ -1,13 +1,11 @@
 package io.etcdprobe.core.watch.heatmap;
 
-import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.watch.heatmap.Heatmap.Column;
-import io.etcdprobe.core.watch.sidecar.DiskSample;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -16,7 +14,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,15 +72,6 @@ public final class HeatmapRecorder {
     Arrays.fill(numbers, NONE);
     longest = new long[columns];
     counts = new int[columns * Heatmap.ROWS];
-  }
-
-  /**
-   * Counts the sample's fdatasync, unless a pause of this process or the host inflated its latency.
-   */
-  public void add(DiskSample sample) {
-    if (sample.origin() == StallOrigin.DISK) {
-      add(sample.at().toEpochMilli(), sample.fsyncNanos());
-    }
   }
 
   /**
@@ -191,39 +179,30 @@ public final class HeatmapRecorder {
   }
 
   /**
-   * Adds the heat map that an earlier process recorded. That heat map is ignored if it has a
-   * different directory or interval.
+   * Counts fdatasync calls that are already sorted into rows. If the longest call took more than a
+   * column, it is also counted in the columns before.
    *
-   * @param now the wall-clock time
+   * @param time a time in the column in which the calls ended
+   * @param rows the number of calls in each row, fastest first. Trailing zeros may be missing
    */
-  public synchronized void restore(Heatmap earlier, Instant now) {
-    if (!Objects.equals(earlier.directory(), directory) || !earlier.interval().equals(interval)) {
+  public synchronized void add(Instant time, List<Long> rows, long longestNanos) {
+    if (rows.stream().allMatch(count -> count == 0)) {
       return;
     }
-    Instant from = now.minus(Heatmap.DAY);
-    for (Column column : earlier.columns()) {
-      if (column.start().isAfter(from) && !column.start().isAfter(now)) {
-        restore(column);
+    long number = Math.floorDiv(time.toEpochMilli(), intervalMillis);
+    long spanned = Math.min(longestNanos / interval.toNanos(), numbers.length - 1);
+    int column = column(number);
+    longest[column] = Math.max(longest[column], longestNanos);
+    for (int row = 0; row < rows.size(); row++) {
+      count(column, row, Math.min(Integer.MAX_VALUE, rows.get(row)));
+    }
+    for (long before = number - spanned; before < number; before++) {
+      column = Math.floorMod(before, numbers.length);
+      if (numbers[column] != before) {
+        empty(column, before);
       }
-    }
-    earlier.pastFindings().stream()
-        .filter(finding -> finding.since().isAfter(from) && !finding.since().isAfter(now))
-        .forEach(this::keep);
-  }
-
-  private void restore(Column earlier) {
-    long number = Math.floorDiv(earlier.start().toEpochMilli(), intervalMillis);
-    int column = Math.floorMod(number, numbers.length);
-    if (numbers[column] > number) {
-      return;
-    }
-    if (numbers[column] < number) {
-      empty(column, number);
-    }
-    latest = Math.max(latest, number);
-    longest[column] = Math.max(longest[column], earlier.longestNanos());
-    for (int row = 0; row < Heatmap.ROWS; row++) {
-      count(column, row, Math.min(Integer.MAX_VALUE, earlier.counts().get(row)));
+      count(column, Heatmap.row(longestNanos), 1);
+      longest[column] = Math.max(longest[column], longestNanos);
     }
   }
 
@@ -255,26 +234,6 @@ public final class HeatmapRecorder {
             .filter(finding -> finding.since().isAfter(from) && !finding.since().isAfter(now))
             .sorted(Comparator.comparing(PastFinding::since))
             .toList());
-  }
-
-  /**
-   * Returns the heat map of the last 24 hours. If an fdatasync has been running for longer than the
-   * heartbeat interval, it is included with its elapsed time. The running call is not stored here,
-   * because {@link #add(long, long)} stores it when it ends.
-   *
-   * @param now the wall-clock time
-   * @param name the name of the member or cluster
-   * @param underWayNanos the elapsed time of the running fdatasync; 0 if none is running
-   */
-  public Heatmap snapshot(Instant now, String name, ElectionTiming timing, long underWayNanos) {
-    Heatmap ended = snapshot(now, name, timing);
-    if (underWayNanos <= timing.heartbeatNanos()) {
-      return ended;
-    }
-    HeatmapRecorder all = new HeatmapRecorder(directory, interval);
-    all.add(now.toEpochMilli() - underWayNanos / 1_000_000, underWayNanos);
-    all.restore(ended, now);
-    return all.snapshot(now, name, timing);
   }
 
   private Column column(long number, int column) {

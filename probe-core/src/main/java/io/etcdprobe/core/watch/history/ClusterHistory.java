@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.history;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.history.LatencySeries.Point;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -26,13 +27,6 @@ public final class ClusterHistory {
   public static final Duration LATENCY_SPAN = Duration.ofMinutes(10);
 
   private static final Duration LATENCY_SLOT = Duration.ofSeconds(2);
-
-  /**
-   * The threshold for a slow fsync. An fsync is slow if its histogram bucket starts at or above
-   * this value. Its duration is then estimated precisely, in the same way as in the diagnosis
-   * rules. Faster fsyncs get a rough estimate, which takes less CPU time.
-   */
-  private static final double SLOW_FSYNC_SECONDS = 0.032;
 
   /**
    * The value that is stored for a failed test request. Each time slot keeps only its largest
@@ -140,10 +134,7 @@ public final class ClusterHistory {
       }
       for (Lookback.Step step :
           Lookback.steps(member, EtcdMetric.WAL_FSYNC, now, now - metricsNanos)) {
-        double seconds =
-            step.events().slowestOver() < SLOW_FSYNC_SECONDS
-                ? step.events().slowestAbout()
-                : Lookback.slowest(member, EtcdMetric.WAL_FSYNC, now, step);
+        double seconds = WalSyncs.longestSeconds(member, now, step);
         fsyncs.add(step.toNanos(), (float) (seconds * 1e9));
         metricsNanos = step.toNanos();
       }

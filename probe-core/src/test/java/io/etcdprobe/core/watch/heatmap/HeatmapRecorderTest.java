@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
-import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.watch.heatmap.Heatmap.Column;
-import io.etcdprobe.core.watch.sidecar.DiskSample;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,18 +64,6 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void ignoresSamplesInflatedByAProcessOrHostPause() {
-    for (StallOrigin origin : StallOrigin.values()) {
-      recorder.add(new DiskSample(NOON, 0, 0, MILLI, 301 * MILLI, origin));
-    }
-
-    assertThat(shown(recorder, NOON).columns())
-        .singleElement()
-        .returns(1.0, Column::total)
-        .returns(300 * MILLI, Column::longestNanos);
-  }
-
-  @Test
   void keepsOnlyTheLastDay() {
     fill(recorder, NOON.minus(Duration.ofDays(3)), NOON, MILLI);
 
@@ -106,28 +92,6 @@ class HeatmapRecorderTest {
   }
 
   @Test
-  void showsARunningFdatasyncWithoutStoringIt() {
-    fill(recorder, NOON, NOON.plusSeconds(360), MILLI);
-    Instant now = NOON.plusSeconds(1500);
-    long hangs = Duration.ofMinutes(19).toNanos();
-
-    Heatmap map = recorder.snapshot(now, "m1", ElectionTiming.DEFAULT, hangs);
-
-    assertThat(map.columns())
-        .extracting(Column::total)
-        .containsExactly(5.0, 2.0, 1.0, 1.0, 1.0, 1.0);
-    assertThat(map.columns())
-        .extracting(Column::longestNanos)
-        .containsExactly(MILLI, hangs, hangs, hangs, hangs, hangs);
-    assertThat(HeatmapSummary.of(map)).startsWith("Since 12:05 UTC, fdatasyncs took up to ");
-    assertThat(shown(recorder, now).columns())
-        .hasSize(2)
-        .allMatch(column -> column.longestNanos() == MILLI);
-    assertThat(recorder.snapshot(now, "m1", ElectionTiming.DEFAULT, 100 * MILLI))
-        .isEqualTo(shown(recorder, now));
-  }
-
-  @Test
   void dropsColumnsWithFutureTimestampsAfterTheClockIsSetBack() {
     fill(recorder, NOON, NOON.plus(HOUR), MILLI);
     Instant back = NOON.plusSeconds(1200);
@@ -146,39 +110,6 @@ class HeatmapRecorderTest {
     recorder.add(NOON.plus(HOUR).toEpochMilli(), MILLI);
 
     assertThat(starts(shown(recorder, NOON.plus(HOUR))).size()).isBetween(12, 13);
-  }
-
-  @Test
-  void restoresEarlierDataAfterARestart() {
-    Instant stop = NOON.plusSeconds(3720);
-    fill(recorder, NOON, stop, MILLI);
-    recorder.mark(List.of(finding("m1", NOON)), NOON.plus(HOUR));
-    HeatmapRecorder next = recorder("/var/lib/etcd");
-    fill(next, stop, NOON.plusSeconds(3900), 300 * MILLI);
-
-    next.restore(shown(recorder, stop), stop);
-
-    Heatmap map = shown(next, NOON.plusSeconds(3899));
-    assertThat(map.columns()).hasSize(13).allMatch(column -> column.total() == 5);
-    assertThat(map.columns().getLast().longestNanos()).isEqualTo(300 * MILLI);
-    assertThat(map.pastFindings()).hasSize(1);
-  }
-
-  @Test
-  void doesNotRestoreDataFromAnotherDiskAnotherDayOrTheFuture() {
-    fill(recorder, NOON, NOON.plus(HOUR), MILLI);
-    Heatmap earlier = shown(recorder, NOON.plus(HOUR));
-    HeatmapRecorder other = recorder("/mnt/etcd");
-    HeatmapRecorder late = recorder("/var/lib/etcd");
-    HeatmapRecorder early = recorder("/var/lib/etcd");
-
-    other.restore(earlier, NOON.plus(HOUR));
-    late.restore(earlier, NOON.plus(Duration.ofDays(2)));
-    early.restore(earlier, NOON.minus(HOUR));
-
-    assertThat(shown(other, NOON.plus(HOUR)).columns()).isEmpty();
-    assertThat(shown(late, NOON.plus(HOUR)).columns()).isEmpty();
-    assertThat(shown(early, NOON.plus(HOUR)).columns()).isEmpty();
   }
 
   @Test

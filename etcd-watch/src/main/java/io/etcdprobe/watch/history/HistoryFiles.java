@@ -1,0 +1,160 @@
+package io.etcdprobe.watch.history;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.RecordedIncident;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files of a history. Each line of a JSON file is a {@link History} with one record, so a
+ * damaged line costs only that record. Reading needs no lock, because lines are only appended and
+ * incidents are replaced atomically. Every method can block on a hanging disk.
+ *
+ * @param directory the directory that holds the files
+ */
+public record HistoryFiles(Path directory) {
+
+  /** The value of the {@code schema} key in each line. */
+  public static final String SCHEMA = "etcd-probe/history/v1";
+
+  /** The size at which a day's latencies are no longer saved. Seven members need about 300 kB. */
+  static final long DAY_BYTES = 1_500_000;
+
+  /** The size of the largest incident that is saved. A typical one has 3 kB. */
+  static final long INCIDENT_BYTES = 40_000;
+
+  /** Matches the names of the files with latencies. The group is the date. */
+  static final Pattern LATENCY = Pattern.compile("latency-([0-9]{4}-[0-9]{2}-[0-9]{2})\\.jsonl");
+
+  /** Matches the names of an incident's files. The groups are the ID and the extension. */
+  static final Pattern INCIDENT =
+      Pattern.compile("incident-([0-9]{8}T[0-9]{6}Z)\\.(json|json\\.new|trace\\.gz)");
+
+  /**
+   * The content of a directory.
+   *
+   * @param history all records, of any age and cluster
+   * @param damaged the number of lines and files that could not be used
+   */
+  public record Content(History history, int damaged) {}
+
+  private record Line(String schema, @JsonUnwrapped History history) {}
+
+  /** Returns the file with an incident's trace, which may not exist. */
+  public Path trace(String incidentId) {
+    return directory.resolve("incident-" + incidentId + ".trace.gz");
+  }
+
+  Path incident(String incidentId) {
+    return directory.resolve("incident-" + incidentId + ".json");
+  }
+
+  Path latency(Instant time) {
+    return directory.resolve("latency-" + LocalDate.ofInstant(time, ZoneOffset.UTC) + ".jsonl");
+  }
+
+  /**
+   * Returns the history's files, sorted by name. Links and other files in the directory are
+   * ignored.
+   *
+   * @throws IOException if the directory cannot be read
+   */
+  public List<Path> list() throws IOException {
+    try (Stream<Path> all = Files.list(directory)) {
+      return all.filter(
+              file -> matcher(LATENCY, file).matches() || matcher(INCIDENT, file).matches())
+          .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+          .sorted()
+          .toList();
+    } catch (UncheckedIOException failed) {
+      throw failed.getCause();
+    }
+  }
+
+  static Matcher matcher(Pattern pattern, Path file) {
+    return pattern.matcher(String.valueOf(file.getFileName()));
+  }
+
+  /**
+   * Reads all records. Only those of the last day keep their histograms.
+   *
+   * @throws IOException if the directory cannot be read, or a file is not readable by this user
+   */
+  public Content read(Instant now) throws IOException {
+    List<HistoryInterval> intervals = new ArrayList<>();
+    List<RecordedIncident> incidents = new ArrayList<>();
+    Instant yesterday = now.minus(Heatmap.DAY);
+    int damaged = 0;
+    for (Path file : list()) {
+      if (!file.toString().endsWith(".json") && !file.toString().endsWith(".jsonl")) {
+        continue;
+      }
+      byte[] bytes;
+      try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+        bytes = in.readNBytes((int) DAY_BYTES);
+      } catch (NoSuchFileException deleted) {
+        continue;
+      } catch (AccessDeniedException denied) {
+        throw denied;
+      } catch (IOException unreadable) {
+        damaged++;
+        continue;
+      }
+      for (int from = 0, to; from < bytes.length; from = to + 1) {
+        to = endOfLine(bytes, from);
+        History part = parse(bytes, from, to);
+        if (part == null) {
+          damaged += to > from ? 1 : 0;
+          continue;
+        }
+        part.intervals()
+            .forEach(
+                each -> intervals.add(each.to().isBefore(yesterday) ? each.withoutCounts() : each));
+        incidents.addAll(part.incidents());
+      }
+    }
+    return new Content(new History(now, intervals, incidents), damaged);
+  }
+
+  private static int endOfLine(byte[] bytes, int from) {
+    int end = from;
+    while (end < bytes.length && bytes[end] != '\n') {
+      end++;
+    }
+    return end;
+  }
+
+  private static @Nullable History parse(byte[] bytes, int from, int to) {
+    try {
+      return Json.mapper().readValue(bytes, from, to - from, History.class);
+    } catch (IOException | RuntimeException invalid) {
+      return null;
+    }
+  }
+
+  /** Returns a history as a line of JSON in UTF-8, with its line feed. */
+  static byte[] line(History part) throws IOException {
+    return (Json.mapper().writeValueAsString(new Line(SCHEMA, part)) + "\n")
+        .getBytes(StandardCharsets.UTF_8);
+  }
+}

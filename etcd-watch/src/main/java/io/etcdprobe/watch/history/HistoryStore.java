@@ -1,0 +1,304 @@
+package io.etcdprobe.watch.history;
+
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.text.Plural;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.HistoryRecorder;
+import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.core.watch.sidecar.DiskSample;
+import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.watch.trace.TraceWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a sidecar's history in memory and in a directory. Only its own thread touches the disk, so
+ * no method waits for a hanging disk. If the directory cannot be written, it says so once, and
+ * saves the waiting records when it can. Thread-safe.
+ */
+public final class HistoryStore implements AutoCloseable {
+
+  /** The evaluations before a finding that its trace starts with. Rules need them to confirm it. */
+  private static final int TRACE_LEAD = 12;
+
+  private static final Duration LONGEST_TRACE = Duration.ofMinutes(5);
+
+  /** The most evaluations that wait for the disk. Each has the readings of the last minute. */
+  private static final int WAITING_READINGS = 45;
+
+  /** The most intervals that wait for the disk. They cover a day. */
+  private static final int WAITING_INTERVALS = 288;
+
+  private static final Duration RETRY = Duration.ofSeconds(10);
+  private static final Duration CLOSING = Duration.ofMillis(500);
+
+  /** An evaluation for an incident's trace. Null readings end the trace. */
+  private record Traced(String id, @Nullable WatchReadings readings) {}
+
+  private final @Nullable HistoryFiles files;
+  private final InstantSource clock;
+  private final Consumer<String> notices;
+  private final HistoryRecorder recorder = new HistoryRecorder(new Saver());
+  private final Queue<HistoryInterval> intervals = new ArrayBlockingQueue<>(WAITING_INTERVALS);
+  private final Map<String, RecordedIncident> incidents = new ConcurrentSkipListMap<>();
+  private final Queue<Traced> traced = new ArrayBlockingQueue<>(WAITING_READINGS);
+  private final Semaphore work = new Semaphore(0);
+  private final Thread thread;
+  private volatile boolean closing;
+
+  // Guarded by this.
+  private final Deque<WatchReadings> lead = new ArrayDeque<>();
+  private final Set<String> everTraced = new HashSet<>();
+  private @Nullable String tracing;
+  private long traceEndNanos;
+  private long nowNanos;
+
+  // Only the store's thread uses these.
+  private @Nullable HistoryWriter writer;
+  private boolean loaded;
+  private boolean failing;
+  private String brokenTrace = "";
+  private String openTrace = "";
+
+  /**
+   * Starts to load the directory in the background.
+   *
+   * @param directory the directory, which is created if needed; null to use only memory
+   * @param notices receives one line about each problem, on any thread
+   */
+  public HistoryStore(@Nullable Path directory, InstantSource clock, Consumer<String> notices) {
+    this.files = directory == null ? null : new HistoryFiles(directory);
+    this.clock = clock;
+    this.notices = notices;
+    thread = Thread.ofPlatform().daemon().name("history").unstarted(this::run);
+    if (files != null) {
+      thread.start();
+    }
+  }
+
+  /** Records a test write of the disk probe. */
+  public void add(DiskSample sample) {
+    recorder.add(sample);
+  }
+
+  /** Records a report and the readings that it was made from. */
+  public synchronized void add(WatchReadings readings, WatchReport report) {
+    nowNanos = readings.window().nowNanos();
+    recorder.add(readings.window(), report);
+    if (files == null) {
+      return;
+    }
+    String id = tracing;
+    if (id != null) {
+      boolean ends = nowNanos - traceEndNanos > 0;
+      if (traced.offer(new Traced(id, ends ? null : readings)) && ends) {
+        tracing = null;
+      }
+      work.release();
+    }
+    lead.addLast(readings);
+    if (lead.size() > TRACE_LEAD) {
+      lead.removeFirst();
+    }
+  }
+
+  /** Returns the last week, including what has not been saved yet. */
+  public History snapshot() {
+    return recorder.snapshot(clock.instant());
+  }
+
+  /** Queues the recorder's records. The recorder calls it while this store is locked. */
+  private final class Saver implements HistoryRecorder.Listener {
+
+    @Override
+    public void interval(HistoryInterval interval) {
+      if (files != null && intervals.offer(interval)) {
+        work.release();
+      }
+    }
+
+    @Override
+    public void incident(RecordedIncident incident) {
+      if (files == null) {
+        return;
+      }
+      Set<String> kept = recorder.incidentIds();
+      incidents.put(incident.id(), incident);
+      incidents.keySet().retainAll(kept);
+      everTraced.retainAll(kept);
+      if (incident.severity() != Severity.INFO && everTraced.add(incident.id())) {
+        tracing = incident.id();
+        traceEndNanos = nowNanos + LONGEST_TRACE.toNanos();
+        lead.forEach(readings -> traced.offer(new Traced(incident.id(), readings)));
+      } else if (incident.ended() && incident.id().equals(tracing)) {
+        traceEndNanos = nowNanos;
+      }
+      work.release();
+    }
+
+    @Override
+    public void clockJumped(Duration step) {
+      notices.accept(
+          "the clock jumped %s by %s. Earlier records keep their times."
+              .formatted(step.isNegative() ? "back" : "ahead", LatencyText.span(step.abs())));
+    }
+  }
+
+  private void run() {
+    HistoryFiles target = Objects.requireNonNull(files);
+    try {
+      while (true) {
+        work.drainPermits();
+        boolean last = closing;
+        boolean saved = save(target);
+        if (last) {
+          break;
+        }
+        if (saved) {
+          work.acquire();
+        } else {
+          awaitRetry();
+        }
+      }
+    } catch (InterruptedException stopped) {
+      // Nothing interrupts this thread, except to stop it.
+    }
+    closeWriter();
+  }
+
+  private void awaitRetry() throws InterruptedException {
+    long end = System.nanoTime() + RETRY.toNanos();
+    while (!closing && work.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+      // A trace needs a working disk from its start.
+      dropTraces();
+    }
+  }
+
+  /** Saves all waiting records, and returns whether that worked. */
+  private boolean save(HistoryFiles target) {
+    try {
+      load(target);
+      if (writer != null && writer.deleted()) {
+        closeWriter();
+      }
+      boolean opened = writer == null;
+      HistoryWriter open = writer == null ? new HistoryWriter(target) : writer;
+      writer = open;
+      boolean wrote = saveRecords(open);
+      boolean ended = saveTraces(open);
+      if (loaded && (opened || wrote || ended)) {
+        open.prune(clock.instant(), recorder.incidentIds());
+      }
+      if (failing && wrote) {
+        failing = false;
+        notices.accept("saving to " + target.directory() + " again");
+      }
+      return true;
+    } catch (IOException failed) {
+      closeWriter();
+      dropTraces();
+      if (!failing) {
+        failing = true;
+        notices.accept(
+            ("cannot write to %s: %s. A restart will lose the history. Fix that, or set --history"
+                    + " to another directory.")
+                .formatted(target.directory(), TraceWriter.reason(failed)));
+      }
+      return false;
+    }
+  }
+
+  private void load(HistoryFiles target) throws IOException {
+    if (!loaded && Files.isDirectory(target.directory())) {
+      HistoryFiles.Content content = target.read(clock.instant());
+      recorder.restore(content.history());
+      if (content.damaged() > 0) {
+        notices.accept(
+            "skipped %s in %s"
+                .formatted(Plural.of(content.damaged(), "damaged record"), target.directory()));
+      }
+      loaded = true;
+    }
+  }
+
+  private boolean saveRecords(HistoryWriter open) throws IOException {
+    boolean any = !incidents.isEmpty() || !intervals.isEmpty();
+    for (RecordedIncident incident : incidents.values()) {
+      open.write(incident);
+      incidents.remove(incident.id(), incident);
+    }
+    for (HistoryInterval next = intervals.peek(); next != null; next = intervals.peek()) {
+      open.write(next);
+      intervals.remove();
+    }
+    return any;
+  }
+
+  private boolean saveTraces(HistoryWriter open) throws IOException {
+    boolean ended = false;
+    for (Traced next = traced.poll(); next != null; next = traced.poll()) {
+      if (next.readings == null) {
+        open.endTrace();
+        ended = true;
+      } else if (!next.id.equals(brokenTrace)) {
+        openTrace = next.id;
+        open.trace(next.id, next.readings);
+      }
+    }
+    return ended;
+  }
+
+  private void dropTraces() {
+    for (Traced next = traced.poll(); next != null; next = traced.poll()) {
+      brokenTrace = next.id;
+    }
+  }
+
+  private void closeWriter() {
+    HistoryWriter open = writer;
+    writer = null;
+    // A new writer would replace what has been written of this trace.
+    brokenTrace = openTrace;
+    if (open != null) {
+      try {
+        open.close();
+      } catch (IOException failed) {
+        // Only the end of a trace is lost, and the part before it can be replayed.
+      }
+    }
+  }
+
+  /** Saves what is open, and waits up to 500ms for the disk. */
+  @Override
+  public void close() {
+    synchronized (this) {
+      recorder.interrupt();
+    }
+    closing = true;
+    work.release();
+    try {
+      thread.join(CLOSING.toMillis());
+    } catch (InterruptedException hurried) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,245 @@
+package io.etcdprobe.watch.history;
+
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.watch.trace.TraceEncoder;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the files of a history, and keeps them within 50 MB. It locks the directory, and touches
+ * only files with the names that it uses itself. Every method can block. Not thread-safe.
+ */
+final class HistoryWriter implements Closeable {
+
+  /** A week, and the part of a day before it. */
+  private static final int DAYS = 8;
+
+  /** The size of all traces together. */
+  static final long TRACES_BYTES = 28_000_000;
+
+  /** The size at which a trace ends. */
+  private static final long TRACE_BYTES = 1_000_000;
+
+  private static final FileAttribute<?> PRIVATE_FILE =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+  private static final FileAttribute<?> PRIVATE_DIRECTORY =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
+  private record Trace(String id, FileChannel file, OutputStream gzip, TraceEncoder encoder) {}
+
+  private final HistoryFiles files;
+  private final FileChannel lock;
+  private @Nullable Trace trace;
+
+  /**
+   * Creates and locks the directory.
+   *
+   * @throws IOException if it is not writable, is in use, or is inside etcd's data directory
+   */
+  HistoryWriter(HistoryFiles files) throws IOException {
+    this.files = files;
+    refuseDataDirectory(files.directory());
+    Files.createDirectories(files.directory(), PRIVATE_DIRECTORY);
+    lock = open(lockFile(), StandardOpenOption.CREATE);
+    try {
+      if (lock.tryLock() == null) {
+        throw new OverlappingFileLockException();
+      }
+    } catch (IOException | OverlappingFileLockException taken) {
+      lock.close();
+      throw taken instanceof IOException failed
+          ? failed
+          : new IOException("another sidecar uses it", taken);
+    }
+  }
+
+  private Path lockFile() {
+    return files.directory().resolve("lock");
+  }
+
+  /** Returns whether someone has deleted the directory, so that a new writer is needed. */
+  boolean deleted() {
+    return Files.notExists(lockFile(), LinkOption.NOFOLLOW_LINKS);
+  }
+
+  /** A restore and {@code kubeadm join} refuse a data directory that is not empty. */
+  private static void refuseDataDirectory(Path directory) throws IOException {
+    Path existing = directory.toAbsolutePath();
+    while (Files.notExists(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    for (Path each = existing.toRealPath(); each != null; each = each.getParent()) {
+      if (Files.isDirectory(each.resolve("member/snap"))
+          || Files.isDirectory(each.resolve("member/wal"))) {
+        throw new IOException("it is inside etcd's data directory " + each);
+      }
+    }
+  }
+
+  private static FileChannel open(Path file, OpenOption how) throws IOException {
+    // With READ, opening a pipe that someone has put here does not block.
+    return FileChannel.open(
+        file,
+        Set.of(how, StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+        PRIVATE_FILE);
+  }
+
+  /** Appends an interval to its day's file, and flushes it to the disk. */
+  void write(HistoryInterval interval) throws IOException {
+    byte[] line = HistoryFiles.line(new History(interval.to(), List.of(interval), List.of()));
+    try (FileChannel file = open(files.latency(interval.from()), StandardOpenOption.CREATE)) {
+      long size = file.size();
+      if (size + line.length >= HistoryFiles.DAY_BYTES) {
+        return;
+      }
+      ByteBuffer last = ByteBuffer.allocate(1);
+      OutputStream out = Channels.newOutputStream(file.position(size));
+      if (size > 0 && file.read(last, size - 1) == 1 && last.get(0) != '\n') {
+        // A power cut has left part of a line.
+        out.write('\n');
+      }
+      try {
+        out.write(line);
+      } catch (IOException full) {
+        file.truncate(size);
+        throw full;
+      }
+      file.force(false);
+      if (size == 0) {
+        syncDirectory();
+      }
+    }
+  }
+
+  /** Replaces an incident's file atomically, and flushes it to the disk. */
+  void write(RecordedIncident incident) throws IOException {
+    byte[] line = HistoryFiles.line(new History(incident.to(), List.of(), List.of(incident)));
+    if (line.length > HistoryFiles.INCIDENT_BYTES) {
+      return;
+    }
+    Path target = files.incident(incident.id());
+    Path fresh = Path.of(target + ".new");
+    Files.deleteIfExists(fresh);
+    try (FileChannel file = open(fresh, StandardOpenOption.CREATE_NEW)) {
+      Channels.newOutputStream(file).write(line);
+      file.force(false);
+      Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(fresh);
+    }
+    syncDirectory();
+  }
+
+  private void syncDirectory() throws IOException {
+    try (FileChannel directory = FileChannel.open(files.directory())) {
+      directory.force(true);
+    }
+  }
+
+  /** Appends to an incident's trace, and ends the trace of any other incident. */
+  void trace(String incidentId, WatchReadings readings) throws IOException {
+    Trace open = trace;
+    if (open == null || !open.id.equals(incidentId)) {
+      endTrace();
+      Files.deleteIfExists(files.trace(incidentId));
+      FileChannel file = open(files.trace(incidentId), StandardOpenOption.CREATE_NEW);
+      try {
+        OutputStream gzip = new GZIPOutputStream(Channels.newOutputStream(file), 8192, true);
+        open = new Trace(incidentId, file, gzip, new TraceEncoder());
+      } catch (IOException full) {
+        file.close();
+        Files.deleteIfExists(files.trace(incidentId));
+        throw full;
+      }
+      trace = open;
+    }
+    if (open.file.position() < TRACE_BYTES) {
+      open.gzip.write(open.encoder.encode(readings));
+      // The lines so far can be replayed even if this process is killed.
+      open.gzip.flush();
+    }
+  }
+
+  void endTrace() throws IOException {
+    Trace open = trace;
+    trace = null;
+    if (open != null) {
+      try (FileChannel _ = open.file) {
+        open.gzip.close();
+      }
+    }
+  }
+
+  /**
+   * Deletes what is no longer needed. It keeps the days that are closest to today instead of
+   * deleting old ones, so that a clock that jumps does not erase the history.
+   *
+   * @param incidents the IDs of the incidents to keep
+   */
+  void prune(Instant now, Set<String> incidents) throws IOException {
+    List<Path> days = new ArrayList<>();
+    long traces = 0;
+    for (Path file : files.list().reversed()) {
+      Matcher name = HistoryFiles.matcher(HistoryFiles.INCIDENT, file);
+      if (!name.matches()) {
+        days.add(file);
+        continue;
+      }
+      boolean isTrace = name.group(2).equals("trace.gz");
+      boolean wanted = incidents.contains(name.group(1)) && !name.group(2).endsWith(".new");
+      traces += wanted && isTrace ? Files.size(file) : 0;
+      if (!wanted || (isTrace && traces > TRACES_BYTES)) {
+        Files.deleteIfExists(file);
+      }
+    }
+    days.sort(Comparator.comparingLong(file -> daysFrom(now, file)));
+    for (Path file : days.subList(Math.min(DAYS, days.size()), days.size())) {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  private static long daysFrom(Instant now, Path file) {
+    Matcher name = HistoryFiles.matcher(HistoryFiles.LATENCY, file);
+    try {
+      LocalDate day = LocalDate.parse(name.matches() ? name.group(1) : "");
+      return Math.abs(ChronoUnit.DAYS.between(day, LocalDate.ofInstant(now, ZoneOffset.UTC)));
+    } catch (DateTimeException impossible) {
+      return Long.MAX_VALUE;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (FileChannel _ = lock) {
+      endTrace();
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.etcdprobe.cli.settings;
+
+import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.core.common.text.Plural;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.watch.history.HistoryFiles;
+import io.etcdprobe.watch.trace.TraceWriter;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The option {@code --history} of the commands that read a sidecar's history on this machine. */
+@Command
+public final class HistoryOption {
+
+  /** How long a reader waits for the files, which may be on the disk that hangs. */
+  private static final Duration LIMIT = Duration.ofSeconds(3);
+
+  @Mixin private final SettingOptions options = SettingOptions.of(OutputOptions.HISTORY);
+
+  /**
+   * What was found in the directory.
+   *
+   * @param history the last week of all clusters; empty if there is none
+   * @param problem why the history, or a part of it, could not be read; null if there is no problem
+   */
+  public record Found(History history, @Nullable String problem) {}
+
+  /** A read that runs in the background. */
+  public interface Reading {
+
+    /** Waits up to 3s for the result. */
+    Found await(Instant now) throws InterruptedException;
+  }
+
+  /** Returns whether the option was passed. */
+  public boolean given() {
+    return !options.given().isEmpty();
+  }
+
+  /**
+   * Returns the directory from the option, from the sidecar's variable or by default. Returns null
+   * if the history is off.
+   *
+   * @throws UsageException if the option names no directory
+   */
+  public @Nullable Path directory() throws UsageException {
+    String variable = System.getenv(OutputOptions.HISTORY.variable());
+    if (!given() && variable != null && !variable.isBlank()) {
+      return OutputOptions.HISTORY.type().read(variable);
+    }
+    Path directory = options.get(OutputOptions.HISTORY);
+    if (given()
+        && directory != null
+        && (Files.notExists(directory) || Files.isRegularFile(directory))) {
+      throw new UsageException(
+          "--history: "
+              + directory
+              + " is not a directory. Pass the sidecar's history directory, or off.");
+    }
+    return directory;
+  }
+
+  /**
+   * Starts to read the history.
+   *
+   * @throws UsageException if the option names no directory
+   */
+  public Reading start() throws UsageException {
+    Path directory = directory();
+    if (directory == null) {
+      return now -> new Found(History.empty(now), null);
+    }
+    FutureTask<HistoryFiles.Content> task =
+        new FutureTask<>(() -> new HistoryFiles(directory).read(Instant.now()));
+    Thread.ofPlatform().daemon().name("history").start(task);
+    return now -> await(task, directory, now);
+  }
+
+  private static Found await(FutureTask<HistoryFiles.Content> task, Path directory, Instant now)
+      throws InterruptedException {
+    try {
+      HistoryFiles.Content content = task.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      History all = content.history();
+      return new Found(
+          new History(now, all.intervals(), all.incidents()).last(History.WEEK),
+          content.damaged() == 0
+              ? null
+              : "skipped " + Plural.of(content.damaged(), "damaged record") + " in " + directory);
+    } catch (TimeoutException hangs) {
+      return new Found(History.empty(now), "reading " + directory + " timed out after 3s");
+    } catch (ExecutionException failed) {
+      return new Found(
+          History.empty(now),
+          switch (failed.getCause()) {
+            case NoSuchFileException _ -> null;
+            case AccessDeniedException _ -> "cannot read " + directory + ". Run with sudo";
+            case IOException other -> "cannot read " + directory + ": " + TraceWriter.reason(other);
+            case null, default -> throw new IllegalStateException(failed);
+          });
+    }
+  }
+}

@@ -1,0 +1,22 @@
+package io.etcdprobe.core.check;
+
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import java.time.Instant;
+
+/**
+ * The incidents in a sidecar's history that have the same member and cause.
+ *
+ * @param count the number of incidents
+ * @param first when the first incident began
+ * @param last when the latest incident ended
+ * @param elections the number of elections in these incidents
+ * @param warning whether the problem disrupted the service, and is recent or recurring
+ * @param worst the main finding of the worst incident
+ */
+public record RecordedProblem(
+    long count,
+    Instant first,
+    Instant last,
+    int elections,
+    boolean warning,
+    RecordedFinding worst) {}

@@ -1,0 +1,182 @@
+package io.etcdprobe.core.watch.history;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.StallPeriod;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.ProbeState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a sidecar has seen in the last week, or a part of that.
+ *
+ * @param time the end of the week, in UTC
+ * @param intervals the periods in which the sidecar watched, oldest first
+ * @param incidents the incidents and short stalls, oldest first
+ */
+public record History(
+    Instant time, List<HistoryInterval> intervals, List<RecordedIncident> incidents) {
+
+  /** How far a history goes back. */
+  public static final Duration WEEK = Duration.ofDays(7);
+
+  /** A time that is this far in the future comes from a clock that has since been set back. */
+  private static final Duration FUTURE = Duration.ofMinutes(1);
+
+  /** Copies and sorts the lists. */
+  public History {
+    intervals = intervals.stream().sorted(Comparator.comparing(HistoryInterval::from)).toList();
+    incidents = incidents.stream().sorted(Comparator.comparing(RecordedIncident::id)).toList();
+  }
+
+  /** Returns a history without any record. */
+  public static History empty(Instant time) {
+    return new History(time, List.of(), List.of());
+  }
+
+  /** Returns the part that reaches into the given time before {@link #time}. */
+  public History last(Duration period) {
+    Instant from = time.minus(period);
+    Instant to = time.plus(FUTURE);
+    return new History(
+        time,
+        intervals.stream()
+            .filter(each -> each.to().isAfter(from) && each.from().isBefore(to))
+            .toList(),
+        incidents.stream()
+            .filter(each -> each.to().isAfter(from) && each.from().isBefore(to))
+            .toList());
+  }
+
+  /**
+   * Returns the records that began after a time. Unlike {@link #last}, nothing older reaches in.
+   */
+  public History since(Instant from) {
+    return new History(
+        time,
+        intervals.stream().filter(each -> each.from().isAfter(from)).toList(),
+        incidents.stream().filter(each -> each.from().isAfter(from)).toList());
+  }
+
+  /** Returns the part about one cluster. An empty ID is unknown, and matches every cluster. */
+  public History of(String clusterId) {
+    Predicate<String> same = id -> id.isEmpty() || clusterId.isEmpty() || id.equals(clusterId);
+    return new History(
+        time,
+        intervals.stream().filter(each -> same.test(each.clusterId())).toList(),
+        incidents.stream().filter(each -> same.test(each.clusterId())).toList());
+  }
+
+  /** Returns how long the sidecar watched within the given time before {@link #time}. */
+  public Duration watched(Duration period) {
+    Duration sum = Duration.ZERO;
+    Instant counted = time.minus(period);
+    for (HistoryInterval interval : intervals) {
+      Instant from = Collections.max(List.of(counted, interval.from()));
+      Instant to = Collections.min(List.of(time, interval.to()));
+      if (to.isAfter(from)) {
+        sum = sum.plus(Duration.between(from, to));
+        counted = to;
+      }
+    }
+    return sum;
+  }
+
+  /**
+   * Returns the stalls of the members that began within the given time before {@link #time}, oldest
+   * first. Only the longest stall of each finding and of each interval is known.
+   *
+   * @param leastNanos the shortest duration that counts, 1 or more
+   */
+  public List<RecordedStall> stalls(Duration period, long leastNanos) {
+    List<RecordedFinding> found =
+        incidents.stream()
+            .flatMap(incident -> incident.findings().stream())
+            .filter(each -> each.finding().stallNanos() >= leastNanos)
+            .filter(each -> !each.finding().member().equals(Finding.CLUSTER))
+            .toList();
+    List<RecordedStall> reported = found.stream().map(History::stall).toList();
+    List<RecordedStall> stalls = new ArrayList<>(reported);
+    for (HistoryInterval interval : intervals) {
+      interval
+          .members()
+          .forEach((member, fsyncs) -> {
+            RecordedStall stall =
+                new RecordedStall(member, interval.from(), fsyncs.longestNanos(), null);
+            if (stall.nanos() >= leastNanos
+                && reported.stream().noneMatch(each -> repeats(stall, interval, each))) {
+              stalls.add(stall);
+            }
+          });
+    }
+    stalls.removeIf(each -> each.at().isBefore(time.minus(period)));
+    stalls.sort(Comparator.comparing(RecordedStall::at).thenComparing(RecordedStall::member));
+    return stalls;
+  }
+
+  private static RecordedStall stall(RecordedFinding recorded) {
+    Finding finding = recorded.finding();
+    StallPeriod period = finding.latestStall();
+    // A period can hold many stalls. The finding was kept when its longest one had just ended.
+    Instant at =
+        period == null
+            ? recorded.from()
+            : Collections.max(List.of(period.from(), period.to().minusNanos(finding.stallNanos())));
+    return new RecordedStall(finding.member(), at, finding.stallNanos(), finding);
+  }
+
+  /**
+   * Returns whether an interval's stall is one that a finding reported. etcd counts an fdatasync
+   * when it ends, and the metrics of other members are read up to two minutes later.
+   */
+  private static boolean repeats(
+      RecordedStall counted, HistoryInterval interval, RecordedStall reported) {
+    Instant end = reported.at().plusNanos(reported.nanos());
+    return counted.member().equals(reported.member())
+        && counted.nanos() <= reported.nanos() * 1.25
+        && !reported.at().isAfter(interval.to())
+        && end.plus(Duration.ofMinutes(2)).isAfter(interval.from());
+  }
+
+  /** Returns each member's longest stall or fdatasync in the last day, in nanoseconds, by name. */
+  public Map<String, Long> longestStalls() {
+    return last(Heatmap.DAY).stalls(Heatmap.DAY, 1).stream()
+        .collect(Collectors.toMap(RecordedStall::member, RecordedStall::nanos, Math::max));
+  }
+
+  /**
+   * Returns the heat map of the last day.
+   *
+   * @param name the local member's name
+   * @param probe the disk probe, whose calls are shown. If it is off, the members' calls are shown
+   */
+  public Heatmap heatmap(String name, ElectionTiming timing, DiskProbeReport probe) {
+    boolean probed = probe.state() != ProbeState.OFF;
+    HeatmapRecorder map =
+        new HeatmapRecorder(probed ? probe.directory() : null, HistoryInterval.LENGTH);
+    History day = last(Heatmap.DAY);
+    for (HistoryInterval interval : day.intervals) {
+      Stream<Fsyncs> shown =
+          probed ? Stream.ofNullable(interval.probe()) : interval.members().values().stream();
+      shown.forEach(each -> map.add(interval.from(), each.counts(), each.longestNanos()));
+    }
+    for (RecordedIncident incident : day.incidents) {
+      map.mark(incident.findings().stream().map(RecordedFinding::finding).toList(), time);
+    }
+    if (probe.underWayNanos() > timing.heartbeatNanos()) {
+      map.add(time.minusNanos(probe.underWayNanos()).toEpochMilli(), probe.underWayNanos());
+    }
+    return map.snapshot(time, name, timing);
+  }
+}

@@ -1,0 +1,61 @@
+package io.etcdprobe.core.watch.history;
+
+import io.etcdprobe.core.common.json.MaybeUnknown;
+import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Up to five minutes in which a sidecar watched the cluster. Time outside all intervals is a gap,
+ * about which nothing is known.
+ *
+ * @param from the start, in UTC
+ * @param to the end, in UTC
+ * @param clusterId the cluster ID in lowercase hexadecimal
+ * @param members the WAL fdatasync calls of each member that made any, by name
+ * @param probe the disk probe's fdatasync calls; null if it made none
+ */
+public record HistoryInterval(
+    Instant from,
+    Instant to,
+    @MaybeUnknown String clusterId,
+    Map<String, Fsyncs> members,
+    @Nullable Fsyncs probe) {
+
+  /** Intervals end at multiples of this time, so each lies within one column of the heat map. */
+  public static final Duration LENGTH = HeatmapRecorder.FINE;
+
+  /**
+   * Copies the map.
+   *
+   * @throws IllegalArgumentException if the interval is negative or too long
+   */
+  public HistoryInterval {
+    members = Map.copyOf(members);
+    if (to.isBefore(from) || Duration.between(from, to).compareTo(LENGTH) > 0) {
+      throw new IllegalArgumentException("an interval lasts from " + from + " to " + to);
+    }
+  }
+
+  /** Returns the time from the start to the end. */
+  public Duration length() {
+    return Duration.between(from, to);
+  }
+
+  boolean hasCounts() {
+    return Stream.concat(members.values().stream(), Stream.ofNullable(probe))
+        .anyMatch(fsyncs -> !fsyncs.counts().isEmpty());
+  }
+
+  /** Returns a smaller copy without the histograms, which only the last day's heat map needs. */
+  public HistoryInterval withoutCounts() {
+    Map<String, Fsyncs> totals = new HashMap<>(members);
+    totals.replaceAll((_, fsyncs) -> fsyncs.withoutCounts());
+    return new HistoryInterval(
+        from, to, clusterId, totals, probe == null ? null : probe.withoutCounts());
+  }
+}

@@ -1,0 +1,300 @@
+package io.etcdprobe.core.watch.history;
+
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.watch.fact.WalSyncs;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.sidecar.DiskSample;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the reports of a running watch into a {@link History}, and keeps a week of it in about 2 MB
+ * of memory. Thread-safe.
+ */
+public final class HistoryRecorder {
+
+  /** Receives the records to save. Its methods must not block. */
+  public interface Listener {
+
+    /** Receives an interval that has ended. */
+    void interval(HistoryInterval interval);
+
+    /** Receives an incident, which replaces an earlier one with the same ID. */
+    void incident(RecordedIncident incident);
+
+    /** Receives the step by which the wall clock has jumped. It is negative for a step back. */
+    void clockJumped(Duration step);
+  }
+
+  /** The most incidents that are kept. The least severe are dropped first. */
+  public static final int MAX_INCIDENTS = 200;
+
+  /** A week of intervals, and some more for restarts, which split an interval. */
+  private static final int MAX_INTERVALS = 2200;
+
+  private static final int MAX_OPEN_INCIDENTS = 20;
+  private static final int RECENT_LEADER_CHANGES = 20;
+
+  /** A longer time between two reports is a gap. It is also the smallest step of the clock. */
+  private static final Duration GAP = Duration.ofSeconds(30);
+
+  /** A leader change is known to be a planned transfer within this time. */
+  private static final Duration PROOF = Duration.ofSeconds(30);
+
+  private final Listener listener;
+  private final List<HistoryInterval> intervals = new ArrayList<>();
+  private final Map<String, RecordedIncident> incidents = new HashMap<>();
+  private final Deque<OpenIncident> open = new ArrayDeque<>();
+  private final Deque<LeaderChange> leaderChanges = new ArrayDeque<>();
+  private final Map<String, FsyncTally> members = new HashMap<>();
+
+  /** The arrival time of the newest metrics that have been counted, by endpoint. */
+  private final Map<String, Long> counted = new HashMap<>();
+
+  private FsyncTally probe = new FsyncTally();
+
+  /** The start of the current interval, or null during a gap. */
+  private @Nullable Instant from;
+
+  private @Nullable WatchReport latest;
+  private long latestNanos;
+  private String clusterId = "";
+  private String leader = "";
+
+  public HistoryRecorder(Listener listener) {
+    this.listener = listener;
+  }
+
+  /** Counts a test write, unless a pause of this process or the host inflated its latency. */
+  public synchronized void add(DiskSample sample) {
+    if (sample.origin() == StallOrigin.DISK) {
+      probe.add(sample.fsyncNanos());
+    }
+  }
+
+  /** Records a report, and the fdatasync calls in the readings that it was made from. */
+  public synchronized void add(ClusterWindow window, WatchReport report) {
+    WatchReport before = latest;
+    if (before != null) {
+      Duration elapsed = Duration.ofNanos(window.nowNanos() - latestNanos);
+      Duration step = Duration.between(before.time(), report.time()).minus(elapsed);
+      if (step.abs().compareTo(GAP) > 0) {
+        interrupt();
+        listener.clockJumped(step);
+      } else if (elapsed.compareTo(GAP) > 0) {
+        endInterval(before.time());
+      }
+    }
+    addInterval(window, report);
+    addLeader(report);
+    addFindings(report);
+    latest = report;
+    latestNanos = window.nowNanos();
+  }
+
+  private void addInterval(ClusterWindow window, WatchReport report) {
+    Instant now = report.time();
+    String id = report.cluster().id();
+    // Without a response or a finding, the sidecar knows as little as if it did not run.
+    boolean blind = report.respondingCount() == 0 && report.findings().isEmpty();
+    if (latest != null
+        && (blind || !(id.isEmpty() || clusterId.isEmpty() || id.equals(clusterId)))) {
+      endInterval(latest.time());
+    }
+    if (blind) {
+      return;
+    }
+    clusterId = id.isEmpty() ? clusterId : id;
+    if (from == null) {
+      from = now;
+    } else if (!now.isBefore(endOfSlot(from))) {
+      Instant boundary = endOfSlot(from);
+      endInterval(boundary);
+      from = boundary;
+    }
+    counted.keySet().retainAll(window.members().stream().map(MemberWindow::endpoint).toList());
+    window.members().forEach(member -> count(member, window.nowNanos()));
+  }
+
+  private static Instant endOfSlot(Instant time) {
+    long seconds = HistoryInterval.LENGTH.toSeconds();
+    return Instant.ofEpochSecond((Math.floorDiv(time.getEpochSecond(), seconds) + 1) * seconds);
+  }
+
+  private void count(MemberWindow member, long now) {
+    long since = counted.computeIfAbsent(member.endpoint(), _ -> now - GAP.toNanos());
+    for (Lookback.Step step : Lookback.steps(member, EtcdMetric.WAL_FSYNC, now, now - since)) {
+      members
+          .computeIfAbsent(member.name(), _ -> new FsyncTally())
+          .add(step.events(), WalSyncs.longestSeconds(member, now, step));
+      counted.put(member.endpoint(), step.toNanos());
+    }
+  }
+
+  private void endInterval(Instant to) {
+    HistoryInterval ended = current(to);
+    from = null;
+    members.clear();
+    probe = new FsyncTally();
+    if (ended != null) {
+      intervals.add(ended);
+      trim(to);
+      listener.interval(ended);
+    }
+  }
+
+  private @Nullable HistoryInterval current(Instant to) {
+    if (from == null || !to.isAfter(from)) {
+      return null;
+    }
+    Map<String, Fsyncs> totals = new HashMap<>();
+    members.forEach((name, tally) ->
+        Optional.ofNullable(tally.totals()).ifPresent(fsyncs -> totals.put(name, fsyncs)));
+    return new HistoryInterval(from, to, clusterId, totals, probe.totals());
+  }
+
+  private void addLeader(WatchReport report) {
+    String now = report.cluster().leader();
+    if (!now.isEmpty() && !leader.isEmpty() && !now.equals(leader)) {
+      leaderChanges.addLast(new LeaderChange(report.time(), leader, now, false));
+      if (leaderChanges.size() > RECENT_LEADER_CHANGES) {
+        leaderChanges.removeFirst();
+      }
+    }
+    leader = now.isEmpty() ? leader : now;
+    LeaderChange last = leaderChanges.peekLast();
+    if (last != null
+        && latest != null
+        && report.cluster().leaderMoves() > latest.cluster().leaderMoves()
+        && report.time().isBefore(last.time().plus(PROOF))) {
+      leaderChanges.removeLast();
+      leaderChanges.addLast(new LeaderChange(last.time(), last.from(), last.to(), true));
+    }
+  }
+
+  private void addFindings(WatchReport report) {
+    Instant now = report.time();
+    Map<OpenIncident, List<Finding>> present = new IdentityHashMap<>();
+    for (Finding finding : report.findings()) {
+      if (isRecorded(finding)) {
+        present.computeIfAbsent(incidentOf(finding, now), _ -> new ArrayList<>()).add(finding);
+      }
+    }
+    for (OpenIncident incident : open) {
+      incident.update(present.getOrDefault(incident, List.of()), report, leaderChanges);
+      if (incident.due(now)) {
+        save(incident.record(), now);
+      }
+    }
+    open.removeIf(incident -> incident.over(now));
+  }
+
+  /**
+   * Returns whether a finding belongs in the history. A problem with the setup is no event. A short
+   * stall needs no action, but may turn out to recur.
+   */
+  private static boolean isRecorded(Finding finding) {
+    return finding.severity() == Severity.INFO
+        ? finding.stallNanos() > 0 && finding.latestStall() != null
+        : !finding.cause().permanent();
+  }
+
+  private OpenIncident incidentOf(Finding finding, Instant now) {
+    for (OpenIncident incident : open) {
+      if (incident.continues(finding)) {
+        return incident;
+      }
+    }
+    if (open.isEmpty() || (!open.getLast().accepts(now) && open.size() < MAX_OPEN_INCIDENTS)) {
+      open.addLast(new OpenIncident(now));
+    }
+    return open.getLast();
+  }
+
+  private void save(RecordedIncident incident, Instant now) {
+    if (incidents.put(incident.id(), incident) == null) {
+      trim(now);
+    }
+    listener.incident(incident);
+  }
+
+  /**
+   * Limits the memory. Records are dropped by their number and not by their age, so that a clock
+   * that jumps ahead does not erase them.
+   */
+  private void trim(Instant now) {
+    intervals.subList(0, Math.max(0, intervals.size() - MAX_INTERVALS)).clear();
+    Instant yesterday = now.minus(Heatmap.DAY);
+    intervals.replaceAll(
+        each -> each.to().isBefore(yesterday) && each.hasCounts() ? each.withoutCounts() : each);
+    if (intervals.size() == MAX_INTERVALS) {
+      Instant oldest =
+          Collections.min(List.of(intervals.getFirst().from(), now.minus(History.WEEK)));
+      incidents.values().removeIf(incident -> incident.to().isBefore(oldest));
+    }
+    Comparator<RecordedIncident> byValue =
+        Comparator.comparing((RecordedIncident each) -> each.to().isAfter(now.minus(History.WEEK)))
+            .thenComparing(each -> each.to().isAfter(now.minus(HistoryInterval.LENGTH)))
+            .thenComparing(RecordedIncident::severity)
+            .thenComparing(RecordedIncident::id);
+    while (incidents.size() > MAX_INCIDENTS) {
+      incidents.remove(Collections.min(incidents.values(), byValue).id());
+    }
+  }
+
+  /** Saves what is open, because the watch stops. Whatever is added later follows a gap. */
+  public synchronized void interrupt() {
+    WatchReport last = latest;
+    if (last != null) {
+      endInterval(last.time());
+      open.forEach(incident -> save(incident.record(), last.time()));
+    }
+    open.clear();
+    leaderChanges.clear();
+    leader = "";
+    latest = null;
+  }
+
+  /** Adds what an earlier process recorded. */
+  public synchronized void restore(History earlier) {
+    Set<Instant> known = intervals.stream().map(HistoryInterval::from).collect(Collectors.toSet());
+    intervals.addAll(
+        0, earlier.intervals().stream().filter(each -> !known.contains(each.from())).toList());
+    earlier.incidents().forEach(incident -> incidents.putIfAbsent(incident.id(), incident));
+    trim(earlier.time());
+  }
+
+  /** Returns the IDs of the incidents that are kept. */
+  public synchronized Set<String> incidentIds() {
+    return Set.copyOf(incidents.keySet());
+  }
+
+  /** Returns the current cluster's last week, including what has not been saved yet. */
+  public synchronized History snapshot(Instant now) {
+    List<HistoryInterval> all = new ArrayList<>(intervals);
+    Optional.ofNullable(latest == null ? null : current(latest.time())).ifPresent(all::add);
+    Map<String, RecordedIncident> known = new HashMap<>(incidents);
+    open.stream().map(OpenIncident::record).forEach(each -> known.put(each.id(), each));
+    return new History(now, all, List.copyOf(known.values())).of(clusterId).last(History.WEEK);
+  }
+}

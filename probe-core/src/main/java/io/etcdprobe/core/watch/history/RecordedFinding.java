@@ -1,0 +1,132 @@
+package io.etcdprobe.core.watch.history;
+
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Culprit;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.StallPeriod;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A finding over its whole life.
+ *
+ * @param finding the finding at its worst, without advice. Its reason and culprit may have been
+ *     found earlier or later
+ * @param from when the problem began, in UTC
+ * @param to when the problem was last seen, in UTC
+ */
+public record RecordedFinding(Finding finding, Instant from, Instant to) {
+
+  /** The causes that interrupt service without slowing one member down. */
+  private static final Set<Cause> INTERRUPTIONS =
+      EnumSet.of(
+          Cause.NO_LEADER,
+          Cause.WRITES_STALLED,
+          Cause.LEADER_FLAPPING,
+          Cause.NETWORK_PARTITION,
+          Cause.SHARED_STALL);
+
+  /** The causes that only describe what was seen. */
+  private static final Set<Cause> SYMPTOMS =
+      EnumSet.of(Cause.UNRESPONSIVE, Cause.SLOW_REQUESTS, Cause.RAFT_STUCK);
+
+  /** Orders findings so that the one that best explains an incident is the greatest. */
+  public static final Comparator<RecordedFinding> BY_IMPORTANCE =
+      Comparator.comparing(RecordedFinding::explains)
+          .thenComparing(RecordedFinding::disrupted)
+          .thenComparing(each -> each.finding.severity())
+          .thenComparing(each -> !each.finding.member().equals(Finding.CLUSTER))
+          .thenComparingLong(each -> each.finding.stallNanos());
+
+  static RecordedFinding of(Finding found, Instant now) {
+    StallPeriod stall = found.latestStall();
+    Instant from =
+        stall != null && stall.from().isBefore(found.since()) ? stall.from() : found.since();
+    // A finding stays open for a while after its stall has ended.
+    Instant to = stall == null ? now : stall.to();
+    return new RecordedFinding(found.withAdvice(List.of()), from, to.isBefore(from) ? from : to);
+  }
+
+  /** Returns this record, updated with a later one of the same finding. */
+  RecordedFinding and(RecordedFinding later) {
+    boolean better =
+        later.finding.stallNanos() < finding.stallNanos()
+            || later.finding.severity().compareTo(finding.severity()) < 0;
+    boolean longer = later.finding.stallNanos() > finding.stallNanos();
+    // Without a measured stall, the first description is the best, because later ones fade.
+    boolean worse = longer || later.finding.severity().compareTo(finding.severity()) > 0;
+    Finding kept = worse ? later.finding : finding;
+    Finding other = worse ? finding : later.finding;
+    if (worse && better) {
+      kept = longer ? kept.withSeverity(other.severity()) : other.withSeverity(kept.severity());
+    }
+    if (sameStall(kept, other)) {
+      kept = completed(kept, other);
+    }
+    // A finding outlasts its stall, and forgets the stall's time before it ends.
+    boolean lingers = finding.latestStall() != null && later.finding.latestStall() == null;
+    return new RecordedFinding(
+        kept,
+        Collections.min(List.of(from, later.from)),
+        lingers || to.isAfter(later.to) ? to : later.to);
+  }
+
+  /** Returns whether the stalls overlap. A process is never blamed for another stall. */
+  private static boolean sameStall(Finding one, Finding other) {
+    StallPeriod first = one.latestStall();
+    StallPeriod second = other.latestStall();
+    return first == null
+        || second == null
+        || !(first.to().isBefore(second.from()) || second.to().isBefore(first.from()));
+  }
+
+  private static Finding completed(Finding kept, Finding other) {
+    Finding full = kept;
+    Impact impact = other.impact();
+    if (impact != null
+        && (kept.impact() == null || impact.delayNanos() > kept.impact().delayNanos())) {
+      full = full.withImpact(impact);
+    }
+    Culprit culprit = other.culprit();
+    boolean names = !isNamed(kept) && isNamed(other);
+    if (culprit != null && names) {
+      full = full.withCulprit(culprit);
+    }
+    // The reason depends on the culprit, because only that shows that a device was busy.
+    StallReason reason = other.reason();
+    return reason != null && (kept.reason() == null || names)
+        ? full.withReason(full.cause(), reason)
+        : full;
+  }
+
+  private static boolean isNamed(Finding finding) {
+    return finding.culprit() != null && finding.culprit().name().isPresent();
+  }
+
+  /**
+   * Returns whether the problem slowed down or interrupted service, and can come back by itself.
+   * That is false for a member that was down, which may have been planned, and for a state that
+   * someone has fixed, such as a full database.
+   */
+  public boolean disrupted() {
+    Cause cause = finding.cause();
+    return finding.severity() != Severity.INFO
+        && cause != Cause.DEFRAGMENTATION
+        && (cause.affectsAllMembers() || INTERRUPTIONS.contains(cause));
+  }
+
+  /** Returns whether the finding names the cause of a disruption, and not only its symptom. */
+  public boolean explains() {
+    return disrupted()
+        && (finding.reason() != null
+            || finding.cause() == Cause.SHARED_STALL
+            || !(SYMPTOMS.contains(finding.cause()) || finding.member().equals(Finding.CLUSTER)));
+  }
+}
