@@ -1,0 +1,210 @@
+package io.etcdprobe.watch.history;
+
+import io.etcdprobe.core.watch.history.WeekBuilder;
+import org.junit.jupiter.api.AfterEach;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.time.Duration;
+import java.nio.file.Files;
+import io.etcdprobe.core.watch.history.History;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import java.util.List;
+import io.etcdprobe.testing.MemoryDirectory;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.io.RandomAccessFile;
+import io.etcdprobe.watch.trace.Replay;
+import java.util.Set;
+import io.etcdprobe.core.common.limit.Status;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import io.etcdprobe.testing.Waits;
+import io.etcdprobe.core.watch.history.WatchedCluster;
+import static org.assertj.core.api.Assertions.assertThat;
+class HistoryStoreTest {
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path scratch;
+
+  private final List<String> notices = new CopyOnWriteArrayList<>();
+  private final List<HistoryStore> stores = new ArrayList<>();
+  private final WatchedCluster cluster =
+      new WatchedCluster(WeekBuilder.START, (readings, report) -> stores.getLast().add(readings, report));
+
+  @AfterEach
+  void closeStores() {
+    stores.forEach(HistoryStore::close);
+  }
+
+  private Path directory() {
+    return scratch.resolve("state/history");
+  }
+
+  private HistoryStore open(Path directory) {
+    stores.add(new HistoryStore(directory, cluster::now, notices::add));
+    return stores.getLast();
+  }
+
+  private HistoryFiles.Content read() throws IOException {
+    return new HistoryFiles(directory()).read(cluster.now());
+  }
+
+  private void awaitSaved(HistoryStore store) {
+    Waits.await("the history is saved")
+        .ignoreException(NoSuchFileException.class)
+        .until(() -> read().history().equals(store.snapshot()));
+  }
+
+  /** Waits until a store can lock the directory. */
+  private void awaitUnlocked() {
+    Waits.await("the directory is unlocked")
+        .ignoreException(IOException.class)
+        .until(() -> {
+          new HistoryWriter(new HistoryFiles(directory())).close();
+          return true;
+        });
+  }
+
+  private History recordAStall() {
+    HistoryStore store = open(directory());
+    cluster.healthy(20).stall(1.5);
+    store.close();
+    awaitSaved(store);
+    awaitUnlocked();
+    return store.snapshot();
+  }
+
+  @Test
+  void survivesARestartAndShowsTheGap() throws IOException {
+    History before = recordAStall();
+    cluster.leader.healthy(100);
+    cluster.follower.healthy(100);
+
+    HistoryStore store = open(directory());
+    cluster.healthy(11);
+
+    Waits.await("the history is loaded").until(() -> store.snapshot().incidents().equals(before.incidents()));
+    assertThat(before.incidents()).hasSize(1);
+    assertThat(store.snapshot().watched(History.WEEK)).isEqualTo(Duration.ofSeconds(59 + 10));
+    assertThat(notices).isEmpty();
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory()))).isEqualTo("rwx------");
+  }
+
+  @Test
+  void savesATraceThatStartsBeforeTheIncidentAndReplaysIt() throws IOException {
+    String id = recordAStall().incidents().getFirst().id();
+
+    List<Status> statuses = new ArrayList<>();
+    try (Replay replay = new Replay(new HistoryFiles(directory()).trace(id))) {
+      for (Replay.Step step = replay.next(); step != null; step = replay.next()) {
+        statuses.add(step.report().status());
+      }
+    }
+    assertThat(statuses).startsWith(Status.OK).contains(Status.WARNING);
+  }
+
+  @Test
+  void losesOnlyTheLastLineInAPowerCutAtAnyByte() throws IOException {
+    History week = new WeekBuilder().watched(0, 0.25).until(1);
+    HistoryFiles files = new HistoryFiles(directory());
+    try (HistoryWriter writer = new HistoryWriter(files)) {
+      writer.write(week.intervals().get(0));
+      Path file = files.list().getFirst();
+      int first = (int) Files.size(file);
+      writer.write(week.intervals().get(1));
+      byte[] both = Files.readAllBytes(file);
+      for (int cut = first; cut < both.length - 1; cut++) {
+        // XFS can leave the file at its new size, with zeros in place of the data.
+        Files.write(file, Arrays.copyOf(Arrays.copyOf(both, cut), cut % 2 == 0 ? cut : both.length));
+        writer.write(week.intervals().get(2));
+        assertThat(read().history().intervals()).containsExactly(week.intervals().get(0), week.intervals().get(2));
+      }
+    }
+  }
+
+  @Test
+  void skipsDamagedRecordsWithOneNotice() throws IOException {
+    History before = recordAStall();
+    Files.writeString(directory().resolve("incident-20261130T010203Z.json"), "{\"time\":7}\nnull\n[]\n{}");
+    Files.write(directory().resolve("latency-2026-99-99.jsonl"), new byte[3_000_000]);
+    Files.writeString(directory().resolve("notes.txt"), "mine");
+
+    HistoryStore store = open(directory());
+
+    Waits.await("the notice").until(() -> !notices.isEmpty());
+    assertThat(notices).containsExactly("skipped 5 damaged records in " + directory());
+    assertThat(store.snapshot()).isEqualTo(before);
+    assertThat(directory().resolve("notes.txt")).exists();
+  }
+
+  @Test
+  void keepsWatchingWithOneNoticeAndSavesTheRecordsWhenItCan() throws IOException {
+    Path obstacle = Files.createFile(scratch.resolve("state"));
+    HistoryStore store = open(directory());
+    cluster.healthy(20).stall(1.5);
+    Waits.await("the notice").until(() -> !notices.isEmpty());
+    assertThat(store.snapshot().incidents()).hasSize(1);
+
+    Files.delete(obstacle);
+    store.close();
+
+    awaitSaved(store);
+    Waits.await("the second notice").until(() -> notices.size() == 2);
+    assertThat(notices.getFirst()).startsWith("cannot write to " + directory());
+    assertThat(notices.getLast()).isEqualTo("saving to " + directory() + " again");
+  }
+
+  @Test
+  void neverWritesIntoEtcdsDataDirectoryEvenThroughALink() throws IOException {
+    Path data = scratch.resolve("etcd");
+    Files.createDirectories(data.resolve("member/wal"));
+
+    open(Files.createSymbolicLink(scratch.resolve("link"), data).resolve("history"));
+
+    Waits.await("the notice").until(() -> !notices.isEmpty());
+    assertThat(notices.getFirst()).contains("it is inside etcd's data directory " + data);
+    assertThat(data.resolve("history")).doesNotExist();
+  }
+
+  @Test
+  void leavesTheDirectoryToTheSidecarThatHasIt() throws IOException {
+    try (HistoryWriter _ = new HistoryWriter(new HistoryFiles(directory()))) {
+      open(directory());
+      Waits.await("the notice").until(() -> !notices.isEmpty());
+    }
+    assertThat(notices.getFirst()).contains("another sidecar uses it");
+  }
+
+  @Test
+  void keepsEightDaysWhereverTheClockIs() throws IOException {
+    HistoryFiles files = new HistoryFiles(directory());
+    try (HistoryWriter writer = new HistoryWriter(files)) {
+      for (int day : new int[] {0, 1, 2, 3, 4, 5, 4000, 6, 7, 8}) {
+        History hour = new WeekBuilder().watched(24.0 * day, 24.0 * day + 0.05).until(24.0 * day + 1);
+        writer.write(hour.intervals().getFirst());
+        writer.prune(hour.time(), Set.of());
+      }
+    }
+    assertThat(files.list()).hasSize(8).startsWith(files.latency(WeekBuilder.at(24))).endsWith(files.latency(WeekBuilder.at(8 * 24)));
+  }
+
+  @Test
+  void deletesTheOldestTracesAndTheFilesOfDroppedIncidents() throws IOException {
+    HistoryFiles files = new HistoryFiles(directory());
+    List<String> ids = IntStream.range(10, 50).mapToObj(minute -> "20261201T00" + minute + "00Z").toList();
+    try (HistoryWriter writer = new HistoryWriter(files)) {
+      for (String id : ids) {
+        Files.createFile(files.incident(id));
+        try (RandomAccessFile trace = new RandomAccessFile(files.trace(id).toFile(), "rw")) {
+          trace.setLength(1_000_000);
+        }
+      }
+      writer.prune(WeekBuilder.START, Set.copyOf(ids.subList(1, ids.size())));
+    }
+    assertThat(ids).filteredOn(id -> Files.exists(files.incident(id))).isEqualTo(ids.subList(1, 40));
+    assertThat(ids).filteredOn(id -> Files.exists(files.trace(id))).isEqualTo(ids.subList(12, 40));
+  }
+}

@@ -1,0 +1,116 @@
+package io.etcdprobe.export.text.check;
+
+import io.etcdprobe.core.watch.history.WeekBuilder;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.check.CheckReport;
+import java.time.Duration;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import org.junit.jupiter.params.provider.EnumSource;
+import java.util.stream.IntStream;
+import java.util.List;
+import io.etcdprobe.core.explain.LookbackPeriod;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.etcdprobe.core.check.PastJudge;
+import io.etcdprobe.core.watch.history.Risk;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.limit.Status;
+import org.junit.jupiter.api.Test;
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.WaitReason;
+import static org.assertj.core.api.Assertions.assertThat;
+import static io.etcdprobe.core.watch.history.WeekBuilder.MS;
+/** Tests what a check says if a sidecar has recorded a history. */
+class RecordedPastTest {
+
+  private final WeekBuilder week = new WeekBuilder().watched(0, 168);
+
+  private CheckReport check(double hours, LookbackPeriod period) {
+    CheckReport present =
+        new CheckReport(Tool.version("test"), WeekBuilder.at(hours), Status.OK, "All 3 members are healthy", "", List.of(), "", List.of(), null, null);
+    PastJudge judge = new PastJudge(week.until(hours), period);
+    List<Risk> risks = judge.risks(WeekBuilder.MEMBERS, ElectionTiming.DEFAULT);
+    return new PastText(present).with(judge.judge(List.of(), 3, null, risks), null, "m2");
+  }
+
+  private CheckReport check(double hours) {
+    return check(hours, LookbackPeriod.DEFAULT);
+  }
+
+  private static List<String> rows(CheckReport report) {
+    return report.items().stream().map(item -> item.status() + " " + item.topic().title() + " " + item.text()).toList();
+  }
+
+  @Test
+  void saysHowLongTheSidecarHasWatched() {
+    assertThat(rows(check(5))).containsExactly("OK Earlier no trouble in 5h of history");
+  }
+
+  @Test
+  void givesTheTimeTheLengthAndThePodOfARecentStall() {
+    week.stall("m2", 3, 25_000 * MS);
+
+    CheckReport report = check(3.5);
+
+    assertThat(report.headline()).isEqualTo("m2: disk stalls, 29m35s ago. It is fine now");
+    assertThat(rows(report))
+        .containsExactly(
+            "WARNING Earlier stalled for 25s at 03:00:00 UTC, while pod backup/nightly wrote 28 MB/s to the same device");
+    assertThat(report.next().getFirst().text()).isEqualTo("Limit pod backup/nightly, or move it to another disk.");
+  }
+
+  @Test
+  void stillWarnsAboutTheNightsStallInTheMorningUnlessTheUserConfirmsAFix() {
+    week.stall("m2", 3, 700 * MS);
+
+    CheckReport report = check(9);
+
+    assertThat(report.headline()).isEqualTo("m2's longest stall in the last day used 70% of the election timeout. It is fine now");
+    assertThat(rows(report))
+        .contains("WARNING Risk 700ms of 1s at 03:00:00 UTC, while pod backup/nightly wrote 28 MB/s to the same device");
+    assertThat(check(9, new LookbackPeriod(Duration.ofHours(5), true)).status()).isEqualTo(Status.OK);
+  }
+
+  @Test
+  void namesThePodBehindADailyStall() {
+    IntStream.range(0, 5).forEach(day -> week.stall("m2", 3 + 24 * day, 300 * MS));
+
+    CheckReport report = check(110);
+
+    assertThat(report.headline()).startsWith("m2 stalls every day at about 03:00 UTC");
+    assertThat(rows(report))
+        .contains("WARNING Risk on 5 of the last 5 days, for up to 300ms, while pod backup/nightly wrote 28 MB/s to the same device");
+  }
+
+  @Test
+  void comparesASlowerDiskWithItsPastAndItsPeers() {
+    week.latency("m3", 72, 168, 5 * MS, 10);
+
+    CheckReport report = check(100);
+
+    assertThat(report.headline()).startsWith("m3's disk has become slower");
+    assertThat(rows(report))
+        .contains("WARNING Risk mean fsync 5ms in the last day, 1ms at a similar load 1 day ago, and at most 1ms on its peers");
+    assertThat(report.next().getFirst().text()).isEqualTo("Measure the disk on m3 at a quiet time");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"MEMBER_DOWN", "QUOTA", "DEFRAGMENTATION"})
+  void onlyNotesPlannedWorkAndAProblemThatSomeoneHasFixed(Cause cause) {
+    week.incident(WeekBuilder.finding("m1", cause, 3, 0));
+
+    assertThat(rows(check(3.1))).singleElement().asString().startsWith("OK Earlier nothing to act on").contains("Note: m1: " + cause.text());
+  }
+
+  @Test
+  void keepsTheMeasuredReasonAfterTheFaultHasEnded() {
+    StallReason limit = new StallReason(WaitReason.CPU_LIMIT, new WaitDetail("/system.slice/etcd.service/cpu.max", "0.1 CPUs", "max", false), 0, Map.of());
+    week.incident(WeekBuilder.finding("m2", Cause.CPU_STARVED, 3, 900 * MS).withReason(Cause.CPU_STARVED, limit));
+
+    CheckReport report = check(3.1);
+
+    assertThat(report.headline()).startsWith("m2: etcd hit its CPU limit of 0.1 CPUs");
+    assertThat(report.next().getFirst().text()).isEqualTo("The limit is set on etcd.service. Raise or remove it.");
+  }
+}

@@ -1,0 +1,102 @@
+package io.etcdprobe.core.watch.history;
+
+import java.util.ArrayList;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Culprit;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import java.util.HashMap;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.StallPeriod;
+import java.util.TreeMap;
+
+/** Builds the histories of a healthy cluster of m1, m2 and m3, with stalls added to order. */
+public final class WeekBuilder {
+
+  public static final List<String> MEMBERS = List.of("m1", "m2", "m3");
+  public static final Instant START = Instant.parse("2026-12-01T00:00:00Z");
+  public static final long MS = 1_000_000;
+
+  public static final Contributor BACKUP =
+      new Contributor(
+          Contributor.Use.DISK_WRITES, null, null, null, null, "backup/nightly", 28e6, 1.0, null, null);
+
+  private final NavigableMap<Instant, Map<String, Fsyncs>> intervals = new TreeMap<>();
+  private final List<RecordedIncident> incidents = new ArrayList<>();
+
+  /** Returns the time that is some hours after {@link #START}. */
+  public static Instant at(double hours) {
+    return START.plusSeconds(Math.round(hours * 3600));
+  }
+
+  /** Adds hours in which each member makes 10 fdatasync calls per second that take 1ms. */
+  public WeekBuilder watched(double fromHours, double toHours) {
+    MEMBERS.forEach(member -> latency(member, fromHours, toHours, MS, 10));
+    return this;
+  }
+
+  /** Sets a member's latency and its calls per second. */
+  public WeekBuilder latency(String member, double fromHours, double toHours, long nanos, int rate) {
+    for (Instant from = at(fromHours); from.isBefore(at(toHours)); from = from.plus(HistoryInterval.LENGTH)) {
+      intervals
+          .computeIfAbsent(from, _ -> new HashMap<>())
+          .put(member, new Fsyncs(300L * rate, nanos, 2 * nanos, List.of()));
+    }
+    return this;
+  }
+
+  /** Adds a stall that only etcd's histogram shows. */
+  public WeekBuilder counted(String member, double hours, long nanos) {
+    Objects.requireNonNull(intervals.floorEntry(at(hours)))
+        .getValue()
+        .computeIfPresent(member, (_, usual) -> new Fsyncs(usual.count(), usual.meanNanos(), nanos, List.of()));
+    return this;
+  }
+
+  /** Adds a disk stall during which the pod {@link #BACKUP} wrote. */
+  public WeekBuilder stall(String member, double hours, long nanos) {
+    return counted(member, hours, nanos)
+        .incident(finding(member, Cause.DISK_STALL, hours, nanos).withCulprit(Culprit.of(List.of(BACKUP))));
+  }
+
+  /** Adds an incident with one finding. */
+  public WeekBuilder incident(Finding finding) {
+    incidents.add(
+        new RecordedIncident(
+            finding.since().toString().replaceAll("[-:]", ""),
+            "c1",
+            true,
+            List.of(RecordedFinding.of(finding, finding.since().plusSeconds(30))),
+            List.of()));
+    return this;
+  }
+
+  /** Returns a finding, which has no stall if {@code nanos} is 0. */
+  public static Finding finding(String member, Cause cause, double hours, long nanos) {
+    return new Finding(
+            member,
+            cause,
+            nanos == 0 || nanos >= 450 * MS ? Severity.WARNING : Severity.INFO,
+            at(hours),
+            "it is bad",
+            List.of(new Evidence("longest_fsync_seconds", nanos / 1e9, "test")),
+            List.of())
+        .withLatestStall(nanos == 0 ? null : new StallPeriod(at(hours), at(hours).plusNanos(nanos)));
+  }
+
+  /** Returns the week that ends some hours after {@link #START}. */
+  public History until(double hours) {
+    List<HistoryInterval> all = new ArrayList<>();
+    intervals
+        .headMap(at(hours))
+        .forEach((from, members) ->
+            all.add(new HistoryInterval(from, from.plus(HistoryInterval.LENGTH), "c1", members, null)));
+    return new History(at(hours), all, incidents).last(History.WEEK);
+  }
+}
