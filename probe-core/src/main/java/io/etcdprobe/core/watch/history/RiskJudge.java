@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.history;
 
+import java.util.Collections;
+import java.util.Map;
 import io.etcdprobe.core.common.stat.Binomial;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import java.time.Duration;
@@ -16,10 +18,8 @@ import java.util.stream.Stream;
 /**
  * Finds the members at risk in a history. The thresholds are our own choice, and
  * docs/decisions/0062-one-history.md has the reasons.
- *
- * @param timing the cluster's election timing
  */
-public record RiskJudge(History history, ElectionTiming timing) {
+public final class RiskJudge {
 
   /** The part of the election timeout from which a stall is a near miss. */
   public static final double NEAR_MISS = 0.5;
@@ -44,6 +44,17 @@ public record RiskJudge(History history, ElectionTiming timing) {
   private static final int LEAST_INTERVALS = 144;
 
   private static final int LEAST_FSYNCS = 30;
+
+  private final History history;
+  private final ElectionTiming timing;
+  private final Duration watched;
+
+  /** Creates a judge for a cluster with the given election timing. */
+  public RiskJudge(History history, ElectionTiming timing) {
+    this.history = history;
+    this.timing = timing;
+    this.watched = history.watched(History.WEEK);
+  }
 
   /**
    * Returns the risks of the given members, the most urgent first. A daily stall comes before a
@@ -110,8 +121,11 @@ public record RiskJudge(History history, ElectionTiming timing) {
   }
 
   private boolean watchedAt(Instant time) {
-    return history.intervals().stream()
-        .anyMatch(each -> !time.isBefore(each.from()) && time.isBefore(each.to()));
+    HistoryInterval moment = new HistoryInterval(time, time, "", Map.of(), null);
+    int found =
+        Collections.binarySearch(history.intervals(), moment, Comparator.comparing(HistoryInterval::from));
+    int before = -found - 2;
+    return found >= 0 || (before >= 0 && time.isBefore(history.intervals().get(before).to()));
   }
 
   /**
@@ -136,7 +150,7 @@ public record RiskJudge(History history, ElectionTiming timing) {
             .distinct()
             .count();
     double p =
-        Math.min(1, (double) hit * window / Math.max(1, history.watched(History.WEEK).toSeconds()));
+        Math.min(1, (double) hit * window / Math.max(1, watched.toSeconds()));
     double repeats = 1 - Binomial.cumulative(repetitions - 2, candidate.days() - 1, p);
     return repeats * p * DAY.toSeconds() / window <= BY_CHANCE;
   }
@@ -148,12 +162,15 @@ public record RiskJudge(History history, ElectionTiming timing) {
     }
     // The lower quartile, so that a few busy hours are not enough.
     double lasting = quantile(today, each -> fsyncs(each, member).meanNanos(), 0.25);
+    if (lasting < HARMLESS_NANOS) {
+      return Optional.empty();
+    }
     OptionalLong peers =
         members.stream()
             .filter(peer -> !peer.equals(member) && day(peer, 0).size() >= LEAST_INTERVALS)
             .mapToLong(peer -> latency(day(peer, 0), peer))
             .max();
-    if (lasting < HARMLESS_NANOS || peers.isEmpty() || lasting < FACTOR * peers.getAsLong()) {
+    if (peers.isEmpty() || lasting < FACTOR * peers.getAsLong()) {
       return Optional.empty();
     }
     double load = quantile(today, RiskJudge::load, 0.5);

@@ -1,0 +1,155 @@
+package io.etcdprobe.cli.sidecar;
+
+import io.etcdprobe.testing.Programs;
+import org.junit.jupiter.api.AfterEach;
+import java.util.ArrayDeque;
+import org.junit.jupiter.api.BeforeEach;
+import java.util.Deque;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdMember;
+import java.nio.file.Files;
+import io.etcdprobe.watch.history.HistoryFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.List;
+import io.etcdprobe.testing.MemoryDirectory;
+import java.util.Objects;
+import java.nio.file.Path;
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.testing.Require;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import java.net.URI;
+import io.etcdprobe.testing.Waits;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.cli.LoopDisk;
+/** Tests a real sidecar whose history is on a disk that hangs, fills up and loses its power. */
+class HistoryIT {
+
+  @TempDir Path scratch;
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path memory;
+
+  private final Deque<AutoCloseable> undo = new ArrayDeque<>();
+  private LoopDisk disk;
+  private Path volume;
+  private EtcdMember member;
+
+  @BeforeEach
+  void startMemberAndDisk() throws Exception {
+    EtcdBuild.onPath().require();
+    Require.programs("mkfs.ext4", "fsfreeze");
+    LoopDisk created = LoopDisk.create(memory, 16 << 20);
+    Require.that(created != null, "a loop device");
+    disk = Objects.requireNonNull(created);
+    undo.push(disk);
+    run("mkfs.ext4", "-q", disk.device());
+    // Without a periodic commit, only what the sidecar flushes reaches the device.
+    volume = mount(disk.device(), "commit=600", "volume");
+    member = EtcdMember.launch(EtcdBuild.onPath(), memory);
+    undo.push(member);
+    EtcdMember.awaitHealthy(member.url());
+  }
+
+  @AfterEach
+  void cleanUp() throws Exception {
+    while (!undo.isEmpty()) {
+      undo.pop().close();
+    }
+  }
+
+  @Test
+  void reportsAtOnceWhileItsDiskHangsAndRemembersAfterAPowerCut() throws Exception {
+    Path history = volume.resolve("history");
+    ProbeProcess sidecar = start(history);
+    run("fsfreeze", "--freeze", volume.toString());
+    undo.push(() -> LoopDisk.run("fsfreeze", "--unfreeze", volume.toString()));
+
+    stall(sidecar);
+    assertThat(get(sidecar, "/metrics")).contains("cause=\"cpu-starved\"");
+    assertThat(get(sidecar, "/")).contains("SIGSTOP");
+    run("fsfreeze", "--unfreeze", volume.toString());
+    sidecar.until("the finding ends", () -> sidecar.printed().contains("\"event\":\"ended\""));
+
+    // Direct I/O copies what the device has, without the page cache.
+    Path image = memory.resolve("after-power-cut");
+    run("dd", "if=" + disk.device(), "of=" + image, "bs=1M", "iflag=direct");
+    sidecar.signal("KILL");
+    Path recovered = mount(image.toString(), "loop", "recovered").resolve("history");
+
+    assertThat(sidecar.stderr()).doesNotContain("history:");
+    Result result =
+        Waits.await("the present is fine")
+            .until(
+                () -> ProbeProcess.inside("check", "--endpoints=" + member.url(), "--history=" + recovered),
+                each -> each.status() == 0 || each.text().contains("It is fine now"));
+    assertThat(result.text())
+        .startsWith("WARNING")
+        .contains("etcd was stopped by a signal (SIGSTOP)")
+        .containsPattern("stall.* [0-9:]{8} UTC");
+  }
+
+  @Test
+  void logsOneLineWhileItsDiskIsFullAndSavesTheIncidentAfterward() throws Exception {
+    Path history = volume.resolve("history");
+    Path filler = volume.resolve("filler");
+    ProbeProcess sidecar = start(history);
+    sidecar.until("the directory is created", () -> Files.exists(history.resolve("lock")));
+    LoopDisk.run("dd", "if=/dev/zero", "of=" + filler, "bs=1k", "conv=fsync");
+    // ext4 releases some reserved blocks after a flush.
+    LoopDisk.run("dd", "if=/dev/zero", "of=" + filler, "bs=1k", "conv=fsync,notrunc", "oflag=append,dsync");
+
+    stall(sidecar);
+    sidecar.until("the log line", () -> sidecar.stderr().contains("history: cannot write"));
+    Files.delete(filler);
+    sidecar.until("the history is saved", () -> sidecar.stderr().contains("history: saving to"));
+
+    assertThat(sidecar.stderr()).containsOnlyOnce("No space left on device");
+    assertThat(new HistoryFiles(history).read(Instant.now()).history().incidents()).isNotEmpty();
+  }
+
+  private ProbeProcess start(Path history) throws IOException {
+    ProbeProcess sidecar =
+        ProbeProcess.start(
+            scratch, List.of(), "sidecar", "--endpoints=" + member.url(), "--listen=127.0.0.1:0", "--history=" + history);
+    undo.push(() -> {
+      if (sidecar.alive()) {
+        sidecar.signal("KILL");
+      }
+      sidecar.await();
+    });
+    sidecar.until("the member is watched", () -> sidecar.stderr().contains(" is reachable"));
+    return sidecar;
+  }
+
+  private void stall(ProbeProcess sidecar) throws Exception {
+    member.halt();
+    try {
+      sidecar.until("the stall is reported", () -> sidecar.printed().contains("\"kind\":\"stopped\""));
+    } finally {
+      member.resume();
+    }
+  }
+
+  private static String get(ProbeProcess sidecar, String page) throws IOException {
+    String address = sidecar.stderr().replaceFirst("(?s).*listening on ([0-9.:]+).*", "$1");
+    try (InputStream in = URI.create("http://" + address + page).toURL().openStream()) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  private Path mount(String source, String options, String name) throws Exception {
+    Path directory = Files.createDirectory(scratch.resolve(name));
+    run("mount", "-o", options, source, directory.toString());
+    undo.push(() -> run("umount", "--lazy", directory.toString()));
+    return directory;
+  }
+
+  private static void run(String... command) throws Exception {
+    Programs.run(new ProcessBuilder(command));
+  }
+}
