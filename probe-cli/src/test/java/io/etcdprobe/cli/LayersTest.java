@@ -68,7 +68,7 @@ class LayersTest {
    * longest name decides its feature.
    */
   private enum Feature {
-    CHECK("core.check", "export.text.check", "cli.check"),
+    CHECK("core.check", "watch.bundle", "export.text.check", "cli.check"),
     DISK("core.disk", "fsync.disk", "export.text.disk", "cli.disk", "cli.compare"),
     IOPING("core.disk.ioping", "fsync.ioping", "export.text.ioping", "cli.ioping"),
     WATCH(
@@ -146,6 +146,10 @@ class LayersTest {
               Feature.CHECK,
               List.of("core.explain", "watch.explain.local", "export.text.explain"),
               "check gives the counters and the local log to the rules of explain"),
+          new Allowed(
+              Feature.CHECK,
+              List.of("watch.explain.scrub", "watch.explain.input.BundleEntry"),
+              "check writes a bundle that explain can read"),
           new Allowed(
               Feature.CANSTOP,
               List.of(

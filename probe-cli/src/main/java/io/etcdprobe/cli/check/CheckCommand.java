@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.check;
 
+import java.util.Objects;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.Display;
@@ -75,7 +76,7 @@ import picocli.CommandLine.Spec;
     task = CommandHelp.Task.DIAGNOSE,
     examples = {
       "sudo etcd-probe check # finds etcd and its certificates",
-      "sudo etcd-probe check --output ticket.html # also saves a page for a ticket",
+      "sudo etcd-probe check --output case.tar.gz # also saves evidence for a ticket",
       "etcd-probe check --endpoints 10.0.0.1:2379 # checks a remote cluster"
     },
     options = {
@@ -102,7 +103,7 @@ public final class CheckCommand extends ProbeCommand {
 
   private static final Set<String> WITH_SIDECAR =
       Stream.concat(
-              Stream.of("--sidecar", "--local", "--format", "--output", "--no-color", "--verbose"),
+              Stream.of("--sidecar", "--local", "--format", "--output", "--redact", "--no-color", "--verbose"),
               AccessOptions.CREDENTIALS.stream())
           .collect(Collectors.toUnmodifiableSet());
 
@@ -129,6 +130,14 @@ public final class CheckCommand extends ProbeCommand {
   @Mixin
   private final ResultOutput<CheckReport> output =
       new ResultOutput<>(DocumentType.CHECK, CheckChapter::new);
+
+  @Option(
+      names = "--redact",
+      description = {
+        "replace host names and addresses in --output FILE.tar.gz",
+        "That file has the report, flags, metrics, log and history, and never keys or passwords."
+      })
+  private boolean redact;
 
   @Mixin private final FormatOption format = FormatOption.all();
 
@@ -183,12 +192,20 @@ public final class CheckCommand extends ProbeCommand {
           "--format " + format.get() + " reports only the present. Remove --since.");
     }
 
+    if (redact && !output.isBundle()) {
+      throw new UsageException("--redact applies only to a bundle. Add --output case.tar.gz.");
+    }
     try (Deadline deadline = Deadline.start(format.get(), stop::countDown, this::knownSoFar);
         ResultOutput<CheckReport> file = output.open()) {
-      CheckReport report = sidecar != null ? ask(sidecar) : check();
+      Settings settings = sidecar == null ? cluster.settings() : null;
+      CheckReport report = settings == null ? ask(Objects.requireNonNull(sidecar)) : check(settings);
       deadline.answer(ExitStatus.of(report.status()));
       format.get().print(report, display.style(), System.out);
-      file.write(report);
+      if (file.isBundle()) {
+        new BundleOutput(report, redact, cluster.access(), null).save(settings, sidecar, file);
+      } else {
+        file.write(report);
+      }
       if (System.out.checkError()) {
         throw new ProbeException("standard output is closed or full");
       }
@@ -196,8 +213,7 @@ public final class CheckCommand extends ProbeCommand {
     }
   }
 
-  private CheckReport check() throws Exception {
-    Settings settings = cluster.settings();
+  private CheckReport check(Settings settings) throws Exception {
     if (localOnly() || monitors()) {
       settings.requireNodeMember();
     }
@@ -237,7 +253,7 @@ public final class CheckCommand extends ProbeCommand {
       CheckReport present = new ClusterChecklist(report(probe)).report(tool(), place);
       LookbackPeriod period =
           since == null ? LookbackPeriod.DEFAULT : new LookbackPeriod(since, true);
-      return lookBack ? PastCheck.lookBack(present, probe, settings.local(), period) : present;
+      return lookBack ? PastCheck.lookBack(present, probe, settings.local(), period, output.isBundle()) : present;
     }
   }
 
@@ -248,7 +264,7 @@ public final class CheckCommand extends ProbeCommand {
   private CheckReport checkStopped(LocalEtcd stopped, Settings settings)
       throws UsageException, InterruptedException {
     CheckReport present = checkWithout(stopped, settings);
-    return monitors() ? present : new PastText(present).withExit(PastCheck.log(stopped.log()));
+    return monitors() ? present : new PastText(present).withExit(PastCheck.log(stopped.log(), output.isBundle()));
   }
 
   /**
@@ -282,7 +298,7 @@ public final class CheckCommand extends ProbeCommand {
       throw new ProbeException("no etcd found on this machine. Pass --endpoints or --sidecar.");
     }
     LogSource installed = EtcdFinder.SYSTEM.installedLog();
-    MemberLog log = installed == null ? null : PastCheck.log(installed);
+    MemberLog log = installed == null ? null : PastCheck.log(installed, output.isBundle());
     if (log != null && log.failedSince(Instant.now().minus(LookbackPeriod.DEFAULT.recent()))) {
       return new PastText(MachineCheck.neverStarted(tool(), Instant.now())).withExit(log);
     }

@@ -35,9 +35,10 @@ final class PastCheck {
    * Adds the earlier problems to a result.
    *
    * @param local the member on this machine, or null
+   * @param scrubbed whether to remove keys and credentials from the log first
    */
   static CheckReport lookBack(
-      CheckReport present, ClusterProbe probe, @Nullable LocalEtcd local, LookbackPeriod period)
+      CheckReport present, ClusterProbe probe, @Nullable LocalEtcd local, LookbackPeriod period, boolean scrubbed)
       throws InterruptedException {
     WatchReport all = probe.latest();
     Map<String, MetricsReading> metrics = probe.firstMetrics();
@@ -66,15 +67,15 @@ final class PastCheck {
     MemberLog log =
         local == null || source == null
             ? null
-            : new LocalLog(source, localId, names, local.timing())
+            : new LocalLog(source, localId, names, local.timing(), scrubbed)
                 .read(ZoneId.systemDefault(), LOG_LIMIT);
     return new PastText(present)
         .with(new PastJudge(present.time(), period).judge(totals, all.known(), log), log);
   }
 
   /** Reads the log of a member that is down. */
-  static MemberLog log(LogSource source) throws InterruptedException {
-    return new LocalLog(source, "", Map.of(), null)
+  static MemberLog log(LogSource source, boolean scrubbed) throws InterruptedException {
+    return new LocalLog(source, "", Map.of(), null, scrubbed)
         .readLastProcess(ZoneId.systemDefault(), LOG_LIMIT);
   }
 }

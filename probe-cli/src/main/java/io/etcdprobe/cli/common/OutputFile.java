@@ -1,5 +1,8 @@
 package io.etcdprobe.cli.common;
 
+import java.util.Set;
+import java.nio.channels.Channels;
+import java.nio.file.attribute.FileAttribute;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.AccessDeniedException;
@@ -30,7 +33,7 @@ public final class OutputFile implements AutoCloseable {
    *
    * @throws UsageException if the file exists or cannot be created
    */
-  public static OutputFile create(String option, Path path) throws UsageException {
+  public static OutputFile create(String option, Path path, FileAttribute<?>... attributes) throws UsageException {
     if (path.toString().isEmpty()) {
       throw new UsageException(option + ": the file name is empty. Pass the name of a new file.");
     }
@@ -40,11 +43,10 @@ public final class OutputFile implements AutoCloseable {
     try {
       return new OutputFile(
           path,
-          Files.newOutputStream(
-              path,
+          Channels.newOutputStream(Files.newByteChannel(path, Set.of(
               StandardOpenOption.CREATE_NEW,
               StandardOpenOption.WRITE,
-              LinkOption.NOFOLLOW_LINKS));
+              LinkOption.NOFOLLOW_LINKS), attributes)));
     } catch (FileAlreadyExistsException exists) {
       throw new UsageException(
           option + ": " + path + " already exists. Use another name, or remove the file.");

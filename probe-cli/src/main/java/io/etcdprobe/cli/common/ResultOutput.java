@@ -1,5 +1,8 @@
 package io.etcdprobe.cli.common;
 
+import java.io.OutputStream;
+import java.util.Objects;
+import java.nio.file.attribute.PosixFilePermissions;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.report.Chapter;
 import io.etcdprobe.export.report.Report;
@@ -51,7 +54,13 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
    * @throws UsageException if the extension is unknown, or the file exists or cannot be created
    */
   public ResultOutput<R> open() throws UsageException {
-    if (path != null) {
+    if (path != null && isBundle()) {
+      file =
+          OutputFile.create(
+              "--output",
+              path,
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    } else if (path != null) {
       String name = String.valueOf(path.getFileName()).toLowerCase(Locale.ROOT);
       if (path.toString().matches("html|markdown")) {
         throw new UsageException("--output needs a file name, such as result.html");
@@ -59,28 +68,47 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
       html = name.endsWith(".html") || name.endsWith(".htm");
       if (!html && !name.endsWith(".json") && name.contains(".")) {
         throw new UsageException(
-            "--output " + path + " names no format. Use a file name that ends in .html or .json");
+            "--output " + path + " names no format. Use a file name that ends in " + (type.equals(DocumentType.CHECK) ? ".html, .json or .tar.gz" : ".html or .json"));
       }
       file = OutputFile.create("--output", path);
     }
     return this;
   }
 
+  /** Returns whether the name is that of a bundle, which only {@code check} writes. */
+  public boolean isBundle() {
+    return type.equals(DocumentType.CHECK)
+        && path != null
+        && path.toString().matches("(?is).*\\.(tar\\.gz|tgz)");
+  }
+
   /** Writes the result and closes the file. */
   public void write(R result) throws ProbeException {
-    OutputFile opened = file;
-    if (opened == null) {
+    if (file == null) {
       return;
     }
-    try (this) {
+    save(out -> {
       if (html) {
-        opened.stream()
-            .write(new Report(chapter.apply(result)).html().getBytes(StandardCharsets.UTF_8));
+        out.write(new Report(chapter.apply(result)).html().getBytes(StandardCharsets.UTF_8));
       } else {
-        type.write(result, opened.stream());
+        type.write(result, out);
       }
+    });
+  }
+
+  /** Writes the content of a file. */
+  public interface Content {
+    void to(OutputStream out) throws IOException;
+  }
+
+  /** Fills and closes the file, which must be open, and returns its path. */
+  public Path save(Content content) throws ProbeException {
+    OutputFile opened = Objects.requireNonNull(file);
+    try (this) {
+      content.to(opened.stream());
       opened.keep();
       written = true;
+      return Objects.requireNonNull(path);
     } catch (IOException failed) {
       throw new ProbeException(
           "--output: cannot write " + path + ": " + failed.getMessage(), failed);

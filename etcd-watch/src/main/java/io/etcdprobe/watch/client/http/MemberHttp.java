@@ -1,5 +1,8 @@
 package io.etcdprobe.watch.client.http;
 
+import java.time.format.DateTimeFormatter;
+import java.time.ZoneOffset;
+import java.time.Instant;
 import io.etcdprobe.core.member.HealthReading;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.MetricsReading;
@@ -45,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  * <p>This class is thread-safe. Concurrent calls use separate connections.
  */
 public final class MemberHttp implements AutoCloseable {
+
+  /** etcd's own page has about 200 kB. */
+  private static final int MAX_PAGE_BYTES = 4 << 20;
 
   private final Supplier<SSLContext> tls;
   private final ClientUrl endpoint;
@@ -115,6 +121,21 @@ public final class MemberHttp implements AutoCloseable {
         answer -> {
           requireOk(answer);
           return MetricsReadings.of(parser.parse(answer.body()), answer.serverSeconds());
+        });
+  }
+
+  /** Reads {@code /metrics} as text, with the time of the response as {@code curl -i} shows it. */
+  public String metricsPage() throws SourceException, InterruptedException {
+    return get(
+        "/metrics",
+        answer -> {
+          requireOk(answer);
+          String page = new String(answer.body().readNBytes(MAX_PAGE_BYTES), StandardCharsets.UTF_8);
+          Instant time = Instant.ofEpochSecond(answer.serverSeconds().orElse(Instant.now().getEpochSecond()));
+          return "HTTP/1.1 200 OK\nDate: "
+              + DateTimeFormatter.RFC_1123_DATE_TIME.format(time.atOffset(ZoneOffset.UTC))
+              + "\n\n"
+              + page.substring(0, page.lastIndexOf('\n') + 1);
         });
   }
 

@@ -1,10 +1,16 @@
 package io.etcdprobe.watch.client.start;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Parses command-line flags like Go's flag package, which etcd uses. */
 final class CommandLine {
+
+  private static final Pattern FLAG = Pattern.compile("(?s)--?([a-z][a-z\\d-]*)(?:=(.*))?");
 
   private CommandLine() {}
 
@@ -36,5 +42,28 @@ final class CommandLine {
       }
     }
     return value;
+  }
+
+  /**
+   * Returns all flags by name. Which flags take a value is unknown here, so a flag counts as true if
+   * the next argument is a flag too.
+   */
+  static Map<String, String> flags(List<String> line) {
+    Map<String, String> flags = new HashMap<>();
+    for (int i = 1; i < line.size(); i++) {
+      Matcher flag = FLAG.matcher(line.get(i));
+      if (!flag.matches()) {
+        continue;
+      }
+      String value = flag.group(2);
+      // A credential may start with a dash, and must not be taken for the name of a flag.
+      if (value == null
+          && i + 1 < line.size()
+          && (!line.get(i + 1).startsWith("-") || flag.group(1).matches(".*(token|password)"))) {
+        value = line.get(++i);
+      }
+      flags.put(flag.group(1), value == null ? "true" : value);
+    }
+    return flags;
   }
 }

@@ -1,5 +1,8 @@
 package io.etcdprobe.watch.client.start;
 
+import java.util.HashMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.member.FlagsReading;
@@ -48,7 +51,10 @@ public final class StartSettings {
    */
   private final boolean complete;
 
-  private StartSettings(Function<String, @Nullable String> settings, boolean complete) {
+  private final Supplier<Map<String, String>> all;
+
+  private StartSettings(Function<String, @Nullable String> settings, boolean complete, Supplier<Map<String, String>> all) {
+    this.all = all;
     this.settings = settings;
     this.complete = complete;
   }
@@ -61,8 +67,8 @@ public final class StartSettings {
    */
   public static StartSettings of(List<String> commandLine) {
     return configFile(commandLine, Map.of()) == null
-        ? new StartSettings(name -> flag(commandLine, name), false)
-        : new StartSettings(name -> null, false);
+        ? new StartSettings(name -> flag(commandLine, name), false, () -> CommandLine.flags(commandLine))
+        : new StartSettings(name -> null, false, () -> CommandLine.flags(commandLine));
   }
 
   /**
@@ -76,7 +82,14 @@ public final class StartSettings {
           String flag = flag(commandLine, name);
           return flag != null ? flag : variable(environment, name);
         },
-        true);
+        true,
+        () -> {
+          Map<String, String> all = new HashMap<>();
+          environment.forEach((name, value) ->
+              all.put(name.replaceFirst("^ETCD_", "").toLowerCase(Locale.ROOT).replace('_', '-'), value));
+          all.putAll(CommandLine.flags(commandLine));
+          return all;
+        });
   }
 
   /**
@@ -86,7 +99,8 @@ public final class StartSettings {
    *     maps.
    */
   public static StartSettings ofFile(Map<String, String> file) {
-    return new StartSettings(Map.copyOf(file)::get, true);
+    Map<String, String> copy = Map.copyOf(file);
+    return new StartSettings(copy::get, true, () -> copy);
   }
 
   /**
@@ -143,6 +157,11 @@ public final class StartSettings {
       }
     }
     return value;
+  }
+
+  /** Returns all options that are set, sorted by their flags' names. They may hold credentials. */
+  public Map<String, String> all() {
+    return new TreeMap<>(all.get());
   }
 
   /** Returns the value of an option by its flag's name, or null if it is not set or empty. */

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param id the local member's ID; empty if unknown
  * @param names the names of the members, by ID
  * @param timing the local member's timing; null if unknown
+ * @param scrubbed whether to remove keys and credentials first, so that the result quotes none
  */
 public record LocalLog(
-    LogSource source, String id, Map<String, String> names, @Nullable ElectionTiming timing) {
+    LogSource source, String id, Map<String, String> names, @Nullable ElectionTiming timing, boolean scrubbed) {
 
   /**
    * Reads the log. A log that is missing, unreadable or hangs causes no exception.
@@ -49,6 +50,9 @@ public record LocalLog(
     }
     HistoryReader reader =
         new HistoryReader(new HistoryReader.Given(zone, Long.MIN_VALUE, Long.MAX_VALUE, timing));
+    if (scrubbed) {
+      tail.scrub();
+    }
     tail.feed(reader);
     reader.identify(id, names);
     Explanation explanation = reader.explain("");

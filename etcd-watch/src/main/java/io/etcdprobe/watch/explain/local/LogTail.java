@@ -1,5 +1,9 @@
 package io.etcdprobe.watch.explain.local;
 
+import java.io.ByteArrayOutputStream;
+import java.io.InputStreamReader;
+import java.io.BufferedReader;
+import io.etcdprobe.watch.explain.scrub.LogScrubber;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.SecretNames;
@@ -131,6 +135,31 @@ public final class LogTail {
 
   /** Passes the lines to a reader, one file at a time. */
   public void feed(HistoryReader reader) {
+    files().forEach((name, content) -> reader.read(content, name));
+  }
+
+  /**
+   * Removes keys, values and credentials from the lines.
+   *
+   * @return the new content of each file by name, the oldest first
+   */
+  public SequencedMap<String, byte[]> scrub() {
+    SequencedMap<String, byte[]> scrubbed = new LinkedHashMap<>();
+    files()
+        .forEach((name, content) -> {
+          ByteArrayOutputStream out = new ByteArrayOutputStream();
+          new BufferedReader(new InputStreamReader(content, StandardCharsets.UTF_8))
+              .lines()
+              .map(new LogScrubber()::scrub)
+              .forEach(line -> out.writeBytes((line + "\n").getBytes(StandardCharsets.UTF_8)));
+          scrubbed.put(name, out.toByteArray());
+        });
+    blocks = scrubbed.entrySet().stream().map(file -> new Block(file.getKey(), file.getValue())).toList();
+    cut = false;
+    return scrubbed;
+  }
+
+  private SequencedMap<String, InputStream> files() {
     SequencedMap<String, List<InputStream>> files = new LinkedHashMap<>();
     for (Block block : blocks) {
       int skip = cut && files.isEmpty() ? firstLineEnd(block.bytes) : 0;
@@ -138,8 +167,9 @@ public final class LogTail {
           .computeIfAbsent(block.name, _ -> new ArrayList<>())
           .add(new ByteArrayInputStream(block.bytes, skip, block.bytes.length - skip));
     }
-    files.forEach((name, parts) ->
-        reader.read(new SequenceInputStream(Collections.enumeration(parts)), name));
+    SequencedMap<String, InputStream> joined = new LinkedHashMap<>();
+    files.forEach((name, parts) -> joined.put(name, new SequenceInputStream(Collections.enumeration(parts))));
+    return joined;
   }
 
   private static int firstLineEnd(byte[] bytes) {

@@ -2,6 +2,7 @@ package io.etcdprobe.watch.explain.log;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.etcdprobe.watch.explain.input.BundleEntry;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Explanation;
@@ -428,6 +429,16 @@ public final class HistoryReader {
   }
 
   private @Nullable SourceFacts content(InputStream raw, String name, String path) {
+    BundleEntry entry = BundleEntry.of(path);
+    // A file that the user names is read like any other.
+    if (entry != null && !name.equals(path) && !entry.isReadOnNode()) {
+      // The counters would change the answer that explain gives on the node.
+      String member = entry.metricsOf();
+      return member == null
+              || sources.stream().anyMatch(each -> each.useful() && each.kind() == Kind.LOG)
+          ? null
+          : metrics.pages(raw, member, path);
+    }
     BufferedInputStream in;
     FileType content;
     try {

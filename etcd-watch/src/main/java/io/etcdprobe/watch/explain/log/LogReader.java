@@ -42,8 +42,9 @@ public final class LogReader {
   private static final Set<KnownMessage> WITH_CLUSTER =
       Set.of(KnownMessage.MEMBER, KnownMessage.PEER_ADDED, KnownMessage.SERVES);
 
+  private static final MessageIndex PHRASES = new MessageIndex();
+
   private final EventStore eventStore;
-  private final MessageIndex phrases = new MessageIndex();
   private final LineParts parts;
   private final LineFields fields;
   private final LogStreams streams;
@@ -177,7 +178,7 @@ public final class LogReader {
         && (number <= UntimedLines.MAX_LINES || head.startsWith("panic: "))
         && streams.program().mayBeEtcd()) {
       long all = number;
-      new UntimedLines(phrases)
+      new UntimedLines(PHRASES)
           .read(
               head,
               (placed, line, timed) -> {
@@ -251,6 +252,12 @@ public final class LogReader {
    */
   boolean hasUnexplainedError() {
     return understood() > 0 && errors.unexplained();
+  }
+
+  /** Returns whether a message starts like one that has a meaning for {@code explain}. */
+  public static boolean isKnown(String message) {
+    byte[] bytes = (message + " ".repeat(LineSplitter.SLACK)).getBytes(StandardCharsets.UTF_8);
+    return PHRASES.of(bytes, 0, bytes.length - LineSplitter.SLACK) != null;
   }
 
   /** Returns the number of lines in the most recently read log. */
@@ -404,7 +411,7 @@ public final class LogReader {
       if (!program.mayBeEtcd() || !parts.ofJournal(buffer, from, to)) {
         return false;
       }
-      if (phrases.of(buffer, parts.message(), parts.messageEnd()) == null
+      if (PHRASES.of(buffer, parts.message(), parts.messageEnd()) == null
           && fields.raftId().length() < LogStreams.ID_DIGITS) {
         return unknownJournalLine(buffer, from, to);
       }
@@ -445,7 +452,7 @@ public final class LogReader {
     if (stream == null || at == LogTimestamp.NONE) {
       return;
     }
-    KnownMessage phrase = phrases.of(parts.bytes(), parts.message(), parts.messageEnd());
+    KnownMessage phrase = PHRASES.of(parts.bytes(), parts.message(), parts.messageEnd());
     if (!stream.isMember() && parts.json() && !EtcdPackages.mayContain(fields.writer())) {
       // Other programs log some of the same messages, such as "failed to start".
       phrase = null;

@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
+import java.util.Objects;
+import java.util.Map;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadResult;
@@ -100,6 +102,30 @@ public final class MemberSources implements AutoCloseable {
    *     the user.
    */
   public MemberSource source(URI endpoint) {
+    return remote(endpoint);
+  }
+
+  /**
+   * What a member says about itself.
+   *
+   * @param metrics its metrics page
+   * @param flags its options by name, which may hold credentials
+   * @param members its member list; empty if the request failed
+   */
+  public record Snapshot(
+      ReadResult<String> metrics, ReadResult<Map<String, String>> flags, List<MemberInfo> members) {}
+
+  /** Reads a member once, on new connections. This may block while a local member hangs. */
+  public Snapshot snapshot(URI endpoint) throws InterruptedException {
+    try (RemoteSource member = remote(endpoint)) {
+      return new Snapshot(
+          member.metricsPage(),
+          member.flags(),
+          Objects.requireNonNullElse(member.members().answer(), List.of()));
+    }
+  }
+
+  private RemoteSource remote(URI endpoint) {
     URI httpAddress = metricsEndpoints.of(endpoint);
     return new RemoteSource(
         System::nanoTime,

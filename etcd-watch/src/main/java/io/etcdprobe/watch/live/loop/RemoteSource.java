@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import java.util.Map;
 import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.finding.Finding;
@@ -242,6 +243,26 @@ final class RemoteSource implements MemberSource {
     httpResponded |= separateHttp == null && outcome.ok();
     dropAddress(outcome.error());
     return detectHttpAddress(outcome.error()) ? send(() -> pages().metrics(parser)) : outcome;
+  }
+
+  /** Returns the metrics page as text. */
+  ReadResult<String> metricsPage() throws InterruptedException {
+    ReadResult<String> page = send(() -> pages().metricsPage());
+    return detectHttpAddress(page.error()) ? send(() -> pages().metricsPage()) : page;
+  }
+
+  /** Returns all options of a member on this machine, and the command line of any other member. */
+  ReadResult<Map<String, String>> flags() throws InterruptedException {
+    long now = clock.nanoTime();
+    StartSettings settings = startSettings();
+    if (settings == null) {
+      ReadError error = raft().error();
+      if (error != null) {
+        return ReadResult.failed(now, now, error);
+      }
+      settings = StartSettings.of((raftAtSeparateHttp ? pages() : client).commandLine());
+    }
+    return ReadResult.answered(now, now, settings.all());
   }
 
   @Override

@@ -55,7 +55,7 @@ class LocalLogTest {
   }
 
   private static MemberLog read(LogSource source) throws InterruptedException {
-    return new LocalLog(source, ID, Map.of(ID, "m1"), null)
+    return new LocalLog(source, ID, Map.of(ID, "m1"), null, false)
         .read(ZoneOffset.UTC, Duration.ofMinutes(1));
   }
 
@@ -164,7 +164,7 @@ class LocalLogTest {
 
   private Optional<Cause> exit(String log) throws Exception {
     Files.writeString(pod().resolve("0.log"), log);
-    return new LocalLog(new LogSource.Pods(directory, "kube-system"), "", Map.of(), null)
+    return new LocalLog(new LogSource.Pods(directory, "kube-system"), "", Map.of(), null, false)
         .readLastProcess(ZoneOffset.UTC, Duration.ofMinutes(1))
         .exit()
         .map(Incident.Culprit::cause);
