@@ -21,9 +21,19 @@ body:
     validations:
       required: true
   - type: textarea
+    id: bundle
+    attributes:
+      label: Bundle
+      description: |
+        On the member's node, run `sudo etcd-probe check --output case.tar.gz --redact`, and drop the file here.
+        It belongs to root, so run `sudo chown $USER case.tar.gz` first.
+
+        It contains the result, flags, metrics, etcd's log and the sidecar's history, with names and addresses replaced.
+        It contains no keys, values, passwords or names of Secrets. It keeps file paths and the names of busy pods.
+  - type: textarea
     id: trace
     attributes:
-      label: Trace
+      label: Trace or result
       description: |
         For a wrong or missing finding of `watch` or `sidecar`, attach a trace so that we can replay it.
         Add `--trace etcd.trace` to the command, wait for the problem, run `gzip etcd.trace`, and drop the file here.

@@ -3,7 +3,7 @@ package io.etcdprobe.watch.bundle;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.etcdprobe.watch.explain.input.BundleEntry;
-import io.etcdprobe.watch.explain.scrub.Secrets;
+import io.etcdprobe.watch.explain.scrub.SafeText;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -79,9 +79,14 @@ public final class Bundle {
     files.put(name, content);
   }
 
+  /** Returns whether no file was added. */
+  public boolean isEmpty() {
+    return files.isEmpty();
+  }
+
   /** Records what could not be collected, and why. */
   public void missing(String what, String why) {
-    missing.add(what + ": " + Secrets.text(why));
+    missing.add(what + ": " + SafeText.text(why));
   }
 
   /** Returns what could not be collected, one line each. */
@@ -167,7 +172,7 @@ public final class Bundle {
     } else if (pseudonyms != null && !text.contains(" ") && HOST.matcher(place).matches()) {
       pseudonyms.host(text);
     } else {
-      learn(Secrets.text(text));
+      learn(SafeText.text(text));
     }
     return text;
   }
@@ -188,10 +193,10 @@ public final class Bundle {
 
   private String scrub(String place, String text) {
     if (KEY.matcher(place).matches()) {
-      return Secrets.key(text);
+      return SafeText.key(text);
     }
     if (place.endsWith(".user") || place.endsWith(".holder")) {
-      return Secrets.HIDDEN;
+      return SafeText.HIDDEN;
     }
     if (place.equals(JsonStrings.KEY) && text.matches("[a-z\\d]+(_[a-z\\d]+)+")) {
       return text; // It is a key of the schema, even if a member is named like one of its words.
@@ -202,10 +207,10 @@ public final class Bundle {
         safe =
             safe.replaceAll(
                 "(?<![\\w/])" + Pattern.quote(key) + "(?![\\w/])",
-                Matcher.quoteReplacement(Secrets.key(key)));
+                Matcher.quoteReplacement(SafeText.key(key)));
       }
     }
-    return redact(Secrets.text(safe));
+    return redact(SafeText.text(safe));
   }
 
   private String redact(String text) {

@@ -9,7 +9,7 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.explain.input.BundleEntry;
 import io.etcdprobe.watch.explain.local.LogTail;
-import io.etcdprobe.watch.explain.scrub.Secrets;
+import io.etcdprobe.watch.explain.scrub.SafeText;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.MemberSources.Snapshot;
 import java.io.IOException;
@@ -164,7 +164,7 @@ public record Collector(Bundle bundle) {
             .map(
                 flag ->
                     OneLine.of(
-                        "--" + flag.getKey() + "=" + Secrets.value(flag.getKey(), flag.getValue()))));
+                        "--" + flag.getKey() + "=" + SafeText.value(flag.getKey(), flag.getValue()))));
   }
 
   /** Adds the member list, in the format of {@code etcdctl member list}. */
@@ -186,7 +186,7 @@ public record Collector(Bundle bundle) {
                         String.join(",", member.peerUrls()),
                         String.join(",", member.clientUrls()),
                         String.valueOf(member.learner())))
-            .map(line -> Secrets.text(OneLine.of(line))));
+            .map(line -> SafeText.text(OneLine.of(line))));
   }
 
   private void add(String name, Stream<String> lines) {

@@ -2,6 +2,10 @@ package io.etcdprobe.cli.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.time.Instant;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.cli.common.Version;
+import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.cli.settings.Endpoints;
 import io.etcdprobe.cli.common.ResultOutput;
 import io.etcdprobe.cli.common.UsageException;
@@ -47,42 +51,79 @@ import org.jspecify.annotations.Nullable;
 /** Collects and saves the bundle of {@code check --output case.tar.gz}. */
 final class BundleOutput {
 
-  private final CheckReport report;
+  private final ResultOutput<CheckReport> file;
+  private final @Nullable Settings settings;
+  private final @Nullable String sidecar;
+  private final AccessOptions access;
+  private final @Nullable Path history;
   private final @Nullable Pseudonyms pseudonyms;
   private final Bundle bundle;
   private final Collector collector;
 
-  private final AccessOptions access;
-  private final @Nullable Path history;
+  /** The members in the result. */
+  private List<MemberReport> members = List.of();
 
   /**
    * Creates an empty bundle.
    *
+   * @param settings how to reach the cluster; null if a sidecar is asked instead
+   * @param sidecar the address of that sidecar
    * @param history the history directory; null if it is turned off
    */
-  BundleOutput(CheckReport report, boolean redact, AccessOptions access, @Nullable Path history) {
+  BundleOutput(
+      ResultOutput<CheckReport> file,
+      boolean redact,
+      @Nullable Settings settings,
+      @Nullable String sidecar,
+      AccessOptions access,
+      @Nullable Path history) {
+    this.file = file;
+    this.settings = settings;
+    this.sidecar = sidecar;
     this.access = access;
     this.history = history;
-    this.report = report;
     pseudonyms = redact ? new Pseudonyms() : null;
     bundle = new Bundle(pseudonyms);
     collector = new Collector(bundle);
   }
 
-  /**
-   * Collects the evidence and writes the archive.
-   *
-   * @param settings how the cluster was reached; null if a sidecar gave the result
-   * @param sidecar the address of that sidecar
-   */
-  void save(@Nullable Settings settings, @Nullable String sidecar, ResultOutput<CheckReport> file)
+  /** Collects the evidence and writes the archive. */
+  void save(CheckReport report) throws UsageException, ProbeException, InterruptedException {
+    WatchReport watch = report.watch();
+    members = watch == null ? List.of() : watch.members();
+    collect();
+    write(report);
+  }
+
+  /** Writes the requested bundle although the check failed, if this machine has any evidence. */
+  void saveWithoutResult(ProbeException failure)
       throws UsageException, ProbeException, InterruptedException {
+    if (!file.isBundle()) {
+      return;
+    }
+    collect();
+    if (!bundle.isEmpty()) {
+      write(
+          new CheckReport(
+              Tool.version(Version.number()),
+              Instant.now(),
+              Status.UNKNOWN,
+              "the check gave no result",
+              String.valueOf(failure.getMessage()),
+              List.of(),
+              "",
+              List.of(),
+              null,
+              null));
+    }
+  }
+
+  private void collect() throws UsageException, ProbeException, InterruptedException {
     if (settings != null) {
       collect(settings);
     } else if (sidecar != null) {
       collectBeside(Endpoints.parse(List.of(sidecar), false).getFirst());
     }
-    write(file);
   }
 
   private void collect(Settings settings)
@@ -90,7 +131,7 @@ final class BundleOutput {
     LocalEtcd local = settings.local();
     node(local, local != null || !settings.endpointsGiven());
     Map<String, URI> endpoints = new TreeMap<>();
-    members().forEach(member -> endpoints.put(member.name(), URI.create(member.endpoint())));
+    members.forEach(member -> endpoints.put(member.name(), URI.create(member.endpoint())));
     if (endpoints.isEmpty()) {
       bundle.missing("metrics", "no member was reached");
       finish(local, List.of());
@@ -131,20 +172,15 @@ final class BundleOutput {
 
   private EtcdFinder.@Nullable Found watchedMember() {
     List<EtcdFinder.Found> found =
-        members().stream()
+        members.stream()
             .map(member -> EtcdFinder.SYSTEM.at(ClientUrl.of(URI.create(member.endpoint()))))
             .filter(Objects::nonNull)
             .toList();
     return found.size() == 1 ? found.getFirst() : EtcdFinder.SYSTEM.ofNode();
   }
 
-  private List<MemberReport> members() {
-    WatchReport watch = report.watch();
-    return watch == null ? List.of() : watch.members();
-  }
-
   private String name(LocalEtcd local) {
-    return members().stream()
+    return members.stream()
         .filter(member -> member.endpoint().equals(local.endpoint().toString()))
         .map(MemberReport::name)
         .findFirst()
@@ -187,7 +223,7 @@ final class BundleOutput {
   }
 
   /** Writes the archive, and says on standard error what it lacks and which names it replaces. */
-  private void write(ResultOutput<CheckReport> file) throws ProbeException {
+  private void write(CheckReport report) throws ProbeException {
     if (pseudonyms != null) {
       pseudonyms.host(hostName());
     }
@@ -199,7 +235,7 @@ final class BundleOutput {
                     DocumentType.CHECK.line(report), BundleOutput::page, readme, report.time(), out));
     System.err.println(
         OneLine.of("Saved " + path + " (" + ValueText.bytes((double) path.toFile().length()) + ")."));
-    bundle.missing().forEach(line -> System.err.println(OneLine.of("  Not collected: " + line)));
+    bundle.missing().forEach(line -> System.err.println("Not collected: " + OneLine.of(line)));
     if (pseudonyms != null) {
       System.err.println("Keep this list, because the bundle has only the names on the left:");
       pseudonyms

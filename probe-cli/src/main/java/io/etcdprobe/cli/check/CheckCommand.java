@@ -198,11 +198,18 @@ public final class CheckCommand extends ProbeCommand {
     try (Deadline deadline = Deadline.start(format.get(), stop::countDown, this::knownSoFar);
         ResultOutput<CheckReport> file = output.open()) {
       Settings settings = sidecar == null ? cluster.settings() : null;
-      CheckReport report = settings == null ? ask(Objects.requireNonNull(sidecar)) : check(settings);
+      BundleOutput bundle = new BundleOutput(file, redact, settings, sidecar, cluster.access(), null);
+      CheckReport report;
+      try {
+        report = settings == null ? ask(Objects.requireNonNull(sidecar)) : check(settings);
+      } catch (ProbeException unreachable) {
+        bundle.saveWithoutResult(unreachable);
+        throw unreachable;
+      }
       deadline.answer(ExitStatus.of(report.status()));
       format.get().print(report, display.style(), System.out);
       if (file.isBundle()) {
-        new BundleOutput(report, redact, cluster.access(), null).save(settings, sidecar, file);
+        bundle.save(report);
       } else {
         file.write(report);
       }

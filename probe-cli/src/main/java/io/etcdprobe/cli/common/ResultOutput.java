@@ -1,5 +1,8 @@
 package io.etcdprobe.cli.common;
 
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Command;
 import java.io.OutputStream;
 import java.util.Objects;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -26,13 +29,10 @@ import picocli.CommandLine.Option;
  *
  * @param <R> the type of the result
  */
+@Command
 public final class ResultOutput<R extends Record> implements AutoCloseable {
 
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "FILE",
-      preprocessor = FormatName.class,
-      description = "also save the result in a new .html or .json file")
+  private final OptionSpec option;
   private @Nullable Path path;
 
   private final DocumentType<R> type;
@@ -45,6 +45,22 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
   public ResultOutput(DocumentType<R> type, Function<R, Chapter> chapter) {
     this.type = type;
     this.chapter = chapter;
+    option =
+        OptionSpec.builder("-o", "--output")
+            .paramLabel("FILE")
+            .type(Path.class)
+            .preprocessor(new FormatName())
+            .description("also save the result in a new " + extensions() + " file")
+            .build();
+  }
+
+  @Spec(Spec.Target.MIXEE)
+  void addTo(CommandSpec command) {
+    command.addOption(option);
+  }
+
+  private String extensions() {
+    return type.equals(DocumentType.CHECK) ? ".html, .json or .tar.gz" : ".html or .json";
   }
 
   /**
@@ -54,6 +70,7 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
    * @throws UsageException if the extension is unknown, or the file exists or cannot be created
    */
   public ResultOutput<R> open() throws UsageException {
+    path = option.getValue();
     if (path != null && isBundle()) {
       file =
           OutputFile.create(
@@ -68,7 +85,7 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
       html = name.endsWith(".html") || name.endsWith(".htm");
       if (!html && !name.endsWith(".json") && name.contains(".")) {
         throw new UsageException(
-            "--output " + path + " names no format. Use a file name that ends in " + (type.equals(DocumentType.CHECK) ? ".html, .json or .tar.gz" : ".html or .json"));
+            "--output " + path + " names no format. Use a file name that ends in " + extensions());
       }
       file = OutputFile.create("--output", path);
     }
@@ -77,9 +94,10 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
 
   /** Returns whether the name is that of a bundle, which only {@code check} writes. */
   public boolean isBundle() {
+    Path given = option.getValue();
     return type.equals(DocumentType.CHECK)
-        && path != null
-        && path.toString().matches("(?is).*\\.(tar\\.gz|tgz)");
+        && given != null
+        && given.toString().matches("(?is).*\\.(tar\\.gz|tgz)");
   }
 
   /** Writes the result and closes the file. */

@@ -108,6 +108,10 @@ class BundleIT {
     assertThat(unpack("down.tgz").get("flags/this-node.txt")).contains("--name=m1");
     assertThat(lines(unpack("down.tgz"), "hush")).isEmpty();
 
+    Result refused = run(node(), List.of("check", "--sidecar=127.0.0.1:1", "-o", scratch + "/alone.tgz"));
+    assertThat(refused.status()).isEqualTo(3);
+    assertThat(unpack("alone.tgz").keySet()).anyMatch(name -> name.startsWith("logs/"));
+
     List<String> onNode = verdict(run(node(), List.of("explain", "--format=json")));
     List<String> elsewhere = List.of("env", "TZ=Asia/Kathmandu");
     assertThat(onNode.toString()).contains("m2");

@@ -124,7 +124,7 @@ public final class LogScrubber {
     }
     Matcher console = CONSOLE.matcher(body);
     if (console.matches()) {
-      return Secrets.text(console.group(1)) + fields(console.group(2));
+      return SafeText.text(console.group(1)) + fields(console.group(2));
     }
     Matcher capnslog = CAPNSLOG.matcher(body);
     if (capnslog.lookingAt()) {
@@ -145,14 +145,14 @@ public final class LogScrubber {
       return request.group(1)
           + quoted(request.group(2))
           + (request.group(3) == null ? "" : request.group(3) + quoted(request.group(4)))
-          + (request.group(5) == null ? "" : Secrets.text(request.group(5)));
+          + (request.group(5) == null ? "" : SafeText.text(request.group(5)));
     }
     if (safe
         || message.isEmpty()
         || LogReader.isKnown(message)
         || OTHER.matcher(message).lookingAt()
         || (K3S_FATAL.matcher(message).lookingAt() && KnownErrors.contains(Writer.K3S, message))) {
-      return Secrets.text(message);
+      return SafeText.text(message);
     }
     Matcher script = SCRIPT.matcher(message);
     Matcher klog = KLOG.matcher(message);
@@ -189,20 +189,20 @@ public final class LogScrubber {
     if (token == JsonToken.VALUE_STRING) {
       boolean request = name.equals("request") || name.equals("response");
       String value = in.getText();
-      out.writeStringField(name, request ? requests.scrub(value) : Secrets.value(name, value));
+      out.writeStringField(name, request ? requests.scrub(value) : SafeText.value(name, value));
     } else if (token != null && token.isScalarValue()) {
       out.writeFieldName(name);
       out.writeRawValue(in.getText());
-    } else if (token == JsonToken.START_ARRAY && Secrets.isSafe(name)) {
+    } else if (token == JsonToken.START_ARRAY && SafeText.isSafe(name)) {
       JsonNode list = in.readValueAsTree();
       out.writeArrayFieldStart(name);
       for (JsonNode each : list) {
-        out.writeString(each.isTextual() ? Secrets.text(each.asText()) : Secrets.HIDDEN);
+        out.writeString(each.isTextual() ? SafeText.text(each.asText()) : SafeText.HIDDEN);
       }
       out.writeEndArray();
     } else {
       in.skipChildren();
-      out.writeStringField(name, Secrets.HIDDEN);
+      out.writeStringField(name, SafeText.HIDDEN);
     }
   }
 }

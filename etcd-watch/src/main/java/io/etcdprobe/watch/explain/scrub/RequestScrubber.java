@@ -30,7 +30,7 @@ final class RequestScrubber {
 
   String scrub(String request) {
     if (request.startsWith("error:")) {
-      return Secrets.text(request);
+      return SafeText.text(request);
     }
     StringJoiner kept = new StringJoiner(" ");
     for (Matcher token = TOKEN.matcher(request); token.find(); ) {
@@ -38,10 +38,10 @@ final class RequestScrubber {
       if (token.group("key") != null) {
         kept.add(
             token.group("end") == null
-                ? "key:\"" + Secrets.key(token.group("key")) + "\""
+                ? "key:\"" + SafeText.key(token.group("key")) + "\""
                 : range(token.group("key"), token.group("end")));
       } else if (token.group("login") != null) {
-        kept.add(token.group("login") + Secrets.HIDDEN + ">");
+        kept.add(token.group("login") + SafeText.HIDDEN + ">");
       } else if (token.group("close") != null
           || token.group("open") != null
           || (value != null && PLAIN.matcher(value).matches())) {
@@ -52,7 +52,7 @@ final class RequestScrubber {
   }
 
   private String range(String key, String end) {
-    String resource = Secrets.resource(key);
+    String resource = SafeText.resource(key);
     String prefix = resource.substring(0, resource.length() - 1);
     if (!end.equals(prefix + "0")) {
       prefix = resource + "range-" + ranges.computeIfAbsent(end, _ -> ranges.size() + 1);

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Decides which flags, log fields and parts of keys may leave the machine. */
-public final class Secrets {
+public final class SafeText {
 
   /** Stands for anything that was removed. */
   public static final String HIDDEN = "*";
@@ -64,6 +64,7 @@ public final class Secrets {
           new Rule("/registry/", "((?<![\\w.])/registry/)(?!\\w+/\\*)" + WORD),
           new Rule(".io/", "((?<![\\w./])/(?:kubernetes|openshift)\\.io/)(?!\\w+/\\*)" + WORD),
           new Rule("/v2/", "(/v2/(?:keys|auth)/)" + WORD),
+          new Rule("Key ", "(Key (?:not found|already exists) \\()" + WORD),
           new Rule("secrets/", "(secrets/)" + WORD),
           new Rule("ecret", "([Ss]ecrets? \\\\*[\"'])[^\"'\\\\]+"),
           new Rule("keyIndex ", "(keyIndex ).+"),
@@ -78,7 +79,7 @@ public final class Secrets {
           "(?:--|\\bETCD_)(?<name>[\\w-]+)=(?<value>\\S+)"
               + "|value \\\\*[\"'](?<refused>.*)[\"'] for (?:flag -+|ETCD_)(?<by>[\\w-]+)");
 
-  private Secrets() {}
+  private SafeText() {}
 
   /** Returns the value of a flag or a log field if it is safe, and {@link #HIDDEN} otherwise. */
   public static String value(String name, String value) {
