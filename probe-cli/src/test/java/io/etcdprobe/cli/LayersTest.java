@@ -148,8 +148,8 @@ class LayersTest {
               "check gives the counters and the local log to the rules of explain"),
           new Allowed(
               Feature.CHECK,
-              List.of("watch.explain.scrub", "watch.explain.input.BundleEntry"),
-              "check writes a bundle that explain can read"),
+              List.of("watch.explain.scrub", "watch.explain.input.BundleEntry", "watch.history"),
+              "a bundle has the log and the history, in a form that explain can read"),
           new Allowed(
               Feature.CANSTOP,
               List.of(

@@ -42,9 +42,11 @@ public final class Bundle {
   private static final Pattern KEY = Pattern.compile("keys\\.name|.*\\.keys");
 
   private static final Pattern MEMBER =
-      Pattern.compile("(members|unwatched|paths|held|\\d+)\\.name|.*\\.(member|leader)");
+      Pattern.compile("(members|unwatched|paths|held|\\d+)\\.name|.*\\.(member|leader)|intervals\\.members#");
 
   private static final Pattern HOST = Pattern.compile("cluster\\.name|.*\\.(subject|node|host)");
+
+  private static final Pattern SCHEMA_KEY = Pattern.compile("\\w+");
 
   /** Renders the page for a result. */
   public interface Page {
@@ -198,8 +200,9 @@ public final class Bundle {
     if (place.endsWith(".user") || place.endsWith(".holder")) {
       return SafeText.HIDDEN;
     }
-    if (place.equals(JsonStrings.KEY) && text.matches("[a-z\\d]+(_[a-z\\d]+)+")) {
-      return text; // It is a key of the schema, even if a member is named like one of its words.
+    if (place.endsWith(JsonStrings.KEY) && SCHEMA_KEY.matcher(text).matches()) {
+      // A member may be named like one of the words in a key.
+      return pseudonyms != null && pseudonyms.knows(text) ? redact(text) : text;
     }
     String safe = text;
     for (String key : keys) {

@@ -2,6 +2,7 @@ package io.etcdprobe.watch.bundle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.etcdprobe.watch.history.HistoryFiles;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
@@ -51,9 +52,6 @@ public record Collector(Bundle bundle) {
 
   private static final int MAX_TRACE_BYTES = 3_000_000;
 
-  private static final Pattern HISTORY_FILE =
-      Pattern.compile("(latency|incident)-[\\dTZ-]+\\.(jsonl?|trace\\.gz)");
-
   /** Matches etcd's own metrics. k3s serves those of Kubernetes on the same page. */
   private static final Pattern METRIC =
       Pattern.compile("HTTP/|Date: |$|(# \\w+ )?(etcd|grpc|go|os|process|promhttp)_");
@@ -98,20 +96,15 @@ public record Collector(Bundle bundle) {
   /** Reads the newest files first. A file beyond the size limit has no content. */
   private static SortedMap<String, byte[]> read(Path directory) throws IOException {
     SortedMap<String, byte[]> files = new TreeMap<>();
-    List<String> names;
-    try (Stream<Path> all = Files.list(directory)) {
-      names =
-          all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-              .map(file -> String.valueOf(file.getFileName()))
-              .filter(HISTORY_FILE.asMatchPredicate())
-              .sorted(Comparator.reverseOrder())
-              .toList();
-    }
     int[] left = {MAX_RECORD_BYTES, MAX_TRACE_BYTES};
-    for (String name : names) {
+    for (Path file : new HistoryFiles(directory).list().reversed()) {
+      String name = String.valueOf(file.getFileName());
+      if (name.endsWith(".new")) {
+        continue;
+      }
       int kind = name.endsWith(".gz") ? 1 : 0;
       try (InputStream in =
-          Files.newInputStream(directory.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+          Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
         byte[] content = in.readNBytes(left[kind] + 1);
         boolean fits = content.length <= left[kind];
         files.put(name, fits ? content : new byte[0]);

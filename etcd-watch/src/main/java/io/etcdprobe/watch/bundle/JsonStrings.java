@@ -12,16 +12,15 @@ import java.util.function.BinaryOperator;
 /** Rewrites the strings of a JSON document, and leaves its structure and numbers as they are. */
 final class JsonStrings {
 
-  /** The place of an object's keys, some of which are names of members. */
-  static final String KEY = "key";
+  /** Ends the place of an object's keys, some of which are names of members. */
+  static final String KEY = "#";
 
   private JsonStrings() {}
 
   /**
    * Returns the document on one line.
    *
-   * @param change takes a string's place and text, and returns its new text. The place is {@link
-   *     #KEY}, or the two nearest keys above the string, such as {@code members.name}
+   * @param change takes a string's place and text, and returns its new text. The place is the two nearest keys above the string, such as {@code members.name}
    * @throws IOException if the text is not JSON
    */
   static String rewrite(String json, BinaryOperator<String> change) throws IOException {
@@ -31,7 +30,7 @@ final class JsonStrings {
       for (JsonToken token = in.nextToken(); token != null; token = in.nextToken()) {
         String value = in.getText();
         if (token == JsonToken.FIELD_NAME) {
-          out.writeFieldName(change.apply(KEY, value));
+          out.writeFieldName(change.apply(place(in.getParsingContext().getParent()) + KEY, value));
         } else if (token == JsonToken.VALUE_STRING && !value.startsWith("HISTF")) {
           // The exception is an encoded HdrHistogram, which can contain a short name by chance.
           out.writeString(change.apply(place(in.getParsingContext()), value));

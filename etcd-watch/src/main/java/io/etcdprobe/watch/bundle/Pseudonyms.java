@@ -140,6 +140,10 @@ public final class Pseudonyms {
     }
   }
 
+  boolean knows(String name) {
+    return names.containsKey(name.toLowerCase(Locale.ROOT));
+  }
+
   /** Returns the text with substitutes. Ports and loopback addresses are kept. */
   String replace(String text) {
     String named =

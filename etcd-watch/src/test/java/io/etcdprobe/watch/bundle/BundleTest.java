@@ -121,6 +121,17 @@ class BundleTest {
   }
 
   @Test
+  void replacesAMemberThatOnlyTheHistoryNames() throws Exception {
+    Files.writeString(
+        history.resolve("latency-2026-12-29.jsonl"),
+        "{\"intervals\":[{\"members\":{\"old_cp\":{\"count\":1}}}]}");
+    Bundle bundle = new Bundle(new Pseudonyms());
+    new Collector(bundle).history(history);
+
+    assertThat(files(write(bundle, "{}")).toString()).contains("{\"member-1\":{\"count\":1}}");
+  }
+
+  @Test
   void replacesNamesAndAddressesButNotPortsLoopbackOrTimes() {
     String text =
         "cp1=https://cp1.prod.acme.io:2380 etcd-cp1 CP1 cp10 10.1.2.3:2379 [fd00::1]:2380 10.1.2.3."

@@ -2,6 +2,7 @@ package io.etcdprobe.cli.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.etcdprobe.cli.settings.HistoryOption;
 import java.time.Instant;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.cli.common.Version;
@@ -68,7 +69,6 @@ final class BundleOutput {
    *
    * @param settings how to reach the cluster; null if a sidecar is asked instead
    * @param sidecar the address of that sidecar
-   * @param history the history directory; null if it is turned off
    */
   BundleOutput(
       ResultOutput<CheckReport> file,
@@ -76,12 +76,12 @@ final class BundleOutput {
       @Nullable Settings settings,
       @Nullable String sidecar,
       AccessOptions access,
-      @Nullable Path history) {
+      HistoryOption history) throws UsageException {
     this.file = file;
     this.settings = settings;
     this.sidecar = sidecar;
     this.access = access;
-    this.history = history;
+    this.history = file.isBundle() ? history.directory() : null;
     pseudonyms = redact ? new Pseudonyms() : null;
     bundle = new Bundle(pseudonyms);
     collector = new Collector(bundle);
