@@ -146,6 +146,12 @@ public record Collector(Bundle bundle) {
       }
       list = list.isEmpty() ? snapshot.members() : list;
     }
+    for (MemberInfo member : list) {
+      if (!endpoints.containsKey(member.name())
+          && endpoints.values().stream().map(URI::toString).noneMatch(member.clientUrls()::contains)) {
+        bundle.missing("flags and metrics of " + member.displayName(), "check did not connect to it");
+      }
+    }
     return list;
   }
 

@@ -152,11 +152,9 @@ final class BundleOutput {
     EtcdFinder.Found found = here ? watchedMember() : null;
     LocalEtcd local = found == null ? null : found.etcd();
     node(local, here);
-    bundle.missing(
-        "flags and metrics of " + (local == null ? "the members" : "the other members"),
-        "a sidecar does not serve them. Run check without --sidecar");
     if (local == null) {
-      bundle.missing("member list", "check.json has the members that the sidecar knows");
+      bundle.missing(
+          "flags, metrics and member list", "a sidecar does not serve them. Run check without --sidecar");
       return;
     }
     try (MemberSources sources =

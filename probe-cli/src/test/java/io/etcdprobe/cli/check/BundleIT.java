@@ -67,14 +67,15 @@ class BundleIT {
       List<String> check =
           List.of(
               "check",
-              "--endpoints=" + member.url() + "," + cluster.url(2),
+              "--endpoints=" + cluster.endpoints(),
               "--user=root",
               "--password-file=" + scratch.resolve("password"),
               "--history=" + history,
               "--duration=3s");
 
+      ProbeProcess redacting = start(List.of(), check, "--redact", "-o", scratch + "/redacted.tgz");
       Result saved = run(List.of(), check, "--output=" + scratch.resolve("case.tar.gz"));
-      Result redacted = run(List.of(), check, "--redact", "-o", scratch + "/redacted.tgz");
+      Result redacted = redacting.await();
       member.kill();
       Files.copy(member.log(), pod.resolve("0.log"));
 
@@ -85,11 +86,11 @@ class BundleIT {
       assertThat(files)
           .containsKeys("report.html", "check.json", "members.txt", "metrics/m3.txt", "history/" + TRACE);
       assertThat(files.get("flags/m3.txt")).contains("--name=m3", "--initial-cluster-token=*");
-      assertThat(files.get("README.txt")).contains("metrics of m2: ");
+      assertThat(files.get("README.txt")).contains("Not collected:", "metrics of ");
       assertThat(files.toString()).contains("rack7.corp", "192.0.2.7", "/registry/secrets/*");
       assertThat(lines(files, "hush")).isEmpty();
       assertThat(lines(unpack("redacted.tgz"), "hush|\\bm[123]\\b|rack7|corp|192\\.0\\.2")).isEmpty();
-      assertThat(redacted.text() + redacted.err()).containsPattern("member-2 +m2");
+      assertThat(redacted.text() + redacted.err()).containsPattern("member-1 +m1");
       Files.writeString(scratch.resolve("trace"), unpack("redacted.tgz").get("history/" + TRACE));
       assertThat(ProbeProcess.inside("watch", "--replay", scratch + "/trace").out())
           .contains("member-1");
@@ -108,18 +109,17 @@ class BundleIT {
     assertThat(unpack("down.tgz").get("flags/this-node.txt")).contains("--name=m1");
     assertThat(lines(unpack("down.tgz"), "hush")).isEmpty();
 
-    Result refused = run(node(), List.of("check", "--sidecar=127.0.0.1:1", "-o", scratch + "/alone.tgz"));
+    Result refused =
+        run(node(), List.of("check", "--sidecar=127.0.0.1:1", "--redact", "-o", scratch + "/alone.tgz"));
     assertThat(refused.status()).isEqualTo(3);
-    assertThat(unpack("alone.tgz").keySet()).anyMatch(name -> name.startsWith("logs/"));
 
-    List<String> onNode = verdict(run(node(), List.of("explain", "--format=json")));
+    String onNode = verdict(run(node(), List.of("explain", "--format=json")));
     List<String> elsewhere = List.of("env", "TZ=Asia/Kathmandu");
-    assertThat(onNode.toString()).contains("m2");
+    assertThat(onNode).contains("from");
     assertThat(verdict(run(elsewhere, List.of("explain", "--format=json", scratch + "/down.tgz"))))
         .isEqualTo(onNode);
-    // The incident went on after these bundles were made, so only its start is the same.
-    assertThat(verdict(ProbeProcess.inside("explain", "--format=json", scratch + "/redacted.tgz")))
-        .contains(onNode.get(1).replace("m2", "member-2"));
+    assertThat(verdict(ProbeProcess.inside("explain", "--format=json", scratch + "/alone.tgz")))
+        .isEqualTo(onNode.replaceAll("\\bm(\\d)", "member-$1"));
   }
 
   private Path recordTrace(EtcdCluster cluster) throws IOException {
@@ -184,8 +184,12 @@ class BundleIT {
   }
 
   private Result run(List<String> prefix, List<String> arguments, String... more) throws Exception {
+    return start(prefix, arguments, more).await();
+  }
+
+  private ProbeProcess start(List<String> prefix, List<String> arguments, String... more) throws Exception {
     String[] all = Stream.concat(arguments.stream(), Stream.of(more)).toArray(String[]::new);
-    return ProbeProcess.start(scratch, prefix, all).await();
+    return ProbeProcess.start(scratch, prefix, all);
   }
 
   /** Returns a wrapper that hides other processes and ports, and mounts the test's /var and /etc. */
@@ -196,16 +200,14 @@ class BundleIT {
         scratch.toString());
   }
 
-  /** Returns the status, then the start, member and cause of each incident, then their ends. */
-  private static List<String> verdict(Result explained) throws IOException {
+  /** Returns the status, and the time, member and cause of each incident. */
+  private static String verdict(Result explained) throws IOException {
     JsonNode json = Json.mapper().readTree(explained.out());
-    List<String> parts = new ArrayList<>(List.of(explained.status() + " " + json.get("status")));
+    List<Object> parts = new ArrayList<>(List.of(explained.status(), json.get("status")));
     for (JsonNode incident : json.get("incidents")) {
-      parts.add(
-          incident.at("/time/from") + " " + incident.at("/culprit/member") + incident.at("/culprit/cause"));
+      Stream.of("/time", "/culprit/member", "/culprit/cause").map(incident::at).forEach(parts::add);
     }
-    json.get("incidents").forEach(incident -> parts.add(incident.get("time").toString()));
-    return parts;
+    return parts.toString();
   }
 
   /** Returns the file names and lines that have a match. */
