@@ -42,7 +42,8 @@ public final class Bundle {
   private static final Pattern KEY = Pattern.compile("keys\\.name|.*\\.keys");
 
   private static final Pattern MEMBER =
-      Pattern.compile("(members|unwatched|paths|held|\\d+)\\.name|.*\\.(member|leader)|intervals\\.members#");
+      Pattern.compile(
+          "(members|unwatched|paths|held|\\d+)\\.name|.*\\.(member|leader)|intervals\\.members#");
 
   private static final Pattern HOST = Pattern.compile("cluster\\.name|.*\\.(subject|node|host)");
 

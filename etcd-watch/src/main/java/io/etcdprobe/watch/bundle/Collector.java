@@ -2,7 +2,6 @@ package io.etcdprobe.watch.bundle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.etcdprobe.watch.history.HistoryFiles;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
@@ -11,6 +10,7 @@ import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.explain.input.BundleEntry;
 import io.etcdprobe.watch.explain.local.LogTail;
 import io.etcdprobe.watch.explain.scrub.SafeText;
+import io.etcdprobe.watch.history.HistoryFiles;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.MemberSources.Snapshot;
 import java.io.IOException;
@@ -22,7 +22,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +83,8 @@ public record Collector(Bundle bundle) {
     if (files.isEmpty()) {
       bundle.missing("history", directory + " is empty");
     } else if (skipped > 0) {
-      bundle.missing(skipped + " of the history's files", "they are empty or exceed the size limit");
+      bundle.missing(
+          skipped + " of the history's files", "they are empty or exceed the size limit");
     }
     files.forEach((name, content) -> {
       if (content.length > 0) {
@@ -103,8 +103,7 @@ public record Collector(Bundle bundle) {
         continue;
       }
       int kind = name.endsWith(".gz") ? 1 : 0;
-      try (InputStream in =
-          Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+      try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
         byte[] content = in.readNBytes(left[kind] + 1);
         boolean fits = content.length <= left[kind];
         files.put(name, fits ? content : new byte[0]);
@@ -148,8 +147,11 @@ public record Collector(Bundle bundle) {
     }
     for (MemberInfo member : list) {
       if (!endpoints.containsKey(member.name())
-          && endpoints.values().stream().map(URI::toString).noneMatch(member.clientUrls()::contains)) {
-        bundle.missing("flags and metrics of " + member.displayName(), "check did not connect to it");
+          && endpoints.values().stream()
+              .map(URI::toString)
+              .noneMatch(member.clientUrls()::contains)) {
+        bundle.missing(
+            "flags and metrics of " + member.displayName(), "check did not connect to it");
       }
     }
     return list;
@@ -160,10 +162,9 @@ public record Collector(Bundle bundle) {
     add(
         "flags/" + fileName(member) + ".txt",
         flags.entrySet().stream()
-            .map(
-                flag ->
-                    OneLine.of(
-                        "--" + flag.getKey() + "=" + SafeText.value(flag.getKey(), flag.getValue()))));
+            .map(flag ->
+                OneLine.of(
+                    "--" + flag.getKey() + "=" + SafeText.value(flag.getKey(), flag.getValue()))));
   }
 
   /** Adds the member list, in the format of {@code etcdctl member list}. */
@@ -175,16 +176,15 @@ public record Collector(Bundle bundle) {
     add(
         "members.txt",
         members.stream()
-            .map(
-                member ->
-                    String.join(
-                        ", ",
-                        member.id(),
-                        member.neverStarted() ? "unstarted" : "started",
-                        member.name(),
-                        String.join(",", member.peerUrls()),
-                        String.join(",", member.clientUrls()),
-                        String.valueOf(member.learner())))
+            .map(member ->
+                String.join(
+                    ", ",
+                    member.id(),
+                    member.neverStarted() ? "unstarted" : "started",
+                    member.name(),
+                    String.join(",", member.peerUrls()),
+                    String.join(",", member.clientUrls()),
+                    String.valueOf(member.learner())))
             .map(line -> SafeText.text(OneLine.of(line))));
   }
 

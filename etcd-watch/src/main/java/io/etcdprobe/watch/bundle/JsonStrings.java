@@ -20,7 +20,8 @@ final class JsonStrings {
   /**
    * Returns the document on one line.
    *
-   * @param change takes a string's place and text, and returns its new text. The place is the two nearest keys above the string, such as {@code members.name}
+   * @param change takes a string's place and text, and returns its new text. The place is the two
+   *     nearest keys above the string, such as {@code members.name}
    * @throws IOException if the text is not JSON
    */
   static String rewrite(String json, BinaryOperator<String> change) throws IOException {

@@ -48,12 +48,18 @@ public final class Pseudonyms {
           new Place(Kind.HOST, "://", "(?:https?|unixs?)://(?:\\*@)?([\\w.-]+)"),
           new Place(Kind.HOST, "dial tcp ", "dial tcp ([\\w.-]+):"),
           new Place(Kind.HOST, "lookup ", "lookup ([\\w.-]+)(?::| on )"),
-          new Place(Kind.HOST, "valid for ", "certificate is valid for ([\\w.*-]++(?:, (?!not )[\\w.*-]++)*+)"),
+          new Place(
+              Kind.HOST,
+              "valid for ",
+              "certificate is valid for ([\\w.*-]++(?:, (?!not )[\\w.*-]++)*+)"),
           new Place(Kind.HOST, "valid for ", ", not ([\\w.-]+)"),
           new Place(Kind.HOST, "ames", "(?:dns-names\":|DNSNames:? ?)\\[([^\\]]*)"),
           new Place(Kind.HOST, "erver", "(?:server-name\":|ServerName ?)\\\\?\"([\\w.-]+)"),
           new Place(Kind.HOST, "\"host\":", "\"host\":\"([\\w.-]+)"),
-          new Place(Kind.HOST, ": ", "^(?:\\d\\S+|\\w{3} +\\d+ \\S+) ([\\w.-]+) (?:\\S+\\[\\d+]|etcd|kernel): "),
+          new Place(
+              Kind.HOST,
+              ": ",
+              "^(?:\\d\\S+|\\w{3} +\\d+ \\S+) ([\\w.-]+) (?:\\S+\\[\\d+]|etcd|kernel): "),
           new Place(Kind.HOST, "_etcd-", "_etcd-([\\w.-]+?)_\\p{XDigit}{8}"),
           new Place(Kind.HOST, ":/", "^([\\w.-]+):/(?!/)"),
           new Place(
@@ -67,7 +73,7 @@ public final class Pseudonyms {
           "[a-z]|am|as|at|be|by|db|id|in|is|it|ms|no|ns|of|ok|on|or|to|ts|up|vm|v\\d|p\\d\\d|[\\d.]+"
               + "|etcd|etcd-probe|default|localhost|cluster|leader|follower|learner|member"
               + "|peer|client|server|node|host|local|raft|disk|kubernetes|k3s|rke2|svc|ca|root"
- + "|this-node|kube-(?:apiserver|scheduler|controller-manager)");
+              + "|this-node|kube-(?:apiserver|scheduler|controller-manager)");
 
   /** Matches the public sites in stack traces and in advice. */
   private static final Pattern PUBLIC =

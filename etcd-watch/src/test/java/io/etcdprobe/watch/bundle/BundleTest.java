@@ -3,7 +3,6 @@ package io.etcdprobe.watch.bundle;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.regex.Pattern;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.watch.compress.Archives;
 import io.etcdprobe.watch.compress.Decompression;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +33,8 @@ class BundleTest {
 
   /** Matches metrics, exports of log stores, and excerpts that were changed by pasting them. */
   private static final Pattern NOT_FROM_A_NODE =
-      Pattern.compile("/native/|/formats/(?!docker-json|var-log)|/(04|08|12|21|25|32|35|41|44|45|46|48|49)-");
+      Pattern.compile(
+          "/native/|/formats/(?!docker-json|var-log)|/(04|08|12|21|25|32|35|41|44|45|46|48|49)-");
 
   @TempDir Path history;
 
@@ -62,13 +63,17 @@ class BundleTest {
     new Collector(redacted).log(new LogSource.OpenFile(log, name));
     byte[] archive = write(redacted, "{}");
 
-    assertThat(verdict(write(plain, "{}"), "case.tgz", new Pseudonyms())).as(file).isEqualTo(original);
+    assertThat(verdict(write(plain, "{}"), "case.tgz", new Pseudonyms()))
+        .as(file)
+        .isEqualTo(original);
     assertThat(verdict(archive, "case.tgz", new Pseudonyms()))
         .as("redacted " + file)
         .isEqualTo(verdict(Files.readAllBytes(log), name, pseudonyms));
   }
 
-  /** Returns the status, and the time, elections, culprit, cause and confidence of each incident. */
+  /**
+   * Returns the status, and the time, elections, culprit, cause and confidence of each incident.
+   */
   private static String verdict(byte[] content, String name, Pseudonyms names) {
     HistoryReader reader =
         new HistoryReader(
@@ -82,13 +87,14 @@ class BundleTest {
           parts.addAll(List.of(incident.time(), incident.critical(), incident.elections()));
           incident
               .culprit()
-              .ifPresent(
-                  culprit ->
-                      parts.addAll(
-                          List.of(
-                              names.substitutes().isEmpty() ? culprit.member() : names.replace(culprit.member()),
-                              culprit.cause(),
-                              culprit.confidence())));
+              .ifPresent(culprit ->
+                  parts.addAll(
+                      List.of(
+                          names.substitutes().isEmpty()
+                              ? culprit.member()
+                              : names.replace(culprit.member()),
+                          culprit.cause(),
+                          culprit.confidence())));
         });
     return parts.toString();
   }
@@ -103,7 +109,8 @@ class BundleTest {
         """);
     Files.writeString(history.resolve("hush.json"), "{}");
     Files.writeString(history.resolve("incident-20261229T031502Z.trace.gz"), "hush");
-    Files.createSymbolicLink(history.resolve("latency-2026-12-29.jsonl"), history.resolve("hush.json"));
+    Files.createSymbolicLink(
+        history.resolve("latency-2026-12-29.jsonl"), history.resolve("hush.json"));
     Bundle bundle = new Bundle(null);
     new Collector(bundle).history(history);
 
@@ -142,8 +149,8 @@ class BundleTest {
     assertThat(pseudonyms.replace(text))
         .isEqualTo(
             "member-1=https://member-1.domain-2:2380 etcd-member-1 member-1 cp10 198.18.0.1:2379"
-                + " [2001:db8::0:2]:2380 198.18.0.1. valid for host-2.domain-1, not host-1 127.0.0.1"
-                + " [::1]:1 06:30:00.1 3.5.30 go.etcd.io/etcd");
+                + " [2001:db8::0:2]:2380 198.18.0.1. valid for host-2.domain-1, not host-1"
+                + " 127.0.0.1 [::1]:1 06:30:00.1 3.5.30 go.etcd.io/etcd");
   }
 
   private static byte[] write(Bundle bundle, String result) throws IOException {

@@ -2,20 +2,18 @@ package io.etcdprobe.cli.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.etcdprobe.cli.settings.HistoryOption;
-import java.time.Instant;
-import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.cli.common.Version;
-import io.etcdprobe.core.common.json.Tool;
-import io.etcdprobe.cli.settings.Endpoints;
 import io.etcdprobe.cli.common.ResultOutput;
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.settings.AccessOptions;
+import io.etcdprobe.cli.settings.Endpoints;
+import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.core.check.CheckReport;
-import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MemberInfo;
@@ -25,6 +23,7 @@ import io.etcdprobe.export.json.ResultObject;
 import io.etcdprobe.export.report.CheckChapter;
 import io.etcdprobe.export.report.Report;
 import io.etcdprobe.export.text.check.BundleText;
+import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.bundle.Bundle;
 import io.etcdprobe.watch.bundle.Collector;
 import io.etcdprobe.watch.bundle.Pseudonyms;
@@ -42,7 +41,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,7 +75,8 @@ final class BundleOutput {
       @Nullable Settings settings,
       @Nullable String sidecar,
       AccessOptions access,
-      HistoryOption history) throws UsageException {
+      HistoryOption history)
+      throws UsageException {
     this.file = file;
     this.settings = settings;
     this.sidecar = sidecar;
@@ -146,15 +146,15 @@ final class BundleOutput {
    * Collects the evidence when a sidecar gave the result. The credentials on the command line are
    * the sidecar's, so only the member on this node is asked, with its own certificates.
    */
-  private void collectBeside(URI sidecar)
-      throws InterruptedException {
+  private void collectBeside(URI sidecar) throws InterruptedException {
     boolean here = LocalEndpoint.isLocal(ClientUrl.of(sidecar));
     EtcdFinder.Found found = here ? watchedMember() : null;
     LocalEtcd local = found == null ? null : found.etcd();
     node(local, here);
     if (local == null) {
       bundle.missing(
-          "flags, metrics and member list", "a sidecar does not serve them. Run check without --sidecar");
+          "flags, metrics and member list",
+          "a sidecar does not serve them. Run check without --sidecar");
       return;
     }
     try (MemberSources sources =
@@ -190,10 +190,11 @@ final class BundleOutput {
    *
    * @param here whether the result is about this machine
    */
-  private void node(@Nullable LocalEtcd local, boolean here)
-      throws InterruptedException {
+  private void node(@Nullable LocalEtcd local, boolean here) throws InterruptedException {
     LogSource log =
-        local != null ? EtcdFinder.SYSTEM.log(local) : here ? EtcdFinder.SYSTEM.installedLog() : null;
+        local != null
+            ? EtcdFinder.SYSTEM.log(local)
+            : here ? EtcdFinder.SYSTEM.installedLog() : null;
     if (log == null) {
       bundle.missing("log", "no log of a member was found on this machine");
     } else {
@@ -227,12 +228,12 @@ final class BundleOutput {
     }
     String readme = BundleText.readme(report, pseudonyms != null);
     Path path =
-        file.save(
-            out ->
-                bundle.write(
-                    DocumentType.CHECK.line(report), BundleOutput::page, readme, report.time(), out));
+        file.save(out ->
+            bundle.write(
+                DocumentType.CHECK.line(report), BundleOutput::page, readme, report.time(), out));
     System.err.println(
-        OneLine.of("Saved " + path + " (" + ValueText.bytes((double) path.toFile().length()) + ")."));
+        OneLine.of(
+            "Saved " + path + " (" + ValueText.bytes((double) path.toFile().length()) + ")."));
     bundle.missing().forEach(line -> System.err.println("Not collected: " + OneLine.of(line)));
     if (pseudonyms != null) {
       System.err.println("Keep this list, because the bundle has only the names on the left:");
@@ -241,7 +242,8 @@ final class BundleOutput {
           .forEach((real, shown) -> System.err.printf("  %-14s %s%n", shown, OneLine.of(real)));
       pseudonyms
           .kept()
-          .forEach(name -> System.err.println("  " + name + " was kept, because it is a common word."));
+          .forEach(
+              name -> System.err.println("  " + name + " was kept, because it is a common word."));
     }
   }
 
@@ -250,7 +252,8 @@ final class BundleOutput {
       CheckReport scrubbed = DocumentType.CHECK.read(ResultObject.parse(json.getBytes(UTF_8)));
       return new Report(new CheckChapter(scrubbed)).html();
     } catch (ResultException changed) {
-      throw new IOException("a replaced name made the result invalid: " + changed.getMessage(), changed);
+      throw new IOException(
+          "a replaced name made the result invalid: " + changed.getMessage(), changed);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.check;
 
-import java.util.Objects;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.Display;
@@ -48,7 +47,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -105,7 +106,14 @@ public final class CheckCommand extends ProbeCommand {
 
   private static final Set<String> WITH_SIDECAR =
       Stream.concat(
-              Stream.of("--sidecar", "--local", "--format", "--output", "--redact", "--no-color", "--verbose"),
+              Stream.of(
+                  "--sidecar",
+                  "--local",
+                  "--format",
+                  "--output",
+                  "--redact",
+                  "--no-color",
+                  "--verbose"),
               AccessOptions.CREDENTIALS.stream())
           .collect(Collectors.toUnmodifiableSet());
 
@@ -181,7 +189,11 @@ public final class CheckCommand extends ProbeCommand {
       return check(fleet);
     }
     if (sidecar != null) {
-      allowOnly(WITH_SIDECAR, "--sidecar, because the sidecar has its own settings");
+      Set<String> allowed = new HashSet<>(WITH_SIDECAR);
+      if (output.isBundle()) {
+        allowed.add("--history");
+      }
+      allowOnly(allowed, "--sidecar, because the sidecar has its own settings");
     }
     if (duration != null && duration.isZero()) {
       throw new UsageException("--duration must be more than 0, for example 10s.");
@@ -205,7 +217,8 @@ public final class CheckCommand extends ProbeCommand {
     try (Deadline deadline = Deadline.start(format.get(), stop::countDown, this::knownSoFar);
         ResultOutput<CheckReport> file = output.open()) {
       Settings settings = sidecar == null ? cluster.settings() : null;
-      BundleOutput bundle = new BundleOutput(file, redact, settings, sidecar, cluster.access(), history);
+      BundleOutput bundle =
+          new BundleOutput(file, redact, settings, sidecar, cluster.access(), history);
       CheckReport report;
       try {
         report = settings == null ? ask(Objects.requireNonNull(sidecar)) : check(settings);
@@ -291,7 +304,9 @@ public final class CheckCommand extends ProbeCommand {
     if (past != null && present.status().compareTo(Status.WARNING) >= 0) {
       present = past.lookBack(present, "");
     }
-    return monitors() ? present : new PastText(present).withExit(PastCheck.log(stopped.log(), output.isBundle()));
+    return monitors()
+        ? present
+        : new PastText(present).withExit(PastCheck.log(stopped.log(), output.isBundle()));
   }
 
   /**

@@ -38,7 +38,11 @@ import org.jspecify.annotations.Nullable;
  * @param local the member on this machine, or null
  * @param scrubbed whether to remove keys and credentials from the log first
  */
-record PastCheck(HistoryOption.Reading history, @Nullable LocalEtcd local, LookbackPeriod period, boolean scrubbed) {
+record PastCheck(
+    HistoryOption.Reading history,
+    @Nullable LocalEtcd local,
+    LookbackPeriod period,
+    boolean scrubbed) {
 
   private static final Duration LOG_LIMIT = Duration.ofSeconds(3);
 

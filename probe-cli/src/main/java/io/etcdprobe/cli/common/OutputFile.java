@@ -1,10 +1,8 @@
 package io.etcdprobe.cli.common;
 
-import java.util.Set;
-import java.nio.channels.Channels;
-import java.nio.file.attribute.FileAttribute;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -12,6 +10,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.util.Set;
 
 /**
  * An output file that the user requested. The file must not exist yet. It is created before the
@@ -33,7 +33,8 @@ public final class OutputFile implements AutoCloseable {
    *
    * @throws UsageException if the file exists or cannot be created
    */
-  public static OutputFile create(String option, Path path, FileAttribute<?>... attributes) throws UsageException {
+  public static OutputFile create(String option, Path path, FileAttribute<?>... attributes)
+      throws UsageException {
     if (path.toString().isEmpty()) {
       throw new UsageException(option + ": the file name is empty. Pass the name of a new file.");
     }
@@ -43,10 +44,14 @@ public final class OutputFile implements AutoCloseable {
     try {
       return new OutputFile(
           path,
-          Channels.newOutputStream(Files.newByteChannel(path, Set.of(
-              StandardOpenOption.CREATE_NEW,
-              StandardOpenOption.WRITE,
-              LinkOption.NOFOLLOW_LINKS), attributes)));
+          Channels.newOutputStream(
+              Files.newByteChannel(
+                  path,
+                  Set.of(
+                      StandardOpenOption.CREATE_NEW,
+                      StandardOpenOption.WRITE,
+                      LinkOption.NOFOLLOW_LINKS),
+                  attributes)));
     } catch (FileAlreadyExistsException exists) {
       throw new UsageException(
           option + ": " + path + " already exists. Use another name, or remove the file.");

@@ -1,27 +1,26 @@
 package io.etcdprobe.cli.common;
 
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Command;
-import java.io.OutputStream;
-import java.util.Objects;
-import java.nio.file.attribute.PosixFilePermissions;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.report.Chapter;
 import io.etcdprobe.export.report.Report;
 import io.etcdprobe.fsync.ProbeException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Stack;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Spec;
 
 /**
  * The {@code --output} option, which saves a command's result as an HTML page or as JSON. Without

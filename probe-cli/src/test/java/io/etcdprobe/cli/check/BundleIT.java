@@ -25,6 +25,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -61,7 +62,7 @@ class BundleIT {
             "--advertise-client-urls=http://127.0.0.1:{port},http://192.0.2.7:{port},"
                 + "http://rack7.corp.invalid:{port}")) {
       EtcdMember member = cluster.member(0);
-      Path history = recordTrace(cluster);
+      Path history = historyWithTrace();
       plantSecretsAndKillTheLeader(cluster);
       Files.writeString(scratch.resolve("password"), "hush-password");
       List<String> check =
@@ -70,8 +71,7 @@ class BundleIT {
               "--endpoints=" + cluster.endpoints(),
               "--user=root",
               "--password-file=" + scratch.resolve("password"),
-              "--history=" + history,
-              "--duration=3s");
+              "--history=" + history);
 
       ProbeProcess redacting = start(List.of(), check, "--redact", "-o", scratch + "/redacted.tgz");
       Result saved = run(List.of(), check, "--output=" + scratch.resolve("case.tar.gz"));
@@ -84,12 +84,14 @@ class BundleIT {
           .isEqualTo(PosixFilePermissions.fromString("rw-------"));
       Map<String, String> files = unpack("case.tar.gz");
       assertThat(files)
-          .containsKeys("report.html", "check.json", "members.txt", "metrics/m3.txt", "history/" + TRACE);
+          .containsKeys(
+              "report.html", "check.json", "members.txt", "metrics/m3.txt", "history/" + TRACE);
       assertThat(files.get("flags/m3.txt")).contains("--name=m3", "--initial-cluster-token=*");
       assertThat(files.get("README.txt")).contains("Not collected:", "metrics of ");
       assertThat(files.toString()).contains("rack7.corp", "192.0.2.7", "/registry/secrets/*");
       assertThat(lines(files, "hush")).isEmpty();
-      assertThat(lines(unpack("redacted.tgz"), "hush|\\bm[123]\\b|rack7|corp|192\\.0\\.2")).isEmpty();
+      assertThat(lines(unpack("redacted.tgz"), "hush|\\bm[123]\\b|rack7|corp|192\\.0\\.2"))
+          .isEmpty();
       assertThat(redacted.text() + redacted.err()).containsPattern("member-1 +m1");
       Files.writeString(scratch.resolve("trace"), unpack("redacted.tgz").get("history/" + TRACE));
       assertThat(ProbeProcess.inside("watch", "--replay", scratch + "/trace").out())
@@ -110,7 +112,9 @@ class BundleIT {
     assertThat(lines(unpack("down.tgz"), "hush")).isEmpty();
 
     Result refused =
-        run(node(), List.of("check", "--sidecar=127.0.0.1:1", "--redact", "-o", scratch + "/alone.tgz"));
+        run(
+            node(),
+            List.of("check", "--sidecar=127.0.0.1:1", "--redact", "-o", scratch + "/alone.tgz"));
     assertThat(refused.status()).isEqualTo(3);
 
     String onNode = verdict(run(node(), List.of("explain", "--format=json")));
@@ -122,13 +126,13 @@ class BundleIT {
         .isEqualTo(onNode.replaceAll("\\bm(\\d)", "member-$1"));
   }
 
-  private Path recordTrace(EtcdCluster cluster) throws IOException {
-    Path trace = scratch.resolve("recorded");
-    ProbeProcess.inside(
-        "watch", "--endpoints=" + cluster.endpoints(), "--duration=2s", "--trace=" + trace);
+  /** Returns a history with the trace of the demo, whose members are m1 to m3 at 192.0.2.x. */
+  private Path historyWithTrace() throws IOException {
     Path history = Files.createDirectory(scratch.resolve("history"));
-    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(history.resolve(TRACE)))) {
-      Files.copy(trace, out);
+    try (InputStream demo =
+            BundleIT.class.getResourceAsStream("/io/etcdprobe/cli/watch/demo.trace.xz");
+        OutputStream out = new GZIPOutputStream(Files.newOutputStream(history.resolve(TRACE)))) {
+      Decompression.open(Objects.requireNonNull(demo), Decompression.XZ_BEST_KIB).transferTo(out);
     }
     return history;
   }
@@ -163,7 +167,7 @@ class BundleIT {
     Result saved =
         run(
             List.of("unshare", "--pid", "--fork", "--kill-child", "--mount-proc"),
-            List.of("check", "--endpoints=" + cluster.endpoints(), "--duration=3s", "-o", bundle + ""));
+            List.of("check", "--endpoints=" + cluster.endpoints(), "-o", bundle + ""));
 
     assertThat(saved.err()).contains("Not collected: log: ");
     assertThat(unpack("case.tar.gz").get("flags/m2.txt")).contains("--name=m2");
@@ -187,15 +191,25 @@ class BundleIT {
     return start(prefix, arguments, more).await();
   }
 
-  private ProbeProcess start(List<String> prefix, List<String> arguments, String... more) throws Exception {
+  private ProbeProcess start(List<String> prefix, List<String> arguments, String... more)
+      throws Exception {
     String[] all = Stream.concat(arguments.stream(), Stream.of(more)).toArray(String[]::new);
     return ProbeProcess.start(scratch, prefix, all);
   }
 
-  /** Returns a wrapper that hides other processes and ports, and mounts the test's /var and /etc. */
+  /**
+   * Returns a wrapper that hides other processes and ports, and mounts the test's /var and /etc.
+   */
   private List<String> node() {
     return List.of(
-        "unshare", "--pid", "--net", "--fork", "--kill-child", "--mount-proc", "sh", "-c",
+        "unshare",
+        "--pid",
+        "--net",
+        "--fork",
+        "--kill-child",
+        "--mount-proc",
+        "sh",
+        "-c",
         "mount --bind \"$0\"/var /var && mount --bind \"$0\"/etc /etc && exec \"$@\"",
         scratch.toString());
   }

@@ -1,8 +1,5 @@
 package io.etcdprobe.watch.client.http;
 
-import java.time.format.DateTimeFormatter;
-import java.time.ZoneOffset;
-import java.time.Instant;
 import io.etcdprobe.core.member.HealthReading;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.MetricsReading;
@@ -27,6 +24,9 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -130,8 +130,10 @@ public final class MemberHttp implements AutoCloseable {
         "/metrics",
         answer -> {
           requireOk(answer);
-          String page = new String(answer.body().readNBytes(MAX_PAGE_BYTES), StandardCharsets.UTF_8);
-          Instant time = Instant.ofEpochSecond(answer.serverSeconds().orElse(Instant.now().getEpochSecond()));
+          String page =
+              new String(answer.body().readNBytes(MAX_PAGE_BYTES), StandardCharsets.UTF_8);
+          Instant time =
+              Instant.ofEpochSecond(answer.serverSeconds().orElse(Instant.now().getEpochSecond()));
           return "HTTP/1.1 200 OK\nDate: "
               + DateTimeFormatter.RFC_1123_DATE_TIME.format(time.atOffset(ZoneOffset.UTC))
               + "\n\n"

@@ -1,10 +1,10 @@
 package io.etcdprobe.watch.client.start;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses command-line flags like Go's flag package, which etcd uses. */
@@ -45,8 +45,8 @@ final class CommandLine {
   }
 
   /**
-   * Returns all flags by name. Which flags take a value is unknown here, so a flag counts as true if
-   * the next argument is a flag too.
+   * Returns all flags by name. Which flags take a value is unknown here, so a flag counts as true
+   * if the next argument is a flag too.
    */
   static Map<String, String> flags(List<String> line) {
     Map<String, String> flags = new HashMap<>();

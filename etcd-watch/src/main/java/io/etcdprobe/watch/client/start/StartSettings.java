@@ -1,8 +1,5 @@
 package io.etcdprobe.watch.client.start;
 
-import java.util.HashMap;
-import java.util.TreeMap;
-import java.util.function.Supplier;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.member.FlagsReading;
@@ -11,13 +8,16 @@ import io.etcdprobe.watch.client.access.ClientUrl;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +53,10 @@ public final class StartSettings {
 
   private final Supplier<Map<String, String>> all;
 
-  private StartSettings(Function<String, @Nullable String> settings, boolean complete, Supplier<Map<String, String>> all) {
+  private StartSettings(
+      Function<String, @Nullable String> settings,
+      boolean complete,
+      Supplier<Map<String, String>> all) {
     this.all = all;
     this.settings = settings;
     this.complete = complete;
@@ -67,7 +70,8 @@ public final class StartSettings {
    */
   public static StartSettings of(List<String> commandLine) {
     return configFile(commandLine, Map.of()) == null
-        ? new StartSettings(name -> flag(commandLine, name), false, () -> CommandLine.flags(commandLine))
+        ? new StartSettings(
+            name -> flag(commandLine, name), false, () -> CommandLine.flags(commandLine))
         : new StartSettings(name -> null, false, () -> CommandLine.flags(commandLine));
   }
 
@@ -86,7 +90,9 @@ public final class StartSettings {
         () -> {
           Map<String, String> all = new HashMap<>();
           environment.forEach((name, value) ->
-              all.put(name.replaceFirst("^ETCD_", "").toLowerCase(Locale.ROOT).replace('_', '-'), value));
+              all.put(
+                  name.replaceFirst("^ETCD_", "").toLowerCase(Locale.ROOT).replace('_', '-'),
+                  value));
           all.putAll(CommandLine.flags(commandLine));
           return all;
         });

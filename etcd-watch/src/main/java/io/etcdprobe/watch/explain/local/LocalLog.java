@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param scrubbed whether to remove keys and credentials first, so that the result quotes none
  */
 public record LocalLog(
-    LogSource source, String id, Map<String, String> names, @Nullable ElectionTiming timing, boolean scrubbed) {
+    LogSource source,
+    String id,
+    Map<String, String> names,
+    @Nullable ElectionTiming timing,
+    boolean scrubbed) {
 
   /**
    * Reads the log. A log that is missing, unreadable or hangs causes no exception.

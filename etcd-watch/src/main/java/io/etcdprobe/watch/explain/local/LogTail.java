@@ -1,17 +1,17 @@
 package io.etcdprobe.watch.explain.local;
 
-import java.io.ByteArrayOutputStream;
-import java.io.InputStreamReader;
-import java.io.BufferedReader;
-import io.etcdprobe.watch.explain.scrub.LogScrubber;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.SecretNames;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.explain.log.HistoryReader;
+import io.etcdprobe.watch.explain.scrub.LogScrubber;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -154,7 +154,10 @@ public final class LogTail {
               .forEach(line -> out.writeBytes((line + "\n").getBytes(StandardCharsets.UTF_8)));
           scrubbed.put(name, out.toByteArray());
         });
-    blocks = scrubbed.entrySet().stream().map(file -> new Block(file.getKey(), file.getValue())).toList();
+    blocks =
+        scrubbed.entrySet().stream()
+            .map(file -> new Block(file.getKey(), file.getValue()))
+            .toList();
     cut = false;
     return scrubbed;
   }
@@ -168,7 +171,8 @@ public final class LogTail {
           .add(new ByteArrayInputStream(block.bytes, skip, block.bytes.length - skip));
     }
     SequencedMap<String, InputStream> joined = new LinkedHashMap<>();
-    files.forEach((name, parts) -> joined.put(name, new SequenceInputStream(Collections.enumeration(parts))));
+    files.forEach(
+        (name, parts) -> joined.put(name, new SequenceInputStream(Collections.enumeration(parts))));
     return joined;
   }
 

@@ -2,7 +2,6 @@ package io.etcdprobe.watch.explain.log;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.etcdprobe.watch.explain.input.BundleEntry;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Explanation;
@@ -25,6 +24,7 @@ import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.compress.Archives;
 import io.etcdprobe.watch.compress.Decompression;
 import io.etcdprobe.watch.explain.errors.KnownErrors;
+import io.etcdprobe.watch.explain.input.BundleEntry;
 import io.etcdprobe.watch.explain.input.LogName;
 import io.etcdprobe.watch.explain.input.Program;
 import io.etcdprobe.watch.explain.log.MetricsSources.Scraped;

@@ -2,7 +2,6 @@ package io.etcdprobe.watch.explain.scrub;
 
 import static io.etcdprobe.watch.explain.scrub.RequestScrubber.QUOTED;
 
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Rewrites a log so that it has no keys, values or credentials, and {@code explain} still finds the
@@ -32,13 +32,15 @@ public final class LogScrubber {
       Pattern.compile(
           "(?:%s|[A-Z][a-z]{2} +\\d+ [\\d:.]+) [\\w.-]+ (?:[\\w.()-]+\\[\\d+]|etcd|kernel|systemd): "
                   .formatted(TIME)
-              + "|(?:\\[pod/\\S+] |[\\w.-]+ +\\| )?(?:%s (?:std(?:out|err) [FP] )?)?".formatted(TIME));
+              + "|(?:\\[pod/\\S+] |[\\w.-]+ +\\| )?(?:%s (?:std(?:out|err) [FP] )?)?"
+                  .formatted(TIME));
 
   private static final Pattern CONSOLE =
       Pattern.compile("(%s\t\\w+\t(?:\\w+\t)?\\S+\\.go:\\d+\t[^\t]*\t?)(.*)".formatted(TIME));
 
   private static final Pattern CAPNSLOG =
-      Pattern.compile("\\d{4}-\\d\\d-\\d\\d [\\d:.]+ (?:\\[\\S+] )?(?<level>[A-Z]) \\| (?<writer>[\\w/]+): ");
+      Pattern.compile(
+          "\\d{4}-\\d\\d-\\d\\d [\\d:.]+ (?:\\[\\S+] )?(?<level>[A-Z]) \\| (?<writer>[\\w/]+): ");
 
   private static final Pattern RAFT =
       Pattern.compile("(?:raft)?\\d{4}/\\d\\d/\\d\\d [\\d:.]+ (?:[A-Z]+: |[a-z]+: )?");
@@ -73,7 +75,8 @@ public final class LogScrubber {
 
   private static final Pattern SCRIPT = Pattern.compile("etcd [\\d:.]+ +[A-Z]+ *==> ");
   private static final Pattern COLOR = Pattern.compile("\u001b\\[[0-9;]*m");
-  private static final Pattern KLOG = Pattern.compile("[IWEF]\\d{4} [\\d:.]+ +\\d+ [\\w.-]+:\\d+] ");
+  private static final Pattern KLOG =
+      Pattern.compile("[IWEF]\\d{4} [\\d:.]+ +\\d+ [\\w.-]+:\\d+] ");
   private static final Pattern K3S_FATAL = Pattern.compile("time=\"\\S+\" level=fatal msg=");
 
   /**
@@ -82,13 +85,15 @@ public final class LogScrubber {
    */
   private static final Pattern IMPACT =
       Pattern.compile(
-          "etcdserver: (?:mvcc: database space exceeded|request timed out|leader changed|no leader"
-              + "|too many requests|server stopped)|alarm:NOSPACE|not an metav1.Status|rpc error: "
-              + "|[Pp]ost-timeout activity|context (?:deadline exceeded|canceled)|connection refused"
-              + "|Trace\\[\\d+]: \"[A-Z][a-z]+\"|url:|\\(total time: [\\d.]+m?s\\)"
-              + "|[Ll]eaderelection lost|[Ff]ailed to (?:renew|update) (?:lease|lock)|has been modified"
-              + "|[Ss]uccessfully acquired lease|[Ee]rror retrieving (?:resource|lease) lock"
-              + "|is forbidden|kube-controller-manager|kube-scheduler|cloud-controller-manager");
+          "etcdserver: (?:mvcc: database space exceeded|request timed out|leader changed|no"
+              + " leader|too many requests|server stopped)|alarm:NOSPACE|not an metav1.Status|rpc"
+              + " error: |[Pp]ost-timeout activity|context (?:deadline"
+              + " exceeded|canceled)|connection refused|Trace\\[\\d+]:"
+              + " \"[A-Z][a-z]+\"|url:|\\(total time: [\\d.]+m?s\\)|[Ll]eaderelection"
+              + " lost|[Ff]ailed to (?:renew|update) (?:lease|lock)|has been"
+              + " modified|[Ss]uccessfully acquired lease|[Ee]rror retrieving (?:resource|lease)"
+              + " lock|is"
+              + " forbidden|kube-controller-manager|kube-scheduler|cloud-controller-manager");
 
   private final RequestScrubber requests = new RequestScrubber();
 
@@ -158,7 +163,11 @@ public final class LogScrubber {
     Matcher klog = KLOG.matcher(message);
     return (script.lookingAt() ? script.group() : klog.lookingAt() ? klog.group() : "")
         + REMOVED
-        + IMPACT.matcher(message).results().map(found -> " " + found.group()).collect(Collectors.joining());
+        + IMPACT
+            .matcher(message)
+            .results()
+            .map(found -> " " + found.group())
+            .collect(Collectors.joining());
   }
 
   /** Scrubs a request that Go's %q has quoted. */

@@ -20,7 +20,8 @@ final class RequestScrubber {
           "\\bkey:\"(?<key>%1$s)\"?(?: range_end:\"(?<end>%1$s)\"?)?".formatted(QUOTED)
               // etcd prints the name and token of a login without quotes.
               + "|(?<login>\\b(?:authenticate|auth_\\w+):<).*"
-              + "|(?<field>\\w++):(?:\"%s\"?|(?<open>[<\\[])|(?<value>[^\\s<>\\]]*))".formatted(QUOTED)
+              + "|(?<field>\\w++):(?:\"%s\"?|(?<open>[<\\[])|(?<value>[^\\s<>\\]]*))"
+                  .formatted(QUOTED)
               + "|(?<close>[>\\]])");
 
   private static final Pattern PLAIN = Pattern.compile("-?\\d+|true|false|[A-Z]+");

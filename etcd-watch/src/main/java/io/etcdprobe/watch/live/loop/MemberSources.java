@@ -1,7 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import java.util.Objects;
-import java.util.Map;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadResult;
@@ -19,6 +17,8 @@ import io.etcdprobe.watch.client.start.StartSettings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +113,9 @@ public final class MemberSources implements AutoCloseable {
    * @param members its member list; empty if the request failed
    */
   public record Snapshot(
-      ReadResult<String> metrics, ReadResult<Map<String, String>> flags, List<MemberInfo> members) {}
+      ReadResult<String> metrics,
+      ReadResult<Map<String, String>> flags,
+      List<MemberInfo> members) {}
 
   /** Reads a member once, on new connections. This may block while a local member hangs. */
   public Snapshot snapshot(URI endpoint) throws InterruptedException {

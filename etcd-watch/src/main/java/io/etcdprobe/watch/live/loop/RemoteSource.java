@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import java.util.Map;
 import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.finding.Finding;
@@ -32,6 +31,7 @@ import io.etcdprobe.watch.client.start.StartSettings;
 import io.etcdprobe.watch.discovery.EtcdFinder;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;

@@ -16,20 +16,34 @@ class LogScrubberTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        ZAP + "\"msg\":\"apply request took too long\",\"request\":\"key:\\\"a\\\\\\\" hush:1 \\\"\"}",
+        ZAP
+            + "\"msg\":\"apply request took too long\",\"request\":\"key:\\\"a\\\\\\\" hush:1"
+            + " \\\"\"}",
         ZAP + "\"msg\":\"x\",\"request\":\"put:<key:\\\"\\\\000hush\\\" value:\\\"hush\\\" >\"}",
-        ZAP + "\"msg\":\"x\",\"request\":\"header:<username:\\\"hush\\\" > txn:<compare:<key:\\\"hush",
+        ZAP
+            + "\"msg\":\"x\",\"request\":\"header:<username:\\\"hush\\\" >"
+            + " txn:<compare:<key:\\\"hush",
         ZAP + "\"msg\":\"x\",\"request\":\"authenticate:<name:HUSH simple_token:HUSH>\"}",
-        ZAP + "\"msg\":\"trace[1] range\",\"detail\":\"{range_begin:hush; }\",\"steps\":[\"hush\"]}",
+        ZAP
+            + "\"msg\":\"trace[1] range\",\"detail\":\"{range_begin:hush;"
+            + " }\",\"steps\":[\"hush\"]}",
         ZAP + "\"msg\":\"request stats\",\"request content\":\"key:\\\"hush\\\" \"}",
         ZAP + "\"msg\":\"Running: \",\"args\":[\"etcd\",\"--initial-cluster-token\",\"hush\"]}",
-        ZAP + "\"msg\":\"x\",\"variable-value\":\"hush\",\"token\":\"hush\",\"user-name\":\"hush\"}",
+        ZAP
+            + "\"msg\":\"x\",\"variable-value\":\"hush\",\"token\":\"hush\",\"user-name\":\"hush\"}",
         ZAP + "\"msg\":\"x\",\"a-field-of-a-later-version\":{\"name\":\"hush\"}}",
-        ZAP + "\"msg\":\"x\",\"error\":\"Get \\\"https://me:hush@discovery.example/hush\\\": EOF\"}",
-        "2026-12-01T06:30:00.000Z\twarn\tauth/store.go:1\tinvalid auth token\t{\"token\": \"hush\"}",
+        ZAP
+            + "\"msg\":\"x\",\"error\":\"Get \\\"https://me:hush@discovery.example/hush\\\":"
+            + " EOF\"}",
+        "2026-12-01T06:30:00.000Z\twarn\tauth/store.go:1\tinvalid auth token\t{\"token\":"
+            + " \"hush\"}",
         PLAIN + "W | etcdserver: read-only range request \"key:\\\"hush\\\" range_end:\\\"husi",
-        PLAIN + "W | etcdserver: request \"ID:1 Method:\\\"PUT\\\" Path:\\\"/1/hush\\\" \" with result \"\"",
-        PLAIN + "W | etcdserver: failed to apply request \"put:<key:\\\"hush\\\" >\" with response \"\"",
+        PLAIN
+            + "W | etcdserver: request \"ID:1 Method:\\\"PUT\\\" Path:\\\"/1/hush\\\" \" with"
+            + " result \"\"",
+        PLAIN
+            + "W | etcdserver: failed to apply request \"put:<key:\\\"hush\\\" >\" with response"
+            + " \"\"",
         PLAIN + "I | pkg/flags: recognized and used environment variable ETCD_DISCOVERY=hush",
         PLAIN + "N | auth: authentication failed, invalid password for user hush",
         PLAIN + "I | embed: discovery URL= https://discovery.etcd.io/hush",
