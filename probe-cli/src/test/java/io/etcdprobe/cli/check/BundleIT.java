@@ -58,6 +58,7 @@ class BundleIT {
             data,
             3,
             "--initial-cluster-token=hush-token",
+            "--bcrypt-cost=4",
             "--experimental-warning-apply-duration=1ns",
             "--advertise-client-urls=http://127.0.0.1:{port},http://192.0.2.7:{port},"
                 + "http://rack7.corp.invalid:{port}")) {
