@@ -148,7 +148,7 @@ class LayersTest {
               "check gives the counters and the local log to the rules of explain"),
           new Allowed(
               Feature.CHECK,
-              List.of("watch.explain.scrub", "watch.explain.input.BundleEntry", "watch.history"),
+              List.of("watch.explain.scrub", "watch.history"),
               "a bundle has the log and the history, in a form that explain can read"),
           new Allowed(
               Feature.CANSTOP,
