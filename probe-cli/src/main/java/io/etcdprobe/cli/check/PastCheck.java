@@ -36,8 +36,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param history the history on this machine, which is being read
  * @param local the member on this machine, or null
+ * @param scrubbed whether to remove keys and credentials from the log first
  */
-record PastCheck(HistoryOption.Reading history, @Nullable LocalEtcd local, LookbackPeriod period) {
+record PastCheck(
+    HistoryOption.Reading history,
+    @Nullable LocalEtcd local,
+    LookbackPeriod period,
+    boolean scrubbed) {
 
   private static final Duration LOG_LIMIT = Duration.ofSeconds(3);
 
@@ -70,7 +75,7 @@ record PastCheck(HistoryOption.Reading history, @Nullable LocalEtcd local, Lookb
     MemberLog log =
         local == null || source == null
             ? null
-            : new LocalLog(source, localId, names, local.timing())
+            : new LocalLog(source, localId, names, local.timing(), scrubbed)
                 .read(ZoneId.systemDefault(), LOG_LIMIT);
     return judge(present, all, totals, log, local == null ? "" : probe.watch().localMember());
   }
@@ -124,8 +129,8 @@ record PastCheck(HistoryOption.Reading history, @Nullable LocalEtcd local, Lookb
   }
 
   /** Reads the log of a member that is down. */
-  static MemberLog log(LogSource source) throws InterruptedException {
-    return new LocalLog(source, "", Map.of(), null)
+  static MemberLog log(LogSource source, boolean scrubbed) throws InterruptedException {
+    return new LocalLog(source, "", Map.of(), null, scrubbed)
         .readLastProcess(ZoneId.systemDefault(), LOG_LIMIT);
   }
 }

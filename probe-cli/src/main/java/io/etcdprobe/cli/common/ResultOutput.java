@@ -5,17 +5,22 @@ import io.etcdprobe.export.report.Chapter;
 import io.etcdprobe.export.report.Report;
 import io.etcdprobe.fsync.ProbeException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Stack;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Spec;
 
 /**
  * The {@code --output} option, which saves a command's result as an HTML page or as JSON. Without
@@ -23,13 +28,10 @@ import picocli.CommandLine.Option;
  *
  * @param <R> the type of the result
  */
+@Command
 public final class ResultOutput<R extends Record> implements AutoCloseable {
 
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "FILE",
-      preprocessor = FormatName.class,
-      description = "also save the result in a new .html or .json file")
+  private final OptionSpec option;
   private @Nullable Path path;
 
   private final DocumentType<R> type;
@@ -42,6 +44,22 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
   public ResultOutput(DocumentType<R> type, Function<R, Chapter> chapter) {
     this.type = type;
     this.chapter = chapter;
+    option =
+        OptionSpec.builder("-o", "--output")
+            .paramLabel("FILE")
+            .type(Path.class)
+            .preprocessor(new FormatName())
+            .description("also save the result in a new " + extensions() + " file")
+            .build();
+  }
+
+  @Spec(Spec.Target.MIXEE)
+  void addTo(CommandSpec command) {
+    command.addOption(option);
+  }
+
+  private String extensions() {
+    return type.equals(DocumentType.CHECK) ? ".html, .json or .tar.gz" : ".html or .json";
   }
 
   /**
@@ -51,7 +69,14 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
    * @throws UsageException if the extension is unknown, or the file exists or cannot be created
    */
   public ResultOutput<R> open() throws UsageException {
-    if (path != null) {
+    path = option.getValue();
+    if (path != null && isBundle()) {
+      file =
+          OutputFile.create(
+              "--output",
+              path,
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    } else if (path != null) {
       String name = String.valueOf(path.getFileName()).toLowerCase(Locale.ROOT);
       if (path.toString().matches("html|markdown")) {
         throw new UsageException("--output needs a file name, such as result.html");
@@ -59,28 +84,48 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
       html = name.endsWith(".html") || name.endsWith(".htm");
       if (!html && !name.endsWith(".json") && name.contains(".")) {
         throw new UsageException(
-            "--output " + path + " names no format. Use a file name that ends in .html or .json");
+            "--output " + path + " names no format. Use a file name that ends in " + extensions());
       }
       file = OutputFile.create("--output", path);
     }
     return this;
   }
 
+  /** Returns whether the name is that of a bundle, which only {@code check} writes. */
+  public boolean isBundle() {
+    Path given = option.getValue();
+    return type.equals(DocumentType.CHECK)
+        && given != null
+        && given.toString().matches("(?is).*\\.(tar\\.gz|tgz)");
+  }
+
   /** Writes the result and closes the file. */
   public void write(R result) throws ProbeException {
-    OutputFile opened = file;
-    if (opened == null) {
+    if (file == null) {
       return;
     }
-    try (this) {
+    save(out -> {
       if (html) {
-        opened.stream()
-            .write(new Report(chapter.apply(result)).html().getBytes(StandardCharsets.UTF_8));
+        out.write(new Report(chapter.apply(result)).html().getBytes(StandardCharsets.UTF_8));
       } else {
-        type.write(result, opened.stream());
+        type.write(result, out);
       }
+    });
+  }
+
+  /** Writes the content of a file. */
+  public interface Content {
+    void to(OutputStream out) throws IOException;
+  }
+
+  /** Fills and closes the file, which must be open, and returns its path. */
+  public Path save(Content content) throws ProbeException {
+    OutputFile opened = Objects.requireNonNull(file);
+    try (this) {
+      content.to(opened.stream());
       opened.keep();
       written = true;
+      return Objects.requireNonNull(path);
     } catch (IOException failed) {
       throw new ProbeException(
           "--output: cannot write " + path + ": " + failed.getMessage(), failed);

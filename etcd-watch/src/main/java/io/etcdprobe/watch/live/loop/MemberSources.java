@@ -17,6 +17,8 @@ import io.etcdprobe.watch.client.start.StartSettings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +102,32 @@ public final class MemberSources implements AutoCloseable {
    *     the user.
    */
   public MemberSource source(URI endpoint) {
+    return remote(endpoint);
+  }
+
+  /**
+   * What a member says about itself.
+   *
+   * @param metrics its metrics page
+   * @param flags its options by name, which may hold credentials
+   * @param members its member list; empty if the request failed
+   */
+  public record Snapshot(
+      ReadResult<String> metrics,
+      ReadResult<Map<String, String>> flags,
+      List<MemberInfo> members) {}
+
+  /** Reads a member once, on new connections. This may block while a local member hangs. */
+  public Snapshot snapshot(URI endpoint) throws InterruptedException {
+    try (RemoteSource member = remote(endpoint)) {
+      return new Snapshot(
+          member.metricsPage(),
+          member.flags(),
+          Objects.requireNonNullElse(member.members().answer(), List.of()));
+    }
+  }
+
+  private RemoteSource remote(URI endpoint) {
     URI httpAddress = metricsEndpoints.of(endpoint);
     return new RemoteSource(
         System::nanoTime,
