@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.bundle;
 
+import java.io.EOFException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.etcdprobe.watch.explain.input.BundleEntry;
@@ -230,9 +231,8 @@ public final class Bundle {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         String changed = lines.change(line);
         if (changed != null) {
-          out.write((changed + "\n").getBytes(UTF_8));
-        }
-      }
+          out.write((changed + "\n").getBytes(UTF_8)); } } } catch (EOFException unfinished) {
+      // The sidecar is still writing this trace, or was killed. The lines so far can be replayed.
     }
   }
 
