@@ -2,8 +2,10 @@
 @import io.etcdprobe.core.common.limit.Status
 @import io.etcdprobe.export.html.StatusStyle
 @import io.etcdprobe.export.html.Verdict
+@import io.etcdprobe.export.html.Week
 
 @param Verdict verdict
+@param Week week = null
 !{var look = StatusStyle.of(verdict.report().status());}
 !{var lead = verdict.lead();}
 <section id="verdict" class="verdict ${look.style()}" aria-label="status">
@@ -34,5 +36,8 @@
         @endif
       </dd>
     </dl>
+  @endif
+  @if(week != null)
+    @template.watch.past(week)
   @endif
 </section>

@@ -2,12 +2,14 @@
 @import io.etcdprobe.core.watch.history.ClusterHistory
 @import io.etcdprobe.export.html.TimeChart
 @import io.etcdprobe.export.html.Verdict
+@import io.etcdprobe.export.html.Week
 @import io.etcdprobe.export.text.ProtectionText
 
 @param WatchReport report
 @param ClusterHistory history
 @param String localMember = ""
-@template.watch.banner(new Verdict(report))
+@param Week week = null
+@template.watch.banner(new Verdict(report), week)
 @if(report.protection() != null)
   @template.watch.protection(new ProtectionText(report.protection(), report.time()))
 @endif
@@ -19,5 +21,8 @@
   @endfor
 </div>
 @template.watch.findings(report)
+@if(week != null)
+  @template.watch.week(week)
+@endif
 <h2>Details</h2>
 @template.watch.clusterDetails(report)

@@ -29,7 +29,7 @@
         <p class="hangs">The last report is ${LatencyText.span(page.age())} old. <a href="runbook#etcdprobeblind">Runbook</a></p>
       @endif
     </div>
-    @template.watch.dashboard(report.watch(), page.history(), report.member())
+    @template.watch.dashboard(report.watch(), page.history(), report.member(), page.week())
     @if(page.heatmap() != null)
       @template.watch.heatmap(new HeatmapPicture(page.heatmap()))
     @endif

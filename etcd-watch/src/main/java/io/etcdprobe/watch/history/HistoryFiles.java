@@ -19,7 +19,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -89,6 +91,18 @@ public record HistoryFiles(Path directory) {
     } catch (UncheckedIOException failed) {
       throw failed.getCause();
     }
+  }
+
+  /** Returns the trace files that exist, by incident ID. */
+  Map<String, Path> traces() throws IOException {
+    Map<String, Path> traces = new HashMap<>();
+    for (Path file : list()) {
+      Matcher name = matcher(INCIDENT, file);
+      if (name.matches() && file.equals(trace(name.group(1)))) {
+        traces.put(name.group(1), file.toAbsolutePath());
+      }
+    }
+    return Map.copyOf(traces);
   }
 
   static Matcher matcher(Pattern pattern, Path file) {

@@ -64,6 +64,7 @@ public final class HistoryStore implements AutoCloseable {
   private final Semaphore work = new Semaphore(0);
   private final Thread thread;
   private volatile boolean closing;
+  private volatile Map<String, Path> traces = Map.of();
 
   // Guarded by this.
   private final Deque<WatchReadings> lead = new ArrayDeque<>();
@@ -124,6 +125,11 @@ public final class HistoryStore implements AutoCloseable {
   /** Returns the last week, including what has not been saved yet. */
   public History snapshot() {
     return recorder.snapshot(clock.instant());
+  }
+
+  /** Returns the trace files by incident ID, as they were after the last write. */
+  public Map<String, Path> traces() {
+    return traces;
   }
 
   /** Queues the recorder's records. The recorder calls it while this store is locked. */
@@ -207,6 +213,7 @@ public final class HistoryStore implements AutoCloseable {
       boolean ended = saveTraces(open);
       if (loaded && (opened || wrote || ended)) {
         open.prune(clock.instant(), recorder.incidentIds());
+        traces = target.traces();
       }
       if (failing && wrote) {
         failing = false;
@@ -236,6 +243,7 @@ public final class HistoryStore implements AutoCloseable {
             "skipped %s in %s"
                 .formatted(Plural.of(content.damaged(), "damaged record"), target.directory()));
       }
+      traces = target.traces();
       loaded = true;
     }
   }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param report the latest report, or null before the first report
  * @param heatmap the fdatasync latencies of the last 24 hours, or null before the first report
  * @param history the latencies of the last few minutes
+ * @param week the incidents and risks of the last week, or null before the first report
  * @param now the current time, used to compute the report's age
  * @param links the names of other pages, keyed by relative URL
  */
@@ -23,6 +24,7 @@ public record StatusPage(
     @Nullable SidecarReport report,
     @Nullable Heatmap heatmap,
     ClusterHistory history,
+    @Nullable Week week,
     Instant now,
     Map<String, String> links) {
 

@@ -162,6 +162,41 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
     out.flush();
   }
 
+  /**
+   * Returns a large document as one line of JSON in UTF-8. It is written twice, first to measure
+   * it, because a growing buffer would need up to three times as much memory.
+   */
+  public byte[] bytes(R result) throws IOException {
+    Filler measured = new Filler(new byte[0]);
+    write(Json.mapper().writer(), result, measured);
+    Filler filled = new Filler(new byte[measured.size]);
+    write(Json.mapper().writer(), result, filled);
+    return filled.bytes;
+  }
+
+  /** Counts all bytes, and keeps those that fit. */
+  private static final class Filler extends OutputStream {
+    private final byte[] bytes;
+    private int size;
+
+    Filler(byte[] bytes) {
+      this.bytes = bytes;
+    }
+
+    @Override
+    public void write(int value) {
+      write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] more, int from, int length) {
+      if (size + length <= bytes.length) {
+        System.arraycopy(more, from, bytes, size, length);
+      }
+      size += length;
+    }
+  }
+
   /** Wraps a result so that the {@code schema} key is written before the result's own keys. */
   record Document(String schema, @JsonUnwrapped Object result) {}
 

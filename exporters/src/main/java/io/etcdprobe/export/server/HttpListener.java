@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.history.ClusterHistory;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.html.RecordingPage;
 import io.etcdprobe.export.prometheus.FleetMetrics;
@@ -16,8 +17,10 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -70,8 +73,9 @@ public final class HttpListener implements AutoCloseable {
    * @param metrics the metrics to serve at {@code /metrics}
    * @param latest the supplier of the latest report. It is called for each request, and it returns
    *     null if there is no report yet.
-   * @param heatmap a function that takes a report and returns the fdatasync heat map of the last 24
-   *     hours. It is called for each page that shows the heat map.
+   * @param week the supplier of the sidecar's history. It must not wait for a disk.
+   * @param traces the supplier of the trace files that exist, by incident ID. It must not wait for
+   *     a disk either.
    * @param history the supplier of the recent latencies that the charts show
    * @param inspect the action that makes the sidecar fetch fresh data from the members. It runs
    *     when a client requests {@code /api/v1/status?inspect}.
@@ -81,14 +85,15 @@ public final class HttpListener implements AutoCloseable {
       ListenOptions options,
       SidecarMetrics metrics,
       Supplier<@Nullable SidecarReport> latest,
-      Function<SidecarReport, Heatmap> heatmap,
+      Supplier<History> week,
+      Supplier<Map<String, Path>> traces,
       Supplier<ClusterHistory> history,
       Runnable inspect)
       throws ListenException {
     return start(
         options,
         WebConfigReloader.of(options.webConfig()),
-        new SidecarPages(metrics, latest, heatmap, history, inspect),
+        new SidecarPages(metrics, latest, week, traces, history, inspect),
         limits());
   }
 

@@ -23,6 +23,7 @@ final class RequestHandler implements HttpHandler {
   private static final int UNAUTHORIZED = 401;
   private static final int METHOD_NOT_ALLOWED = 405;
   private static final int ERROR = 500;
+  private static final int CHUNK_BYTES = 16 << 10;
   private static final int BUSY = 503;
 
   private static final Map<String, String> ALWAYS =
@@ -190,7 +191,11 @@ final class RequestHandler implements HttpHandler {
     // Closing the stream sends the last part of the body, so it can block on a slow client just as
     // write() can.
     try (OutputStream body = exchange.getResponseBody()) {
-      body.write(response.body());
+      // The JDK copies each write into a buffer of twice its size, which the connection keeps.
+      byte[] bytes = response.body();
+      for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
+        body.write(bytes, from, Math.min(CHUNK_BYTES, bytes.length - from));
+      }
     }
   }
 }

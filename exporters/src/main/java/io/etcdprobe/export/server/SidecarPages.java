@@ -4,13 +4,19 @@ import com.sun.net.httpserver.HttpExchange;
 import io.etcdprobe.core.finding.FindingsSummary;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.history.ClusterHistory;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.core.watch.sidecar.SidecarStatus;
 import io.etcdprobe.export.html.StatusPage;
+import io.etcdprobe.export.html.Week;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,26 +32,30 @@ final class SidecarPages implements RequestHandler.Site {
 
   private final MetricsResponder metrics;
   private final Supplier<@Nullable SidecarReport> latest;
-  private final Function<SidecarReport, Heatmap> heatmap;
+  private final Supplier<History> week;
+  private final Supplier<Map<String, Path>> traces;
   private final Supplier<ClusterHistory> history;
   private final Runnable inspect;
 
   /**
    * Creates the sidecar's endpoints.
    *
-   * @param heatmap the function that returns the fdatasync heat map of the last 24 hours
+   * @param week the supplier of the sidecar's history
+   * @param traces the supplier of the trace files that exist, by incident ID
    * @param inspect the action that makes the sidecar fetch fresh data from the members. It runs
    *     when a client requests {@code /api/v1/status?inspect}.
    */
   SidecarPages(
       SidecarMetrics metrics,
       Supplier<@Nullable SidecarReport> latest,
-      Function<SidecarReport, Heatmap> heatmap,
+      Supplier<History> week,
+      Supplier<Map<String, Path>> traces,
       Supplier<ClusterHistory> history,
       Runnable inspect) {
     this.metrics = new MetricsResponder(metrics.registry());
     this.latest = latest;
-    this.heatmap = heatmap;
+    this.week = week;
+    this.traces = traces;
     this.history = history;
     this.inspect = inspect;
   }
@@ -58,7 +68,7 @@ final class SidecarPages implements RequestHandler.Site {
   private WebResponse respond(HttpExchange exchange) throws IOException {
     return switch (WebPage.at(exchange.getRequestURI().getPath())) {
       case null -> WebResponse.plain(NOT_FOUND, "Page not found.");
-      case START -> start();
+      case START -> start(Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), ""));
       case RUNBOOK -> WebResponse.runbook();
       case METRICS -> metrics.to(exchange.getRequestURI(), exchange.getRequestHeaders());
       case STATUS -> {
@@ -69,7 +79,8 @@ final class SidecarPages implements RequestHandler.Site {
       }
       case FINDINGS ->
           json(report -> DocumentType.FINDINGS.line(FindingsSummary.of(report.watch())));
-      case HEATMAP -> json(report -> DocumentType.HEATMAP.line(heatmap.apply(report)));
+      case HEATMAP -> json(report -> DocumentType.HEATMAP.line(heatmap(week.get(), report)));
+      case HISTORY -> history();
       case HEALTHY -> WebResponse.plain(OK, "etcd-probe is healthy.");
       case READY ->
           latest.get() == null
@@ -79,16 +90,35 @@ final class SidecarPages implements RequestHandler.Site {
   }
 
   /** Returns the HTML status page. */
-  private WebResponse start() {
+  private WebResponse start(String query) {
     SidecarReport report = latest.get();
+    History past = week.get();
     StatusPage page =
         new StatusPage(
             report,
-            report == null ? null : heatmap.apply(report),
+            report == null ? null : heatmap(past, report),
             history.get(),
+            report == null ? null : new Week(past, report, traces.get(), query),
             Instant.now(),
             WebPage.links());
     return WebResponse.html(page.render(), StatusPage.CONTENT_SECURITY_POLICY);
+  }
+
+  private static Heatmap heatmap(History past, SidecarReport report) {
+    return past.heatmap(report.member(), report.timing().timing(), report.probe());
+  }
+
+  /** Returns the history without the histograms, which the heat map has. */
+  private WebResponse history() throws IOException {
+    History past = week.get();
+    return WebResponse.of(
+        OK,
+        WebResponse.JSON,
+        DocumentType.HISTORY.bytes(
+            new History(
+                past.time(),
+                past.intervals().stream().map(HistoryInterval::withoutCounts).toList(),
+                past.incidents())));
   }
 
   /**

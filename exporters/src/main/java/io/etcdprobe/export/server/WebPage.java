@@ -19,6 +19,8 @@ enum WebPage {
   FINDINGS("/api/v1/findings", "Findings as JSON"),
   /** The fdatasync heat map of the last 24 hours as JSON. */
   HEATMAP("/api/v1/heatmap", "Heat map as JSON"),
+  /** The incidents and latencies of the last week as JSON. */
+  HISTORY("/api/v1/history", "History as JSON"),
   /** The liveness check, which succeeds while the process is running. */
   HEALTHY("/-/healthy", null),
   /** The readiness check, which succeeds once the first report exists. */

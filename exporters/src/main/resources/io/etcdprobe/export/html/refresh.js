@@ -45,6 +45,6 @@ setTimeout(refresh, 1000 * seconds);
 
 // A link to a finding also unfolds it.
 addEventListener('click', event => {
-  const target = document.getElementById(event.target.closest('a')?.hash.slice(1));
+  const target = document.getElementById(event.target.closest('a')?.hash?.slice(1));
   if (target instanceof HTMLDetailsElement) target.open = true;
 });

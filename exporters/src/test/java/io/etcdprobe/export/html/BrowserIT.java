@@ -10,6 +10,7 @@ import io.etcdprobe.export.Heatmaps;
 import io.etcdprobe.export.Histories;
 import io.etcdprobe.export.SidecarReports;
 import io.etcdprobe.export.WatchReports;
+import io.etcdprobe.export.Weeks;
 import io.etcdprobe.export.server.HttpListener;
 import io.etcdprobe.export.server.Listeners;
 import io.etcdprobe.testing.Require;
@@ -117,7 +118,14 @@ class BrowserIT {
   }
 
   private static String status(SidecarReport report, ClusterHistory history) {
-    return new StatusPage(report, Heatmaps.day(), history, WatchReports.NOW, Map.of()).render();
+    return new StatusPage(
+            report,
+            Heatmaps.day(),
+            history,
+            new Week(Weeks.quiet(), report, Map.of(), ""),
+            WatchReports.NOW,
+            Map.of())
+        .render();
   }
 
   /**

@@ -3,12 +3,14 @@ package io.etcdprobe.export.html;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.Heatmaps;
 import io.etcdprobe.export.Histories;
 import io.etcdprobe.export.SidecarReports;
 import io.etcdprobe.export.WatchReports;
+import io.etcdprobe.export.Weeks;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -76,7 +78,7 @@ class StatusPageTest {
       }
       if (element.hasAttribute("href") && !element.getTagName().equals("link")) {
         assertThat(element.getAttribute("href"))
-            .matches("metrics|api/v1/(status|findings)|(runbook)?#[a-z0-9-]+");
+            .matches("metrics|api/v1/(status|findings)|(runbook|\\?[\\w=]*)?#[a-z0-9-]+");
       }
       if (element.getTagName().equals("th")) {
         assertThat(element.getAttribute("scope")).isIn("col", "row");
@@ -192,6 +194,17 @@ class StatusPageTest {
             report,
             Heatmaps.hostile(),
             Histories.troubled(),
+            report == null
+                ? null
+                : new Week(
+                    Weeks.of(
+                        Weeks.incident(
+                            WatchReports.NOW.minusSeconds(3600),
+                            true,
+                            Weeks.stall(report.member(), Severity.CRITICAL, 25))),
+                    report,
+                    Map.of(),
+                    "incident=" + Weeks.id(WatchReports.NOW.minusSeconds(3600))),
             WatchReports.NOW.plusSeconds(secondsLater),
             LINKS)
         .render();

@@ -113,7 +113,7 @@ class CauseEverywhereTest {
     WatchText.render(report.watch(), new Style(false, true, 120), ZoneOffset.UTC, text);
     String page =
         new StatusPage(
-                report, null, new ClusterHistory(), WatchReports.NOW.plusSeconds(1), Map.of())
+                report, null, new ClusterHistory(), null, WatchReports.NOW.plusSeconds(1), Map.of())
             .render();
 
     assertThat(text.toString().replaceAll("\\s+", " ")).containsIgnoringCase(cause.text());

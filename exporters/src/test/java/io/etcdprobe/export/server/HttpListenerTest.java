@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.watch.history.ClusterHistory;
-import io.etcdprobe.export.Heatmaps;
 import io.etcdprobe.export.SidecarReports;
+import io.etcdprobe.export.Weeks;
 import io.etcdprobe.export.html.StatusPage;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import java.io.IOException;
@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -300,7 +301,8 @@ class HttpListenerTest {
         new SidecarPages(
             new SidecarMetrics(ElectionTiming.DEFAULT),
             SidecarReports::healthy,
-            shown -> Heatmaps.day(),
+            Weeks::full,
+            Map::of,
             ClusterHistory::new,
             () -> {}),
         limits);
@@ -428,7 +430,8 @@ class HttpListenerTest {
         new ListenOptions(host, port, null),
         new SidecarMetrics(ElectionTiming.DEFAULT),
         () -> null,
-        shown -> Heatmaps.day(),
+        Weeks::full,
+        Map::of,
         ClusterHistory::new,
         () -> {});
   }

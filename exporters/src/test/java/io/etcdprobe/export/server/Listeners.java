@@ -5,7 +5,7 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
-import io.etcdprobe.export.Heatmaps;
+import io.etcdprobe.export.Weeks;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Starts test listeners that serve a given report, and sends requests to them. */
@@ -48,7 +49,7 @@ public final class Listeners {
         options,
         WebConfigReloader.of(webConfig, FAST, InstantSource.system()),
         new SidecarPages(
-            metrics, () -> report, shown -> Heatmaps.day(), ClusterHistory::new, () -> {}),
+            metrics, () -> report, Weeks::full, Map::of, ClusterHistory::new, () -> {}),
         limits);
   }
 

@@ -9,7 +9,6 @@ import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.cli.settings.ProbeOptions;
 import io.etcdprobe.cli.settings.ProtectSettings;
 import io.etcdprobe.cli.settings.SidecarOptions;
-import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.log.LineSink;
@@ -159,7 +158,8 @@ final class SidecarComponents implements AutoCloseable {
                       wanted,
                       metrics,
                       latest,
-                      this::heatmap,
+                      history::snapshot,
+                      history::traces,
                       () -> cluster.watch().history(),
                       () -> cluster.watch().inspect()));
     }
@@ -175,11 +175,6 @@ final class SidecarComponents implements AutoCloseable {
 
   HistoryStore history() {
     return history;
-  }
-
-  /** Returns the heat map of fdatasync latencies for the last day. This method is thread-safe. */
-  Heatmap heatmap(SidecarReport report) {
-    return history.snapshot().heatmap(report.member(), report.timing().timing(), report.probe());
   }
 
   LocalHost host() {

@@ -76,7 +76,13 @@ class SidecarComponentsTest {
   void showsOngoingDiskHangInHeatmap() throws Exception {
     Duration hangs = Duration.ofMinutes(20);
     try (SidecarComponents components = open(options("ETCD_PROBE_PROBE_DIR", scratch.toString()))) {
-      assertThat(components.heatmap(report(components.cluster().watch(), hangs)).columns())
+      SidecarReport report = report(components.cluster().watch(), hangs);
+      assertThat(
+              components
+                  .history()
+                  .snapshot()
+                  .heatmap("m1", report.timing().timing(), report.probe())
+                  .columns())
           .hasSize(5)
           .extracting(Column::longestNanos)
           .containsOnly(hangs.toNanos());

@@ -416,6 +416,7 @@ public final class Watch implements AutoCloseable {
       quiet.suspect();
     }
     history.add(window, report.status());
+    history.addHangs(report);
     return protection == null
         ? report
         : report.withProtection(protection.update(evaluation, report.cluster().id()));

@@ -44,18 +44,23 @@ public final class HistoryText {
    */
   public static String facts(RecordedFinding recorded, Instant now) {
     Finding finding = recorded.finding();
+    return when(recorded, now)
+        + load(finding)
+        + (finding.stallNanos() == 0 ? " (" + finding.text() + ")" : "");
+  }
+
+  /** Returns the time and the length of a finding. */
+  public static String when(RecordedFinding recorded, Instant now) {
     Duration length = Duration.between(recorded.from(), recorded.to());
     String at = time(recorded.from(), now);
-    long stall = finding.stallNanos();
+    long stall = recorded.finding().stallNanos();
     if (stall == 0) {
-      return "for %s from %s%s (%s)"
-          .formatted(LatencyText.span(length), at, load(finding), finding.text());
+      return "for %s from %s".formatted(LatencyText.span(length), at);
     }
-    return (length.minusNanos(stall).compareTo(POLLING) <= 0
-            ? "stalled for " + LatencyText.of(stall) + " at " + at
-            : "stalls of up to %s for %s from %s"
-                .formatted(LatencyText.of(stall), LatencyText.span(length), at))
-        + load(finding);
+    return length.minusNanos(stall).compareTo(POLLING) <= 0
+        ? "stalled for " + LatencyText.of(stall) + " at " + at
+        : "stalls of up to %s for %s from %s"
+            .formatted(LatencyText.of(stall), LatencyText.span(length), at);
   }
 
   /** Returns the time of day in UTC, with the date if that is not today's. */

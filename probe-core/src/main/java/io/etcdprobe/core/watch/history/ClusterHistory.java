@@ -1,6 +1,9 @@
 package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.StallPeriod;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.fact.WalSyncs;
@@ -64,6 +67,25 @@ public final class ClusterHistory {
       members
           .computeIfAbsent(member.endpoint(), endpoint -> new Member(nowNanos))
           .add(member, nowNanos);
+    }
+  }
+
+  /**
+   * Adds the WAL writes that hang now, because etcd counts an fsync only when it ends. Call it
+   * after {@link #add}.
+   */
+  public synchronized void addHangs(WatchReport report) {
+    for (Finding finding : report.findings()) {
+      StallPeriod stall = finding.latestStall();
+      if (stall == null || stall.to().isBefore(report.time().minus(LATENCY_SLOT))) {
+        continue;
+      }
+      for (Member member : members.values()) {
+        finding.evidence().stream()
+            .filter(each -> member.name.equals(finding.member()))
+            .filter(each -> each.key().equals("hanging_seconds"))
+            .forEach(each -> member.fsyncs.add(nowNanos, (float) (each.value() * 1e9)));
+      }
     }
   }
 

@@ -1,0 +1,116 @@
+package io.etcdprobe.export.html;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.sidecar.SidecarReport;
+import io.etcdprobe.export.Histories;
+import io.etcdprobe.export.SidecarReports;
+import io.etcdprobe.export.WatchReports;
+import io.etcdprobe.export.Weeks;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class WeekTest {
+  private static final Instant NOW = WatchReports.NOW;
+  private static final Instant EARLIER = Instant.parse("2026-01-02T01:00:00Z");
+  private static final Finding STALL = Weeks.stall("m1", Severity.CRITICAL, 25);
+  private static final String OPEN = "incident=20260102T010000Z";
+
+  @Test
+  void showsLastIncidentAndRiskInTheBannerOfAHealthyCluster() {
+    History history =
+        Weeks.of(
+            Weeks.incident(EARLIER, true, STALL),
+            Weeks.incident(NOW.minusSeconds(60), true, Weeks.stall("m3", Severity.INFO, 0.7)));
+
+    assertThat(banner(SidecarReports.healthy(), history))
+        .contains(
+            "All 3 members are healthy",
+            "Last incident CRITICAL m1: disk stalls (2h3m ago) stalled for 25s at 01:00:00 UTC,"
+                + " while dd (pod jobs/backup) wrote 28 MB/s",
+            "At risk m3's longest stall in the last day used 70% of the election timeout")
+        .doesNotContain("m1's longest stall");
+    assertThat(banner(SidecarReports.healthy(), Weeks.quiet()))
+        .doesNotContain("Last incident", "At risk");
+  }
+
+  @Test
+  void opensTheIncidentInTheUrlAndOffersOnlyATraceThatExists() {
+    History history = Weeks.of(Weeks.incident(EARLIER, true, STALL));
+    SidecarReport report = SidecarReports.healthy();
+    Map<String, Path> traces = Map.of(Weeks.id(EARLIER), Path.of("/my history/a.trace.gz"));
+
+    assertThat(text(page(report, history, traces, OPEN)))
+        .contains(
+            "m1 lost the leadership to m2 at 01:00:02 UTC",
+            "90% of the total",
+            "sudo etcd-probe watch --replay '/my history/a.trace.gz'");
+    assertThat(page(report, history, Map.of(), OPEN))
+        .contains("lost the leadership")
+        .doesNotContain("--replay");
+    assertThat(page(report, history, traces, ""))
+        .contains("href=\"?" + OPEN + "#incident\"")
+        .doesNotContain("lost the leadership");
+    assertThat(page(report, history, traces, "incident=<b>")).contains("is not in the history");
+  }
+
+  @Test
+  void tellsAnOngoingIncidentFromOneWhoseEndWasNotSeen() {
+    SidecarReport report = SidecarReports.critical();
+    Finding present = Weeks.stall("m2", Severity.CRITICAL, 40);
+    History history =
+        Weeks.of(
+            Weeks.incident(EARLIER, false, present),
+            Weeks.incident(NOW.minusSeconds(42), false, present));
+
+    assertThat(new Week(history, report, Map.of(), "").listed())
+        .extracting(WeekEntry::state)
+        .containsExactly("ongoing", "last seen 2h3m ago, end not seen");
+    assertThat(banner(report, history)).contains("end not seen").doesNotContain("ongoing");
+  }
+
+  @Test
+  void drawsEvenAShortGapAndTheTimeBeforeTheFirstStart() {
+    List<HistoryInterval> intervals = Weeks.watched(EARLIER, EARLIER.plusSeconds(3660));
+    intervals.addAll(Weeks.watched(EARLIER.plusSeconds(3665), NOW));
+
+    assertThat(DayStrip.of(new History(NOW, intervals, List.of()), List.of()))
+        .containsExactly(new DayStrip("Fri 2", "M12 1H24M25 1H37", "M37 1H288", List.of()));
+    assertThat(DayStrip.of(History.empty(NOW), List.of()))
+        .extracting(DayStrip::watched)
+        .containsExactly("");
+  }
+
+  @Test
+  void staysSmallWithAFullWeek() {
+    SidecarReport report = SidecarReports.healthy();
+    String empty = page(report, History.empty(NOW), Map.of(), "");
+
+    assertThat(page(report, Weeks.full(), Map.of(), "").length() - empty.length())
+        .isLessThan(50_000);
+    assertThat(new Week(Weeks.full(), report, Map.of(), Week.ALL).listed()).hasSizeGreaterThan(190);
+  }
+
+  private static String banner(SidecarReport report, History history) {
+    String page = page(report, history, Map.of(), "");
+    return text(
+        page.substring(page.indexOf("<section id=\"verdict\""), page.indexOf("</section>")));
+  }
+
+  private static String text(String html) {
+    return html.replaceAll("<[^>]*>", "").replace("&#39;", "'").replaceAll("\\s+", " ");
+  }
+
+  private static String page(
+      SidecarReport report, History history, Map<String, Path> traces, String query) {
+    Week week = new Week(history, report, traces, query);
+    return new StatusPage(report, null, Histories.healthy(60), week, NOW, Map.of()).render();
+  }
+}
