@@ -17,10 +17,10 @@
     </p>
     <ul>
       @for(var event : card.evidence())
-        <li><bdi>${event.member()} ${event.text()}</bdi> <span class="muted">(<bdi>${event.origin().text()}</bdi>)</span></li>
+        <li><bdi>${IncidentSummary.recorded(incident, event).orElse(event.member() + " " + event.text())}</bdi> <span class="muted">(<bdi>${event.origin().text()}</bdi>)</span></li>
       @endfor
     </ul>
-    <p><strong>What to do: </strong>@template.report.advice(culprit.advice())</p>
+    <p><strong>What to do: </strong>@template.report.advice(IncidentSummary.advice(incident, culprit))</p>
   @endif
   <p><strong>Impact: </strong><bdi>${card.impact()}</bdi></p>
   @for(var suspect : card.otherSuspects())

@@ -2,7 +2,6 @@
 @import io.etcdprobe.export.html.Formats
 @import io.etcdprobe.export.html.WeekEntry
 @import io.etcdprobe.export.text.CulpritText
-@import io.etcdprobe.export.text.watch.HistoryText
 
 @param WeekEntry card
 !{var incident = card.incident();}
@@ -20,7 +19,7 @@
     <h4><span class="badge ${shown.look().style()}">${shown.look().word()}</span> <bdi>${shown.title()}</bdi> <a href="${shown.runbook()}">Runbook</a></h4>
     <dl class="steps">
       <dt>When</dt>
-      <dd>${HistoryText.when(recorded, card.now())}</dd>
+      <dd>${card.when(recorded)}</dd>
       <dt>What</dt>
       <dd><bdi>${CulpritText.detail(finding)}</bdi></dd>
       @template.watch.effects(finding)

@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Working;
+import io.etcdprobe.core.explain.HistoryCoverage;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.MissingInput;
@@ -184,7 +185,8 @@ public final class Explanations {
                 null,
                 List.of(trace),
                 0,
-                List.of())));
+                List.of())),
+        HistoryCoverage.NONE);
   }
 
   /**
@@ -295,6 +297,7 @@ public final class Explanations {
         List.of(),
         List.of(),
         null,
-        incidents);
+        incidents,
+        HistoryCoverage.NONE);
   }
 }

@@ -147,6 +147,10 @@ class LayersTest {
               List.of("core.explain", "watch.explain.local", "export.text.explain"),
               "check gives the counters and the local log to the rules of explain"),
           new Allowed(
+              Feature.EXPLAIN,
+              List.of("core.watch.history", "watch.history", "export.text.watch.HistoryText"),
+              "explain reads a sidecar's history"),
+          new Allowed(
               Feature.CANSTOP,
               List.of(
                   "watch.live.loop",

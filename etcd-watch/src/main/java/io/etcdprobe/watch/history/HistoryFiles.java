@@ -94,15 +94,21 @@ public record HistoryFiles(Path directory) {
   }
 
   /** Returns the trace files that exist, by incident ID. */
-  Map<String, Path> traces() throws IOException {
+  public Map<String, Path> traces() throws IOException {
     Map<String, Path> traces = new HashMap<>();
     for (Path file : list()) {
-      Matcher name = matcher(INCIDENT, file);
-      if (name.matches() && file.equals(trace(name.group(1)))) {
-        traces.put(name.group(1), file.toAbsolutePath());
+      String id = traceId(String.valueOf(file.getFileName()));
+      if (id != null) {
+        traces.put(id, file.toAbsolutePath());
       }
     }
     return Map.copyOf(traces);
+  }
+
+  /** Returns the ID of the incident whose trace a file is, or null if it is another file. */
+  public static @Nullable String traceId(String fileName) {
+    Matcher name = INCIDENT.matcher(fileName);
+    return name.matches() && fileName.endsWith(".gz") ? name.group(1) : null;
   }
 
   static Matcher matcher(Pattern pattern, Path file) {
@@ -158,7 +164,8 @@ public record HistoryFiles(Path directory) {
     return end;
   }
 
-  private static @Nullable History parse(byte[] bytes, int from, int to) {
+  /** Returns the record in a part of an array, or null if it is damaged. */
+  public static @Nullable History parse(byte[] bytes, int from, int to) {
     try {
       return Json.mapper().readValue(bytes, from, to - from, History.class);
     } catch (IOException | RuntimeException invalid) {

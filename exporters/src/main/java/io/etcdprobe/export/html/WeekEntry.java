@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.history.LeaderChange;
+import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.watch.HistoryText;
@@ -48,6 +49,15 @@ public record WeekEntry(
   public String state() {
     String ago = LatencyText.span(Duration.between(incident.to(), now)) + " ago";
     return ongoing ? "ongoing" : incident.ended() ? ago : "last seen " + ago + ", end not seen";
+  }
+
+  /** Returns the time and the length of a finding, and the time of its longest stall. */
+  public String when(RecordedFinding recorded) {
+    boolean later = recorded.longestStallAt().isAfter(recorded.from().plusSeconds(10));
+    return HistoryText.when(recorded, now)
+        + (later
+            ? ", the longest at about " + HistoryText.time(recorded.longestStallAt(), now)
+            : "");
   }
 
   String query() {

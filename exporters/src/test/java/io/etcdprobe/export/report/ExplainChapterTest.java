@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.HistoryCoverage;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.finding.Cause;
@@ -30,7 +31,8 @@ class ExplainChapterTest {
                 model.planned(),
                 model.totals(),
                 null,
-                incidents))
+                incidents,
+                HistoryCoverage.NONE))
         .html();
   }
 

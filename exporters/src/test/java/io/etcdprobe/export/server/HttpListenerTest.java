@@ -4,8 +4,11 @@ import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.watch.history.ClusterHistory;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.export.SidecarReports;
 import io.etcdprobe.export.Weeks;
 import io.etcdprobe.export.html.StatusPage;
@@ -44,6 +47,16 @@ class HttpListenerTest {
   @AfterAll
   static void close() {
     listener.close();
+  }
+
+  @Test
+  void servesTheWeekWithoutHistograms() throws Exception {
+    History served =
+        Json.mapper().readValue(Listeners.get(listener, "/api/v1/history").body(), History.class);
+
+    assertThat(served.incidents()).hasSameSizeAs(Weeks.full().incidents());
+    assertThat(served.intervals())
+        .isEqualTo(Weeks.full().intervals().stream().map(HistoryInterval::withoutCounts).toList());
   }
 
   @Test

@@ -105,7 +105,7 @@ public final class CheckCommand extends ProbeCommand {
   private static final Set<String> WITH_SIDECAR =
       Stream.concat(
               Stream.of("--sidecar", "--local", "--format", "--output", "--no-color", "--verbose"),
-              AccessOptions.CREDENTIALS.stream())
+              Stream.concat(Stream.of("--since"), AccessOptions.CREDENTIALS.stream()))
           .collect(Collectors.toUnmodifiableSet());
 
   @Mixin private final ClusterArguments cluster = new ClusterArguments();
@@ -140,7 +140,7 @@ public final class CheckCommand extends ProbeCommand {
       names = "--sidecar",
       paramLabel = "URL",
       description = {
-        "print a sidecar's latest result instead",
+        "print a sidecar's latest result and history instead",
         "For example http://127.0.0.1:9579. The certificates and the user then apply to the"
             + " sidecar."
       })
@@ -326,9 +326,12 @@ public final class CheckCommand extends ProbeCommand {
           SidecarAddress.ask(address, cluster.access(), SidecarHttp.MAX_REPORT_AGE, false);
       WatchReport report = localOnly() ? verdict.local() : verdict.watch();
       if (!report.provisional() || repeat == SIDECAR_REPEATS || stop.await(1, TimeUnit.SECONDS)) {
-        return new PastText(
-                new ClusterChecklist(report).report(tool(), " through the sidecar at " + address))
-            .withoutPast("not checked, because a sidecar reports the present");
+        CheckReport present =
+            new ClusterChecklist(report).report(tool(), " through the sidecar at " + address);
+        return monitors() || Duration.ZERO.equals(since)
+            ? present
+            : new PastCheck(SidecarAddress.history(address, cluster.access()), null, period())
+                .lookBack(present, verdict, SidecarAddress.url(address, cluster.access()));
       }
     }
   }

@@ -13,12 +13,14 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.Risk;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.PastText;
 import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.explain.local.LocalLog;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -84,6 +86,14 @@ record PastCheck(HistoryOption.Reading history, @Nullable LocalEtcd local, Lookb
     WatchReport all =
         Objects.requireNonNullElse(present.watch(), WatchReport.unknown(present.time()));
     return judge(present, all, List.of(), null, member);
+  }
+
+  /** Adds what a sidecar's history shows, with steps for someone who may not be on its node. */
+  CheckReport lookBack(CheckReport present, SidecarVerdict sidecar, URI page)
+      throws InterruptedException {
+    String member = sidecar.member();
+    return new PastText(judge(present, sidecar.watch(), List.of(), null, member))
+        .through(page + "/", member);
   }
 
   private CheckReport judge(

@@ -8,6 +8,7 @@ import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.ResultOutput;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
+import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.TimingOptions;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.explain.Explanation;
@@ -48,11 +49,11 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description = {
       "Find the cause of a past incident in logs and metrics.",
-      "Without arguments, reads this node's log. Pass those of all members if you can.",
+      "Without arguments, reads this node's log and the sidecar's history.",
       "",
       "Reads logs of etcd 3.4 to 3.7, also from journald, kubectl, Docker or syslog. Reads metrics"
           + " from Prometheus, from saved /metrics pages, and from promtool tsdb dump-openmetrics."
-          + " Also reads the events and recordings of etcd-probe, and directories such as a"
+          + " Also reads a sidecar's history and events, and directories such as a"
           + " must-gather."
     },
     footer = {"The connection options apply to Prometheus."},
@@ -65,7 +66,7 @@ import picocli.CommandLine.Parameters;
 @CommandHelp(
     task = CommandHelp.Task.DIAGNOSE,
     examples = {
-      "sudo etcd-probe explain # finds the log on this node",
+      "sudo etcd-probe explain # finds the log and the history on this node",
       "etcd-probe explain m1.log m2.log m3.log",
       "etcd-probe explain --prometheus http://prometheus:9090 --from 3h"
     },
@@ -102,6 +103,7 @@ public final class ExplainCommand extends ProbeCommand {
           "time zone for the output, and for times without one (default: ${DEFAULT-VALUE})")
   private String zone = "UTC";
 
+  @Mixin private final HistoryOption history = new HistoryOption();
   @Mixin private final PrometheusOptions prometheus = new PrometheusOptions();
 
   @Mixin private final TimingOptions timing = new TimingOptions();
@@ -145,7 +147,9 @@ public final class ExplainCommand extends ProbeCommand {
               ? new HistoryReader(given, progress)
               : new HistoryReader(given);
       if (sources.isEmpty() && !prometheus.given()) {
-        readLocalLog(reader);
+        readThisNode(reader);
+      } else if (history.given()) {
+        readHistory(reader);
       }
       read(reader);
       if (prometheus.given()) {
@@ -155,32 +159,59 @@ public final class ExplainCommand extends ProbeCommand {
     }
   }
 
-  /** Reads the end of the same log that {@code check} reads. */
-  private static void readLocalLog(HistoryReader reader)
-      throws UsageException, ProbeException, InterruptedException {
-    String instead = "Pass log files, a directory, or --prometheus URL.";
+  /** Reads the history and the log. One of them is enough. */
+  private void readThisNode(HistoryReader reader) throws UsageException, InterruptedException {
+    boolean recorded = readHistory(reader);
+    String noLog = readLocalLog(reader);
+    if (noLog != null && !recorded) {
+      throw new UsageException(
+          "nothing to read" + noLog + ". Pass log files, a directory, or --prometheus URL.");
+    }
+    if (noLog != null) {
+      System.err.println(OneLine.of("etcd-probe: reading only the history" + noLog));
+    }
+  }
+
+  /** Reads the history, and returns whether it has any record. */
+  private boolean readHistory(HistoryReader reader) throws UsageException, InterruptedException {
+    HistoryOption.Found found = history.start().await(Instant.now());
+    if (found.problem() != null) {
+      System.err.println("etcd-probe: history: " + OneLine.of(found.problem()));
+    }
+    if (found.history().intervals().isEmpty() && found.history().incidents().isEmpty()) {
+      return false;
+    }
+    reader.read(found.history(), found.traces(), "the sidecar's history");
+    return true;
+  }
+
+  /**
+   * Reads the end of the same log that {@code check} reads.
+   *
+   * @return the end of a sentence that says why there is no log, or null if there is one
+   */
+  private static @Nullable String readLocalLog(HistoryReader reader) throws InterruptedException {
     EtcdFinder.Found found;
     try {
       found = EtcdFinder.SYSTEM.only();
     } catch (ProbeException several) {
-      throw new ProbeException(
-          "nothing to read, because this machine has several etcd members. " + instead, several);
+      return ", because this machine has several etcd members";
     }
     LogSource log =
         found == null ? EtcdFinder.SYSTEM.installedLog() : EtcdFinder.SYSTEM.log(found.etcd());
     if (log == null) {
-      throw new UsageException(
-          "nothing to read, because no etcd log was found on this machine. " + instead);
+      return ", because no etcd log was found on this machine";
     }
     LogTail tail = LogTail.read(log, LOG_LIMIT);
     if (tail.isEmpty()) {
-      throw new UsageException("nothing to read: " + tail.problem() + ". " + instead);
+      return ": " + tail.problem();
     }
     System.err.println(
         "etcd-probe: "
             + Objects.requireNonNullElse(tail.problem(), OneLine.of("reading " + log.name()))
             + (tail.isCut() ? " (only its end, so line numbers start there)" : ""));
     tail.feed(reader);
+    return null;
   }
 
   private void read(HistoryReader reader) throws UsageException {

@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -34,8 +35,16 @@ public final class HistoryOption {
    *
    * @param history the last week of all clusters; empty if there is none
    * @param problem why the history, or a part of it, could not be read; null if there is no problem
+   * @param traces the trace files that exist, by incident ID
    */
-  public record Found(History history, @Nullable String problem) {}
+  public record Found(History history, @Nullable String problem, Map<String, Path> traces) {
+    /** Creates a result without traces. */
+    public Found(History history, @Nullable String problem) {
+      this(history, problem, Map.of());
+    }
+  }
+
+  private record Read(HistoryFiles.Content content, Map<String, Path> traces) {}
 
   /** A read that runs in the background. */
   public interface Reading {
@@ -82,22 +91,25 @@ public final class HistoryOption {
     if (directory == null) {
       return now -> new Found(History.empty(now), null);
     }
-    FutureTask<HistoryFiles.Content> task =
-        new FutureTask<>(() -> new HistoryFiles(directory).read(Instant.now()));
+    HistoryFiles files = new HistoryFiles(directory);
+    FutureTask<Read> task =
+        new FutureTask<>(() -> new Read(files.read(Instant.now()), files.traces()));
     Thread.ofPlatform().daemon().name("history").start(task);
     return now -> await(task, directory, now);
   }
 
-  private static Found await(FutureTask<HistoryFiles.Content> task, Path directory, Instant now)
+  private static Found await(FutureTask<Read> task, Path directory, Instant now)
       throws InterruptedException {
     try {
-      HistoryFiles.Content content = task.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      Read read = task.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      HistoryFiles.Content content = read.content();
       History all = content.history();
       return new Found(
           new History(now, all.intervals(), all.incidents()).last(History.WEEK),
           content.damaged() == 0
               ? null
-              : "skipped " + Plural.of(content.damaged(), "damaged record") + " in " + directory);
+              : "skipped " + Plural.of(content.damaged(), "damaged record") + " in " + directory,
+          read.traces());
     } catch (TimeoutException hangs) {
       return new Found(History.empty(now), "reading " + directory + " timed out after 3s");
     } catch (ExecutionException failed) {

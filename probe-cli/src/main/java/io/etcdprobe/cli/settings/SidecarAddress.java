@@ -1,15 +1,21 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.http.SidecarHttp;
 import io.etcdprobe.watch.client.parse.SourceException;
+import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 
 /** Queries a running sidecar at the address given with {@code --sidecar}. */
 public final class SidecarAddress {
+
+  /** A week is about a hundred times larger than a report. */
+  private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(10);
 
   private SidecarAddress() {}
 
@@ -27,15 +33,34 @@ public final class SidecarAddress {
       throws UsageException, ProbeException, InterruptedException {
     try {
       return SidecarHttp.lastVerdict(
-          access.credentials(),
-          Endpoints.parse(List.of(address), access.impliesTls()).getFirst(),
-          access.timeout(),
-          maxAge,
-          inspect);
+          access.credentials(), url(address, access), access.timeout(), maxAge, inspect);
     } catch (UsageException refused) {
       throw new UsageException("--sidecar: " + refused.getMessage());
     } catch (SourceException silent) {
       throw new ProbeException(String.valueOf(silent.getMessage()), silent);
+    }
+  }
+
+  /** Returns the URL of the sidecar's status page, without a final slash. */
+  public static URI url(String address, AccessOptions access) throws UsageException {
+    return Endpoints.parse(List.of(address), access.impliesTls()).getFirst();
+  }
+
+  /** Requests the sidecar's history. A failed request is a problem in the result. */
+  public static HistoryOption.Reading history(String address, AccessOptions access)
+      throws UsageException, ProbeException, InterruptedException {
+    try {
+      History week =
+          SidecarHttp.history(
+              access.credentials(),
+              url(address, access),
+              Collections.max(List.of(access.timeout(), HISTORY_TIMEOUT)));
+      return now ->
+          new HistoryOption.Found(new History(now, week.intervals(), week.incidents()), null);
+    } catch (SourceException failed) {
+      return now ->
+          new HistoryOption.Found(
+              History.empty(now), "cannot get the sidecar's history: " + failed.getMessage());
     }
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -55,6 +56,7 @@ import org.jspecify.annotations.Nullable;
  * @param slow the slow requests in the logs; null if there were no slow requests, and also null if
  *     there are incidents
  * @param incidents the incidents, oldest first
+ * @param history the time that a sidecar's history covers
  */
 @JsonPropertyOrder({"status", "blames"})
 public record Explanation(
@@ -71,7 +73,8 @@ public record Explanation(
     List<Event> planned,
     List<ProcessTotals> totals,
     @Nullable ShortDelays slow,
-    List<Incident> incidents) {
+    List<Incident> incidents,
+    HistoryCoverage history) {
 
   private static final int MAX_PLANNED = 100;
 
@@ -136,8 +139,7 @@ public record Explanation(
 
   /** Returns the total time range that the logs and metrics cover. */
   public TimeRange time() {
-    return members.stream()
-        .map(MemberCoverage::time)
+    return Stream.concat(members.stream().map(MemberCoverage::time), history.watched().stream())
         .reduce(TimeRange::and)
         .orElse(new TimeRange(0, 0));
   }
@@ -148,6 +150,7 @@ public record Explanation(
    * @param member the member's name
    * @param cause the most frequent cause
    * @param alternative a second cause that fits about as well; null if there is none
+   * @param reason what etcd waited for; null unless a sidecar measured it
    * @param confidence the highest confidence in this cause across the incidents
    * @param incidents the number of incidents that the member caused
    * @param elections the number of elections in these incidents
@@ -156,6 +159,7 @@ public record Explanation(
       String member,
       Cause cause,
       @Nullable Cause alternative,
+      @Nullable StallReason reason,
       Confidence confidence,
       int incidents,
       int elections) {
@@ -178,6 +182,7 @@ public record Explanation(
           member,
           cause,
           surest.alternative(),
+          surest.reason(),
           surest.confidence(),
           caused.size(),
           caused.stream().mapToInt(Incident::elections).sum());
@@ -185,7 +190,7 @@ public record Explanation(
 
     /** Describes the cause, and the alternative cause if there is one. */
     public String why() {
-      return Culprit.why(cause, alternative);
+      return Culprit.why(cause, alternative, reason);
     }
   }
 
@@ -228,7 +233,8 @@ public record Explanation(
   @JsonProperty(access = READ_ONLY)
   public Conclusion status() {
     if (incidents.isEmpty()) {
-      return !members.isEmpty() && working == Working.SHOWN ? Conclusion.QUIET : Conclusion.UNKNOWN;
+      boolean any = !members.isEmpty() || !history.watched().isEmpty();
+      return any && working == Working.SHOWN ? Conclusion.QUIET : Conclusion.UNKNOWN;
     }
     return incidents.stream().anyMatch(incident -> incident.culprit().isPresent())
         ? Conclusion.EXPLAINED
@@ -271,6 +277,12 @@ public record Explanation(
       return List.of(
           Step.of("Add the log from before this start, and the logs of any other members."));
     }
+    if (!history.watched().isEmpty()) {
+      return status() == Conclusion.UNKNOWN
+          ? List.of(
+              Step.of("For the rest of that time, pass etcd's logs or another node's history."))
+          : List.of();
+    }
     if (incidents.isEmpty() && members.isEmpty() && totals.isEmpty()) {
       return List.of(
           Step.run(
@@ -311,6 +323,10 @@ public record Explanation(
     if (working == Working.ONLY_STARTUP) {
       return "the logs show only a successful start, and end right after it";
     }
+    if (!history.watched().isEmpty()) {
+      return "no incident while the sidecar watched, but its history covers only a part of the time"
+          + " range";
+    }
     if (!totals.isEmpty()) {
       return "a single scrape shows totals, but not when anything happened";
     }
@@ -319,6 +335,9 @@ public record Explanation(
             .filter(source -> source.kind() == SourceFacts.Kind.LOG)
             .mapToLong(SourceFacts::understood)
             .sum();
+    if (lines == 0 && sources.stream().anyMatch(each -> each.kind() == SourceFacts.Kind.HISTORY)) {
+      return "the history does not cover the time range";
+    }
     if (lines == 0) {
       return client((log, client) ->
               "no etcd log lines; %s (%s:%d)".formatted(client.text(), log, client.line()))

@@ -5,6 +5,7 @@ import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
@@ -12,6 +13,9 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ClientRequests;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.history.RecordedIncident;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param leftOut the number of events omitted from the timeline
  * @param clients the clients that sent a significant share of the slow requests, by count or by
  *     bytes. The client with the most bytes comes first
+ * @param recorded what a sidecar's history has about the incident; null if it is not the source
+ * @param trace the file that {@code watch --replay} can show; null if there is none
  */
 @JsonPropertyOrder({"culprit", "experience", "impact"})
 public record Incident(
@@ -42,7 +48,9 @@ public record Incident(
     @Nullable LeaderOutage outage,
     @JsonProperty("events") List<Event> course,
     @JsonProperty("omitted_events") int leftOut,
-    List<ClientRequests> clients) {
+    List<ClientRequests> clients,
+    @Nullable RecordedIncident recorded,
+    @Nullable String trace) {
 
   /**
    * Orders incidents from worst to mildest. An ongoing loss of quorum comes first. Data loss comes
@@ -79,14 +87,31 @@ public record Incident(
     clients = List.copyOf(clients);
   }
 
+  /** Creates an incident from logs and metrics. */
+  public Incident(
+      TimeRange time,
+      Kind kind,
+      int elections,
+      List<Suspect> suspects,
+      List<MissingInput> missing,
+      @Nullable LeaderOutage outage,
+      List<Event> course,
+      int leftOut,
+      List<ClientRequests> clients) {
+    this(time, kind, elections, suspects, missing, outage, course, leftOut, clients, null, null);
+  }
+
   /** Returns a copy with the clients that sent the slow requests. */
   public Incident withClients(List<ClientRequests> named) {
-    return new Incident(time, kind, elections, suspects, missing, outage, course, leftOut, named);
+    return new Incident(
+        time, kind, elections, suspects, missing, outage, course, leftOut, named, recorded, trace);
   }
 
   /** Returns a copy with another timeline. */
   public Incident withCourse(List<Event> events) {
-    return new Incident(time, kind, elections, suspects, missing, outage, events, leftOut, clients);
+    return new Incident(
+        time, kind, elections, suspects, missing, outage, events, leftOut, clients, recorded,
+        trace);
   }
 
   /**
@@ -111,7 +136,12 @@ public record Incident(
     return Optional.ofNullable(first.confidence())
         .map(confidence ->
             new Culprit(
-                first.member(), first.cause(), confidence, alternative(first), first.evidence()));
+                first.member(),
+                first.cause(),
+                confidence,
+                alternative(first),
+                recorded == null ? null : recorded.main().finding().reason(),
+                first.evidence()));
   }
 
   /**
@@ -120,6 +150,9 @@ public record Incident(
    * last longer.
    */
   public TimeRange timeWithStalls() {
+    if (recorded != null) {
+      return time;
+    }
     String member = culprit().map(Culprit::member).orElse(Finding.CLUSTER);
     return course.stream()
         .filter(event -> event.is(EventType.SLOW_FDATASYNC) && !event.origin().metrics())
@@ -149,11 +182,15 @@ public record Incident(
   /**
    * Returns whether the incident is critical. It is critical in any of these cases: the leadership
    * was at risk, a controller lost its lease, or a restore lowered etcd's revision. It is also
-   * critical if the member that caused it lost its data or exited with a fatal error.
+   * critical if the member that caused it lost its data or exited with a fatal error, or if a
+   * sidecar recorded a critical disruption.
    */
   public boolean critical() {
     return kind == Kind.LEADERSHIP
         || course.stream().anyMatch(event -> event.is(EventType.LEASE_LOST))
+        || (recorded != null
+            && recorded.main().disrupted()
+            && recorded.main().finding().severity() == Severity.CRITICAL)
         || revisionWentBack()
         || dataLost()
         || culprit().map(Culprit::evidence).orElse(List.of()).stream()
@@ -207,6 +244,7 @@ public record Incident(
    * @param cause the most likely cause
    * @param confidence the strength of the evidence: low, medium or high
    * @param alternative a second cause that fits about as well; null if there is none
+   * @param reason what etcd waited for; null unless a sidecar measured it
    * @param evidence the events that support the most likely cause
    */
   @JsonPropertyOrder("advice")
@@ -215,6 +253,7 @@ public record Incident(
       Cause cause,
       Confidence confidence,
       @Nullable Cause alternative,
+      @Nullable StallReason reason,
       List<Event> evidence) {
 
     /** Returns the steps that fix the cause. */
@@ -267,11 +306,11 @@ public record Incident(
 
     /** Describes the cause, and the alternative cause if there is one. */
     public String why() {
-      return why(cause, alternative);
+      return why(cause, alternative, reason);
     }
 
-    static String why(Cause cause, @Nullable Cause alternative) {
-      return cause.text() + (alternative == null ? "" : " or " + alternative.text());
+    static String why(Cause cause, @Nullable Cause alternative, @Nullable StallReason reason) {
+      return Headline.why(cause, reason) + (alternative == null ? "" : " or " + alternative.text());
     }
   }
 }

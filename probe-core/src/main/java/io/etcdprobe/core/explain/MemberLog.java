@@ -76,7 +76,7 @@ public record MemberLog(
     return last.isEmpty() || confidence == null
         ? Stream.empty()
         : Stream.of(
-            new Incident.Culprit(suspect.member(), suspect.cause(), confidence, null, last));
+            new Incident.Culprit(suspect.member(), suspect.cause(), confidence, null, null, last));
   }
 
   /** Converts nanoseconds since the epoch. */

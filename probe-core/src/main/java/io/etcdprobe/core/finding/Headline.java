@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The summary in the first line of a cluster report. It follows the status, such as CRITICAL, and
@@ -39,8 +40,7 @@ public record Headline(String title, Optional<Finding> finding) {
     }
     StallReason reason = finding.reason();
     if (reason != null && reason.kind() != WaitReason.DISK) {
-      String because = reason.kind().ofDisk() ? finding.cause().text() + " because " : "";
-      return finding.member() + ": " + because + reason.text("etcd");
+      return finding.member() + ": " + why(finding.cause(), reason);
     }
     if (finding.cause() == Cause.UNRESPONSIVE) {
       boolean silent =
@@ -48,6 +48,14 @@ public record Headline(String title, Optional<Finding> finding) {
       return finding.member() + (silent ? " is not responding" : " responds slowly");
     }
     return finding.member() + ": " + finding.cause().text();
+  }
+
+  /** Describes a cause by its measured reason, if that says more. */
+  public static String why(Cause cause, @Nullable StallReason reason) {
+    if (reason == null || reason.kind() == WaitReason.DISK) {
+      return cause.text();
+    }
+    return (reason.kind().ofDisk() ? cause.text() + " because " : "") + reason.text("etcd");
   }
 
   /**

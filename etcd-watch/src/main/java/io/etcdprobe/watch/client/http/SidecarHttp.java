@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.client.http;
 
 import io.etcdprobe.core.member.ReadError.Kind;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.access.NameService;
@@ -57,6 +58,27 @@ public final class SidecarHttp {
                   fault)
               : fault;
       throw explained.at(address.toString());
+    }
+  }
+
+  /**
+   * Reads the sidecar's history. The parameters are those of {@link #lastVerdict}.
+   *
+   * @throws SourceException if it is not available. The message is one line for the user.
+   */
+  public static History history(Credentials credentials, URI address, Duration timeout)
+      throws SourceException, InterruptedException {
+    try (MemberHttp listener =
+        new MemberHttp(
+            credentials::sslContext, address, timeout, NameService.SYSTEM, login(credentials))) {
+      return listener.get(
+          "/api/v1/history",
+          response -> {
+            if (response.status() != 200) {
+              throw new SourceException(Kind.UNAVAILABLE, "status " + response.status());
+            }
+            return VerdictParser.history(response.body());
+          });
     }
   }
 

@@ -9,6 +9,7 @@ import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.json.JsonErrors;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError.Kind;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.watch.client.parse.JsonSource.UnexpectedException;
 import java.io.IOException;
@@ -16,13 +17,16 @@ import java.io.InputStream;
 import java.util.Objects;
 
 /**
- * Parses a sidecar's {@code /api/v1/status} response. It reads only the part that describes the
- * etcd cluster.
+ * Parses a sidecar's responses. Of {@code /api/v1/status}, it reads only the part that describes
+ * the etcd cluster.
  */
 public final class VerdictParser {
 
   /** The response size limit. A response for three members has about 10 KB. */
   private static final long MAX_BYTES = 4L << 20;
+
+  /** The size limit for a history. A week of three members has about 1.5 MB. */
+  private static final long MAX_HISTORY_BYTES = 16L << 20;
 
   private static final String SCHEMA = "etcd-probe/sidecar/v1";
 
@@ -59,6 +63,25 @@ public final class VerdictParser {
         | JsonProcessingException
         | UnexpectedException somethingElse) {
       throw garbage(somethingElse);
+    }
+  }
+
+  /**
+   * Reads and parses a complete response of {@code /api/v1/history}.
+   *
+   * @throws SourceException if the response is not a history that this version can read
+   * @throws IOException if reading the stream fails
+   */
+  public static History history(InputStream in) throws SourceException, IOException {
+    try (JsonParser json = JsonSource.of(BoundedInput.of(in, MAX_HISTORY_BYTES))) {
+      History history = Json.mapper().readValue(json, History.class);
+      if (history == null) {
+        throw new UnexpectedException();
+      }
+      return history;
+    } catch (BoundedInput.ExceededException | JsonProcessingException | UnexpectedException other) {
+      throw new SourceException(
+          Kind.GARBAGE, "the response is not a history that this version can read", other);
     }
   }
 

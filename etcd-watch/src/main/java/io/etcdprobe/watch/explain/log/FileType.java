@@ -3,6 +3,7 @@ package io.etcdprobe.watch.explain.log;
 import io.etcdprobe.watch.compress.Archives;
 import io.etcdprobe.watch.compress.Decompression;
 import io.etcdprobe.watch.explain.metrics.QueryResponseParser;
+import io.etcdprobe.watch.history.HistoryFiles;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,8 @@ enum FileType {
   METRICS,
   /** A Prometheus response to a time series query. */
   QUERY,
+  /** A file of a sidecar's history, or a response of its {@code /api/v1/history}. */
+  HISTORY,
   /** A tar archive. */
   TAR,
   /** A zip archive. */
@@ -27,6 +30,7 @@ enum FileType {
 
   private static final int MARKED = Decompression.BUFFER_BYTES;
   private static final int FIRST_LINES = 20;
+  private static final String RECORD = "{\"schema\":\"" + HistoryFiles.SCHEMA;
 
   private static final Pattern SAMPLE =
       Pattern.compile("[a-zA-Z_:][\\w:]*(\\{[^\\n]*\\})? [-+0-9.eENaIinf]+( [0-9.]+)?( # .*)?");
@@ -76,6 +80,9 @@ enum FileType {
     }
     if (Archives.isTar(text.getBytes(StandardCharsets.ISO_8859_1))) {
       return TAR;
+    }
+    if (text.lines().limit(FIRST_LINES).anyMatch(line -> line.startsWith(RECORD))) {
+      return HISTORY;
     }
     if (OURS.matcher(text).lookingAt()
         || text.lines().limit(FIRST_LINES).anyMatch(line -> SAVED_ROW.matcher(line).lookingAt())) {

@@ -20,6 +20,7 @@ import io.etcdprobe.core.explain.evidence.SourceFacts.Kind;
 import io.etcdprobe.core.explain.evidence.SourceSummary;
 import io.etcdprobe.core.explain.scoring.ControlPlaneImpact;
 import io.etcdprobe.core.explain.scoring.IncidentJudge;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.compress.Archives;
 import io.etcdprobe.watch.compress.Decompression;
@@ -29,6 +30,7 @@ import io.etcdprobe.watch.explain.input.Program;
 import io.etcdprobe.watch.explain.log.MetricsSources.Scraped;
 import io.etcdprobe.watch.explain.log.ParallelLogs.InputFile;
 import io.etcdprobe.watch.explain.metrics.PrometheusServer;
+import io.etcdprobe.watch.history.HistoryFiles;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -105,6 +107,7 @@ public final class HistoryReader {
   private final LogReader logs;
   private final List<SourceFacts> sources = new ArrayList<>();
   private final MetricsSources metrics = new MetricsSources();
+  private final HistorySources histories = new HistorySources();
 
   /** The directories and archives that have no etcd log. */
   private final Set<SourceFacts> withoutEtcd = new HashSet<>();
@@ -428,6 +431,16 @@ public final class HistoryReader {
   }
 
   private @Nullable SourceFacts content(InputStream raw, String name, String path) {
+    String traced = HistoryFiles.traceId(path.substring(path.lastIndexOf('/') + 1));
+    if (traced != null && name.equals(path)) {
+      return SourceFacts.unread(name, "is a trace. Pass its directory, or use watch --replay");
+    }
+    if (traced != null) {
+      if (archives == 0) {
+        histories.trace(traced, path);
+      }
+      return null;
+    }
     BufferedInputStream in;
     FileType content;
     try {
@@ -443,6 +456,7 @@ public final class HistoryReader {
     return switch (content) {
       case METRICS -> metrics.pages(in, name, path);
       case QUERY -> metrics.queryResponse(in, name, path);
+      case HISTORY -> histories.read(in, name);
       case LINES -> log(logs, in, name, path);
       case TAR, ZIP -> archive(content, in, name, path);
       case PACKED ->
@@ -480,6 +494,19 @@ public final class HistoryReader {
    */
   public void read(PrometheusServer server, String selector) throws SourceException {
     sources.add(metrics.server(server, selector, given.fromNanos(), given.toNanos()));
+  }
+
+  /**
+   * Adds a sidecar's history that has already been read.
+   *
+   * @param traces the trace files that exist, by incident ID
+   * @param name the name to show to the user
+   */
+  public void read(History history, Map<String, Path> traces, String name) {
+    histories.add(history);
+    traces.forEach((id, file) -> histories.trace(id, file.toString()));
+    int records = history.intervals().size() + history.incidents().size();
+    sources.add(new SourceFacts(name, Kind.HISTORY, records, records, null));
   }
 
   /**
@@ -566,6 +593,15 @@ public final class HistoryReader {
       // error only if its log has a failed health check or an unrecognized error.
       sources.replaceAll(each -> withErrors.contains(each.name()) ? each : each.withoutError());
     }
+    HistorySources.Selection history =
+        histories.select(given.fromNanos(), given.toNanos(), assigned.clusterIds());
+    if (history.otherClusters()) {
+      sources.add(
+          SourceFacts.unread("the history", "has records of another cluster, which were skipped"));
+    }
+    List<Event> planned = IncidentJudge.planned(named, members, directory.others(), controlPlane);
+    List<Incident> all =
+        history.causes().join(ControlPlaneImpact.add(incidents, controlPlane, members), planned);
     return new Explanation(
         Tool.version(toolVersion),
         sources,
@@ -573,14 +609,19 @@ public final class HistoryReader {
         directory.others(),
         timing,
         known != null,
-        logs.showElections() || summaries.stream().anyMatch(each -> !each.log()),
+        history.covers()
+            || logs.showElections()
+            || summaries.stream().anyMatch(each -> !each.log()),
         summaries.stream().anyMatch(each -> each.present() && !each.zoned()),
         named.dropped(),
-        working == Working.SHOWN ? doubt(assigned, summaries, named, timing) : working,
-        IncidentJudge.planned(named, members, directory.others(), controlPlane),
+        working == Working.SHOWN || history.covers()
+            ? doubt(assigned, summaries, named, timing)
+            : working,
+        planned,
         totals,
-        incidents.isEmpty() ? ShortDelays.of(named.events()) : null,
-        ControlPlaneImpact.add(incidents, controlPlane, members));
+        incidents.isEmpty() && all.isEmpty() ? ShortDelays.of(named.events()) : null,
+        all,
+        history.coverage());
   }
 
   /**

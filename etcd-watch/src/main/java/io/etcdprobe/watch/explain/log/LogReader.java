@@ -317,7 +317,9 @@ public final class LogReader {
     store = StoredLine.NONE;
     if (!firstRecordChecked && from < to && buffer[from] == '{') {
       firstRecordChecked = true;
-      labelled = !JsonExport.member(buffer, from, to).isEmpty();
+      // The member in a sidecar's event is its subject, and not the label of a log store.
+      labelled =
+          !ProbeRecords.begins(buffer, from, to) && !JsonExport.member(buffer, from, to).isEmpty();
     }
     boolean aside = labelled && from < to && buffer[from] == '{';
     if (aside || !line(buffer, from, to)) {

@@ -221,6 +221,14 @@ final class MemberLogs {
     return leftOutDirectories.stream().anyMatch(path::startsWith);
   }
 
+  /** Returns the cluster IDs that the selected logs state. */
+  Set<String> clusterIds() {
+    return logs.stream()
+        .map(log -> log.cluster.id())
+        .filter(id -> !id.isEmpty())
+        .collect(Collectors.toSet());
+  }
+
   /** Returns whether the logs of another cluster were left out. */
   boolean leftOutCluster() {
     return severalClusters;

@@ -116,6 +116,11 @@ final class ProbeRecords {
     protectedNanos = Long.MIN_VALUE;
   }
 
+  /** Returns whether a line is an etcd-probe record without a prefix. */
+  static boolean begins(byte[] bytes, int from, int to) {
+    return ByteSearch.find(bytes, from, Math.min(to, from + PREFIX_BYTES), BEGIN) == from;
+  }
+
   /** Reads a line if it is an etcd-probe record, and returns whether it was. */
   boolean line(byte[] bytes, int from, int to, String source, long number) {
     int at = ByteSearch.find(bytes, from, Math.min(to, from + PREFIX_BYTES), BEGIN);

@@ -22,15 +22,19 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.export.text.explain.CounterText;
 import io.etcdprobe.export.text.explain.IncidentSummary;
 import io.etcdprobe.export.text.watch.HistoryText;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,12 +62,33 @@ public record PastText(CheckReport present) {
   private static final Step TIMELINE =
       Step.run("See the evidence and the timeline", "sudo etcd-probe explain -v");
 
+  private static final DateTimeFormatter MINUTE =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
+
   private static final Step CONFIRM =
       Step.of("To confirm a fix, pass the time since then, as in --since 10m.");
 
-  /** Returns the result with a row that says why nothing earlier is known. */
-  public CheckReport withoutPast(String reason) {
-    return withRows(List.of(new Item(Topic.EARLIER, null, reason)), null);
+  /**
+   * Returns the result with steps that can be followed away from the sidecar's node.
+   *
+   * @param page the URL of the sidecar's status page
+   * @param member the name of the sidecar's member
+   */
+  public CheckReport through(String page, String member) {
+    if (!present.next().contains(CONFIRM)) {
+      return present;
+    }
+    List<Step> next = new ArrayList<>();
+    for (Step step : present.next()) {
+      if (step.text().equals(TIMELINE.text())) {
+        next.add(Step.of("See " + page + " for the evidence and the timeline."));
+      } else if (step.runs("sudo") && !step.text().contains(" on ")) {
+        next.add(new Step(step.text() + ", on " + member, step.command()));
+      } else {
+        next.add(step);
+      }
+    }
+    return lead(present, present.headline(), present.impact(), next);
   }
 
   /**
@@ -184,7 +209,15 @@ public record PastText(CheckReport present) {
         true,
         elections(problem.elections()).strip(),
         Step.concat(
-            HistoryText.next(finding, finding.member().equals(local)), List.of(TIMELINE, CONFIRM)));
+            HistoryText.next(finding, finding.member().equals(local)),
+            List.of(timeline(problem.worst()), CONFIRM)));
+  }
+
+  /** Selects the time, because explain would otherwise show the worst incident of the week. */
+  private static Step timeline(RecordedFinding finding) {
+    return TIMELINE
+        .words("--from " + MINUTE.format(finding.from().minusSeconds(30)))
+        .words("--to " + MINUTE.format(finding.to().plusSeconds(90)));
   }
 
   private Problem problem(LoggedProblem problem, @Nullable MemberLog log) {

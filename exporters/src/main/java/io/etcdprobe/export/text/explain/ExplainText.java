@@ -9,11 +9,13 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.ShortDelays;
 import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.explain.ScreenLayout.Priority;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -102,12 +104,17 @@ public final class ExplainText {
         7);
     boolean blind = !explanation.electionsKnown() && !explanation.members().isEmpty();
     ShortDelays slow = explanation.slow();
+    List<TimeRange> watched = explanation.history().watched();
     if (blind
+        || !watched.isEmpty()
         || slow != null
         || !explanation.planned().isEmpty()
         || !explanation.totals().isEmpty()
         || !problems().isEmpty()) {
       layout.blank();
+    }
+    if (!watched.isEmpty()) {
+      history(watched);
     }
     List<Event> planned = explanation.planned();
     planned.stream()
@@ -133,6 +140,16 @@ public final class ExplainText {
       layout.blank();
       layout.next(next);
     }
+  }
+
+  private void history(List<TimeRange> watched) {
+    TimeRange all = watched.getFirst().and(watched.getLast());
+    Duration missed = Duration.ofNanos((long) (all.nanos() - explanation.history().nanos()));
+    String gaps =
+        ", except for %s (%s) in which the sidecar did not watch"
+            .formatted(Quantity.count(watched.size() - 1, "gap", "gaps"), LatencyText.span(missed));
+    layout.required(
+        Priority.INPUT, times.zoned(all) + (watched.size() == 1 ? "" : gaps), 3, 3, row("history"));
   }
 
   private void planned(Event event) {

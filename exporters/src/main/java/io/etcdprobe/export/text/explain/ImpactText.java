@@ -8,6 +8,8 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.Quantity;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,10 @@ public record ImpactText(Explanation explanation, Incident incident) {
     List<String> sentences = new ArrayList<>();
     if (!incident.impact().isEmpty()) {
       sentences.add(incident.impact());
+    }
+    RecordedIncident recorded = incident.recorded();
+    if (sentences.isEmpty() && recorded != null && recorded.main().finding().impact() != null) {
+      sentences.add("Reported at the time: " + FindingImpactText.of(recorded.main().finding()));
     }
     Cause cause = incident.culprit().map(Incident.Culprit::cause).orElse(null);
     if (cause == Cause.RECREATED) {

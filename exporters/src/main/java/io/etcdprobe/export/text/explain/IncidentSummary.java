@@ -2,6 +2,7 @@ package io.etcdprobe.export.text.explain;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
@@ -12,7 +13,13 @@ import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.export.text.CulpritText;
 import io.etcdprobe.export.text.Quantity;
+import io.etcdprobe.export.text.watch.HistoryText;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,13 +61,24 @@ public final class IncidentSummary {
     int incidents = explanation.incidents().size();
     return switch (explanation.status()) {
       case UNKNOWN -> explanation.unknown();
-      case QUIET -> "no incident in " + LatencyText.of(explanation.time().nanos());
+      case QUIET -> quiet(explanation);
       case OPEN ->
           Quantity.count(incidents, "incident", "incidents")
               + ", cause unknown"
               + next(explanation.incidents());
       case EXPLAINED -> explained(explanation);
     };
+  }
+
+  /** A history counts only with the time that was watched. */
+  private static String quiet(Explanation explanation) {
+    if (explanation.history().watched().isEmpty()) {
+      return "no incident in " + LatencyText.of(explanation.time().nanos());
+    }
+    return "no incident in "
+        + LatencyText.span(Duration.ofNanos((long) explanation.history().nanos()))
+        + " of history"
+        + (explanation.members().isEmpty() ? "" : ", or in the other sources");
   }
 
   /**
@@ -148,6 +166,32 @@ public final class IncidentSummary {
     return culprit.member() + ": " + culprit.why() + " " + confidence(culprit.confidence());
   }
 
+  /** Returns what to do about an incident's culprit. For a recorded stall, check says the same. */
+  public static List<Step> advice(Incident incident, Culprit culprit) {
+    RecordedIncident recorded = incident.recorded();
+    if (recorded == null || !recorded.main().disrupted()) {
+      return culprit.advice();
+    }
+    Finding finding = recorded.main().finding();
+    List<Step> next =
+        HistoryText.next(finding, finding.reason() != null || finding.culprit() != null);
+    return next.isEmpty() ? culprit.advice() : next;
+  }
+
+  /** Describes an event that stands for a recorded finding, with the process behind it. */
+  public static Optional<String> recorded(Incident incident, Event event) {
+    RecordedIncident recorded = incident.recorded();
+    if (recorded == null || !event.is(EventType.WARNED_OF)) {
+      return Optional.empty();
+    }
+    return recorded.findings().stream()
+        .map(RecordedFinding::finding)
+        .filter(each -> each.member().equals(event.member()))
+        .filter(each -> each.cause().key().equals(event.peer()))
+        .findFirst()
+        .map(each -> each.member() + ": " + CulpritText.detail(each));
+  }
+
   /** Formats a confidence level, such as {@code (high confidence)}. */
   public static String confidence(Confidence confidence) {
     return "(" + confidence.key() + " confidence)";
@@ -156,7 +200,10 @@ public final class IncidentSummary {
   /** Explains in a few words why the confidence in this culprit is high, medium or low. */
   static String basis(Culprit culprit) {
     return switch (culprit.confidence()) {
-      case HIGH -> "the sources state the cause";
+      case HIGH ->
+          culprit.reason() == null
+              ? "the sources state the cause"
+              : "the sidecar measured the reason";
       case MEDIUM -> "the cause is inferred";
       case LOW -> "the best guess; other causes are possible";
     };

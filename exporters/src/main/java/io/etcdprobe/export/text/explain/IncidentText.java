@@ -2,6 +2,7 @@ package io.etcdprobe.export.text.explain;
 
 import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Explanation;
@@ -15,6 +16,7 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventText;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.explain.ScreenLayout.Priority;
@@ -74,11 +76,13 @@ record IncidentText(
         culprit.cause(),
         culprit.confidence(),
         culprit.alternative(),
+        culprit.reason(),
         culprit.evidence());
   }
 
   void addRows() {
-    layout.required(Priority.VERDICT, times.zoned(incident.timeWithStalls()), 2, 2, row("when"));
+    layout.required(
+        Priority.VERDICT, times.zoned(incident.timeWithStalls()) + length(), 2, 2, row("when"));
     Culprit culprit = incident.culprit().orElse(null);
     List<Suspect> others =
         incident.suspects().stream().filter(each -> culprit == null || !culprit.is(each)).toList();
@@ -116,6 +120,22 @@ record IncidentText(
     incident.experience().ifPresent(usual -> optional(Priority.DETAIL, "hint", usual));
   }
 
+  /** Returns what only a sidecar's history knows about the length, or else "". */
+  private String length() {
+    RecordedIncident recorded = incident.recorded();
+    if (recorded == null) {
+      return "";
+    }
+    long stall = recorded.main().finding().stallNanos();
+    return (stall == 0
+            ? ""
+            : ", longest stall "
+                + LatencyText.of(stall)
+                + " at about "
+                + times.second(recorded.main().longestStallAt().toEpochMilli() * 1_000_000))
+        + (recorded.ended() ? "" : " (its end is not in the history)");
+  }
+
   private void optional(Priority priority, String label, String text) {
     layout.optional(priority, layout.limited(text, 5, row(label)));
   }
@@ -140,7 +160,11 @@ record IncidentText(
       boolean brief = i > 0 && !layout.verbose() && event.text().length() > BRIEF_EVENT;
       String what = brief ? EventText.of(event) : event.text();
       String text =
-          layout.name(event.member()) + " " + what.replace(event.peer(), layout.name(event.peer()));
+          IncidentSummary.recorded(incident, event)
+              .orElse(
+                  layout.name(event.member())
+                      + " "
+                      + what.replace(event.peer(), layout.name(event.peer())));
       String location = " (" + layout.shortened(event.origin().text(), LOCATION_COLUMNS) + ")";
       BiConsumer<Page, String> writer =
           (page, each) -> row("evidence").accept(page, each + location);
@@ -164,8 +188,17 @@ record IncidentText(
     incident
         .culprit()
         .ifPresentOrElse(
-            culprit -> layout.next(Step.concat(restoreQuorum(), renamed(culprit).advice())),
+            culprit ->
+                layout.next(
+                    Step.concat(
+                        restoreQuorum(), IncidentSummary.advice(incident, renamed(culprit)))),
             this::missing);
+    String trace = incident.trace();
+    if (trace != null && layout.verbose()) {
+      Step replay =
+          Step.run("See what the sidecar saw", "sudo etcd-probe watch --replay").value(trace);
+      layout.optional(Priority.DETAIL, page -> page.footer("Replay", List.of(replay)));
+    }
   }
 
   /** If the quorum is still lost, returns advice to start the members that are down. */

@@ -93,6 +93,9 @@ record VerboseText(Explanation explanation, Page page, TimeText times) {
     if (useful > SOURCES) {
       page.labelled("", Quantity.count(useful, "source", "sources") + " in all");
     }
+    explanation.history().watched().stream()
+        .limit(SOURCES)
+        .forEach(each -> page.labelled("watched", times.span(each)));
     if (explanation.zoneAssumed()) {
       page.labelled(
           "note",
@@ -116,6 +119,7 @@ record VerboseText(Explanation explanation, Page page, TimeText times) {
                   ? ": no etcd messages in " + Quantity.count(source.lines(), "line", "lines")
                   : ": " + Quantity.count(source.understood(), "line", "lines") + " from etcd";
           case METRICS -> ": " + Quantity.count(source.lines(), "scrape", "scrapes");
+          case HISTORY -> ": " + Quantity.count(source.understood(), "record", "records");
           case OTHER -> "";
         };
     return source.name()

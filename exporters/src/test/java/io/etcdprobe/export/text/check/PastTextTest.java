@@ -8,7 +8,11 @@ import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.export.Weeks;
+import io.etcdprobe.export.text.StepText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +62,28 @@ class PastTextTest {
                 .judge(List.of(totals), 3, null, List.of()),
             null,
             "");
+  }
+
+  @Test
+  void givesStepsThatWorkAwayFromTheSidecarsNode() {
+    Finding stall = Weeks.stall("m1", Severity.CRITICAL, 25);
+    Finding withoutCulprit =
+        new Finding("m1", stall.cause(), stall.severity(), NOW, "", stall.evidence(), List.of());
+    History history =
+        new History(
+            NOW, List.of(), List.of(Weeks.incident(NOW.minusSeconds(300), true, withoutCulprit)));
+    CheckReport onNode =
+        new PastText(check())
+            .with(
+                new PastJudge(history, LookbackPeriod.DEFAULT).judge(List.of(), 3, null, List.of()),
+                null,
+                "m1");
+
+    assertThat(StepText.line(onNode.next()))
+        .contains("explain -v --from 2026-12-01T11:54 --to 2026-12-01T11:56");
+    assertThat(StepText.line(new PastText(onNode).through("http://cp1:9579/", "m1").next()))
+        .contains("at a quiet time, on m1: `sudo etcd-probe disk", "See http://cp1:9579/ for")
+        .doesNotContain("explain");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.etcdprobe.export.text.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.HistoryCoverage;
 import io.etcdprobe.core.explain.ShortDelays;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.export.Explanations;
@@ -68,7 +69,8 @@ class ExplainTextTest {
             List.of(),
             List.of(),
             new ShortDelays(3, 250_000_000),
-            List.of());
+            List.of(),
+            HistoryCoverage.NONE);
 
     assertThat(text(explanation, PLAIN))
         .contains("3 requests were slow, taking up to 250ms", "(and 1 more problem)");

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.HistoryCoverage;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.MissingInput;
@@ -200,6 +201,7 @@ class OneScreenTest {
                 name, null, null, null, null, null, null, 9L, null, null, 9L, 9L, 9L, Map.of(),
                 List.of())),
         null,
-        incidents);
+        incidents,
+        HistoryCoverage.NONE);
   }
 }

@@ -30,6 +30,8 @@ public record SourceFacts(
     LOG,
     /** Saved metrics or a Prometheus server. */
     METRICS,
+    /** A sidecar's history. Its lines are records. */
+    HISTORY,
     /** Unrecognized input, which is skipped. */
     OTHER
   }

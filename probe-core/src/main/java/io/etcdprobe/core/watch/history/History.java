@@ -2,7 +2,6 @@ package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
@@ -127,13 +126,8 @@ public record History(
 
   private static RecordedStall stall(RecordedFinding recorded) {
     Finding finding = recorded.finding();
-    StallPeriod period = finding.latestStall();
-    // A period can hold many stalls. The finding was kept when its longest one had just ended.
-    Instant at =
-        period == null
-            ? recorded.from()
-            : Collections.max(List.of(period.from(), period.to().minusNanos(finding.stallNanos())));
-    return new RecordedStall(finding.member(), at, finding.stallNanos(), finding);
+    return new RecordedStall(
+        finding.member(), recorded.longestStallAt(), finding.stallNanos(), finding);
   }
 
   /**

@@ -78,6 +78,15 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
         lingers || to.isAfter(later.to) ? to : later.to);
   }
 
+  /** Returns about when the longest stall began. */
+  public Instant longestStallAt() {
+    StallPeriod period = finding.latestStall();
+    // A period can hold many stalls. The finding was kept when its longest one had just ended.
+    return period == null
+        ? from
+        : Collections.max(List.of(period.from(), period.to().minusNanos(finding.stallNanos())));
+  }
+
   /** Returns whether the stalls overlap. A process is never blamed for another stall. */
   private static boolean sameStall(Finding one, Finding other) {
     StallPeriod first = one.latestStall();

@@ -1,0 +1,193 @@
+package io.etcdprobe.cli.explain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Culprit;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.LeaderChange;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.text.Style;
+import io.etcdprobe.export.text.explain.ExplainText;
+import io.etcdprobe.watch.explain.log.HistoryReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what explain says about the files of a sidecar's history. */
+class ExplainHistoryTest {
+  private static final String ID = "20261201T031502Z";
+  private static final String SLOW_FDATASYNC =
+      """
+      {"level":"info","ts":"2026-12-01T03:00:00Z","caller":"etcdserver/server.go:2118","msg":"published local member to cluster through raft","local-member-id":"dbf5dc14efe8abc1","local-member-attributes":"{Name:m1 ClientURLs:[]}","cluster-id":"c1c1c1c1c1c1c1c1"}
+      {"level":"warn","ts":"2026-12-01T03:15:25Z","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"25s"}
+      """;
+  private static final String CLUSTER = "c1c1c1c1c1c1c1c1";
+
+  @TempDir private Path directory;
+
+  @Test
+  void namesMemberTimeLengthReasonAndProcess() throws IOException {
+    Contributor backup =
+        new Contributor(
+            Contributor.Use.DISK_WRITES,
+            "dd",
+            7,
+            null,
+            null,
+            "jobs/backup",
+            28e6,
+            null,
+            null,
+            null);
+    incident(
+        CLUSTER,
+        stall(Cause.DISK_STALL, WaitReason.BUSY_DEVICE).withCulprit(Culprit.of(List.of(backup))),
+        new LeaderChange(at("03:15:03"), "m1", "m2", false));
+    Files.createFile(directory.resolve("lock"));
+    Files.write(directory.resolve("incident-" + ID + ".trace.gz"), new byte[] {0x1f, (byte) 0x8b});
+
+    assertThat(explain())
+        .startsWith("CRITICAL m1: disk stalls because another process keeps it busy")
+        .contains(
+            "2026-12-01 03:15:00 to 03:15:25 Z, longest stall 25s",
+            "dd (pod jobs/backup) wrote 28 MB/s",
+            "1 election",
+            "Limit dd (pod jobs/backup)",
+            "watch --replay")
+        .doesNotContain("input", "truncated");
+  }
+
+  @Test
+  void prefersTheMeasuredReasonToTheSlowFdatasyncInALog() throws IOException {
+    Files.writeString(directory.resolve("m1.log"), SLOW_FDATASYNC);
+    assertThat(explain()).contains("m1: disk stalls");
+
+    incident(CLUSTER, stall(Cause.CPU_STARVED, WaitReason.STOPPED));
+    assertThat(explain())
+        .startsWith("CRITICAL m1: etcd was stopped by a signal")
+        .doesNotContain("disk stalls", "more incident", "--replay");
+  }
+
+  @Test
+  void skipsTheRecordsOfAnotherClusterThanTheLogs() throws IOException {
+    Files.writeString(directory.resolve("m1.log"), SLOW_FDATASYNC);
+    incident("a0", stall(Cause.CPU_STARVED, WaitReason.STOPPED));
+
+    assertThat(explain()).contains("m1: disk stalls", "another cluster").doesNotContain("signal");
+  }
+
+  @Test
+  void skipsAnEarlierClusterUnlessItsTimeIsSelected() throws IOException {
+    incident("a0", stall(Cause.CPU_STARVED, WaitReason.STOPPED));
+    watched("04:00:00");
+
+    assertThat(explain()).startsWith("OK No incident in 5m of history").contains("another cluster");
+    assertThat(explain(nanos("03:00:00"), nanos("03:30:00"))).contains("signal");
+  }
+
+  @Test
+  void saysOkOnlyForTheTimeThatWasWatched() throws IOException {
+    watched("03:00:00");
+    watched("03:05:00");
+    watched("04:00:00");
+
+    assertThat(explain()).startsWith("OK No incident in 15m of history").contains("1 gap (50m)");
+    assertThat(explain(nanos("03:01:00"), nanos("03:09:00"))).startsWith("OK No incident in 8m");
+    assertThat(explain(nanos("03:01:00"), nanos("04:01:00"))).startsWith("UNKNOWN");
+    assertThat(explain(nanos("03:01:00"), Long.MAX_VALUE)).startsWith("UNKNOWN");
+    assertThat(explain(nanos("03:20:00"), nanos("03:30:00")))
+        .startsWith("UNKNOWN The history does not cover the time range");
+  }
+
+  @Test
+  void reportsADamagedRecordAndUsesTheRest() throws IOException {
+    Files.writeString(directory.resolve("latency-2026-12-01.jsonl"), "{\"sche\n");
+    watched("03:00:00");
+
+    assertThat(explain()).contains("5m of history", "has 1 damaged record");
+  }
+
+  @Test
+  void findsTheIncidentInASidecarsEvents() throws IOException {
+    Files.writeString(
+        directory.resolve("events.log"),
+        """
+        {"schema":"etcd-probe/event/v1","time":"2026-12-01T03:15:02Z","event":"began","cluster":null,"member":"m1","cause":"disk-stall","severity":"critical","since":"2026-12-01T03:15:02Z","text":"a WAL write has hung for 1.87s"}
+        """);
+
+    assertThat(explain()).contains("m1: disk stalls", "03:15:02");
+  }
+
+  private static Finding stall(Cause cause, WaitReason reason) {
+    return new Finding(
+            "m1",
+            cause,
+            Severity.CRITICAL,
+            at("03:15:02"),
+            "fsync took 25s",
+            List.of(new Evidence("longest_fsync_seconds", 25, "")),
+            List.of())
+        .withReason(cause, new StallReason(reason, null, 1, Map.of(reason, 1L)));
+  }
+
+  private void incident(String cluster, Finding finding, LeaderChange... changes)
+      throws IOException {
+    RecordedFinding recorded = new RecordedFinding(finding, at("03:15:00"), at("03:15:25"));
+    RecordedIncident incident =
+        new RecordedIncident(ID, cluster, true, List.of(recorded), List.of(changes));
+    append("incident-" + ID + ".json", new History(incident.to(), List.of(), List.of(incident)));
+  }
+
+  private void watched(String from) throws IOException {
+    HistoryInterval interval =
+        new HistoryInterval(at(from), at(from).plusSeconds(300), CLUSTER, Map.of(), null);
+    append("latency-2026-12-01.jsonl", new History(interval.to(), List.of(interval), List.of()));
+  }
+
+  private void append(String name, History part) throws IOException {
+    Files.write(
+        directory.resolve(name),
+        DocumentType.HISTORY.bytes(part),
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
+  }
+
+  private static Instant at(String time) {
+    return Instant.parse("2026-12-01T" + time + "Z");
+  }
+
+  private static long nanos(String time) {
+    return at(time).toEpochMilli() * 1_000_000;
+  }
+
+  private String explain() throws IOException {
+    return explain(Long.MIN_VALUE, Long.MAX_VALUE);
+  }
+
+  private String explain(long from, long to) throws IOException {
+    HistoryReader reader =
+        new HistoryReader(new HistoryReader.Given(ZoneOffset.UTC, from, to, null));
+    reader.read(directory);
+    StringBuilder text = new StringBuilder();
+    ExplainText.render(
+        reader.explain("test"), new Style(false, false, 80, true), ZoneOffset.UTC, text);
+    return text.toString().replaceAll("\\s+", " ");
+  }
+}
