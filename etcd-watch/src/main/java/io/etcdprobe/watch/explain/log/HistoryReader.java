@@ -25,6 +25,7 @@ import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.compress.Archives;
 import io.etcdprobe.watch.compress.Decompression;
 import io.etcdprobe.watch.explain.errors.KnownErrors;
+import io.etcdprobe.watch.explain.input.BundleEntry;
 import io.etcdprobe.watch.explain.input.LogName;
 import io.etcdprobe.watch.explain.input.Program;
 import io.etcdprobe.watch.explain.log.MetricsSources.Scraped;
@@ -431,6 +432,16 @@ public final class HistoryReader {
   }
 
   private @Nullable SourceFacts content(InputStream raw, String name, String path) {
+    BundleEntry entry = BundleEntry.of(path);
+    // A file that the user names is read like any other.
+    if (entry != null && !name.equals(path) && !entry.isReadOnNode()) {
+      // The counters would change the answer that explain gives on the node.
+      String member = entry.metricsOf();
+      return member == null
+              || sources.stream().anyMatch(each -> each.useful() && each.kind() == Kind.LOG)
+          ? null
+          : metrics.pages(raw, member, path);
+    }
     String traced = HistoryFiles.traceId(path.substring(path.lastIndexOf('/') + 1));
     if (traced != null && name.equals(path)) {
       return SourceFacts.unread(name, "is a trace. Pass its directory, or use watch --replay");
