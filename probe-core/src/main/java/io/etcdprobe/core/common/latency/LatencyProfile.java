@@ -102,7 +102,12 @@ public final class LatencyProfile {
 
   /** Returns a profile with no samples. */
   public static LatencyProfile empty() {
-    return of(LatencyRecorder.emptyHistogram(), 0);
+    return Empty.PROFILE;
+  }
+
+  /** An empty histogram takes 270 kB, and each retained reading of an idle probe has two. */
+  private static final class Empty {
+    static final LatencyProfile PROFILE = of(LatencyRecorder.emptyHistogram(), 0);
   }
 
   /** Returns the number of measured operations. */
